@@ -15,7 +15,9 @@ const PROBE_RETRY: Duration = Duration::from_millis(20);
 const THRESHOLD: f64 = 4.0;
 
 fn main() -> Result<(), ConfigError> {
-    println!("heartbeat every   suspected after: no probes   with probes   probes per 100 heartbeats");
+    println!(
+        "heartbeat every   suspected after: no probes   with probes   probes per 100 heartbeats"
+    );
     for interval in [100 * MS, 1_000 * MS] {
         let mut detector = ProbingDetector::new(Config::new(interval), 10 * MS)?;
         let (mut sample, mut probes, heartbeats) = (0.0_f64, 0, 50_000);

@@ -52,7 +52,8 @@ impl<S: Copy> Register<S> {
 }
 
 async fn run(checks: &mut Checks) -> anyhow::Result<bool> {
-    say("Ann and Ben take turns. Each reads the stored number, and writes the next one. Ben's clock is 3 ms");
+    say("Ann and Ben take turns. Each reads the stored number, and writes the next one. Ben's \
+         clock is 3 ms");
     say(&format!("behind. After {TURNS} turns the number should be {TURNS}."));
     let disks = tempfile::tempdir()?;
     let nodes = start(disks.path()).await?;
@@ -63,16 +64,21 @@ async fn run(checks: &mut Checks) -> anyhow::Result<bool> {
     for turn in 0..TURNS {
         // All nodes share this host's clock, so the example subtracts Ben's offset here, and
         // injects it into his node as a fault.
-        let behind = if turn % 2 == 0 { Duration::ZERO } else { Duration::from_micros(BEHIND.into()) };
+        let behind =
+            if turn % 2 == 0 { Duration::ZERO } else { Duration::from_micros(BEHIND.into()) };
         register.write(register.value + 1, SystemTime::now() - behind, |new, kept| new > kept);
     }
     let lost = TURNS - register.value;
     checks.check(
-        &format!("the number is {}: {lost} writes are lost, and no writer saw an error", register.value),
+        &format!(
+            "the number is {}: {lost} writes are lost, and no writer saw an error",
+            register.value
+        ),
         lost > 0,
     );
 
-    say("\n2. By cluster time. No node knows it exactly, but each knows bounds. A writer stamps its write");
+    say("\n2. By cluster time. No node knows it exactly, but each knows bounds. A writer stamps \
+         its write");
     say("   with the upper bound, and reports success only once that time has certainly passed.\n");
     let off = ben.clock().ahead().context("the node does not hear a majority of the voters")?;
     say(&format!("    Ben's node knows that his clock is {off}"));
@@ -87,7 +93,10 @@ async fn run(checks: &mut Checks) -> anyhow::Result<bool> {
         widest = widest.max(now.width());
     }
     say(&format!("    the widest bounds were {:.1} ms apart", 1e3 * widest.as_secs_f64()));
-    checks.check(&format!("no write is lost: the number is {}", register.value), register.value == TURNS);
+    checks.check(
+        &format!("no write is lost: the number is {}", register.value),
+        register.value == TURNS,
+    );
 
     say("\n3. By the fencing token of a lease, which grows with each grant. No clock is needed.\n");
     let mut register = Register::<Epoch>::empty();
@@ -117,7 +126,8 @@ async fn start(disks: &std::path::Path) -> anyhow::Result<Vec<Node>> {
             faults.set_clock(-i64::from(BEHIND));
         }
         let seeds: Vec<String> = nodes.iter().map(|node| node.addr().to_string()).collect();
-        let builder = Node::builder("clock", name).seeds(seeds).voters(NAMES).data_dir(disks.join(name));
+        let builder =
+            Node::builder("clock", name).seeds(seeds).voters(NAMES).data_dir(disks.join(name));
         nodes.push(builder.faults(faults).start_on_thread().await?);
     }
     let known = async {

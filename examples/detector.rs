@@ -12,7 +12,8 @@ fn main() -> Result<(), ConfigError> {
     let interval = Duration::from_millis(100);
     let mut detector = PhiDetector::new(Config::new(interval))?;
 
-    // A day of heartbeats. Each is delayed a little, one in fifty by up to 40 ms more, and one in a hundred is lost.
+    // A day of heartbeats. Each is delayed a little, one in fifty by up to 40 ms more, and one in a
+    // hundred is lost.
     let mut last = Duration::ZERO;
     for seq in 0..864_000 {
         let sample = (f64::from(seq) * 0.618_033_988_749_895).fract();
@@ -24,8 +25,8 @@ fn main() -> Result<(), ConfigError> {
     }
 
     println!(
-        "A peer that sent a heartbeat every {interval:?} has just crashed.\n\n\
-         silence        φ   a live peer is this silent before"
+        "A peer that sent a heartbeat every {interval:?} has just crashed.\n\nsilence        φ   \
+         a live peer is this silent before"
     );
     for silence_ms in [50, 100, 120, 150, 200, 300, 500, 1_000] {
         let phi = detector.phi(last + Duration::from_millis(silence_ms));
@@ -45,7 +46,8 @@ fn main() -> Result<(), ConfigError> {
 
     let (kept, level) = (detector.calibration(), 2);
     println!(
-        "\nThe detector checks its own calibration: φ had exceeded {level} before {} of {} heartbeats; {:.0} are allowed.",
+        "\nThe detector checks its own calibration: φ had exceeded {level} before {} of {} \
+         heartbeats; {:.0} are allowed.",
         kept.exceeded(level).unwrap_or_default(),
         kept.heartbeats(),
         kept.expected(level),

@@ -37,7 +37,8 @@ async fn start((name, role): (&str, &str), others: &[Node], dir: &Path) -> anyho
 async fn route(node: &Node, role: &str) -> anyhow::Result<Vec<String>> {
     let mut workers = node.workers().await?;
     workers.retain(|worker| worker.record.metadata.value("role") == Some(role));
-    let mut names: Vec<_> = workers.iter().map(|worker| worker.record.identity.id.to_string()).collect();
+    let mut names: Vec<_> =
+        workers.iter().map(|worker| worker.record.identity.id.to_string()).collect();
     names.sort();
     Ok(names)
 }
@@ -69,7 +70,9 @@ async fn lead(node: Node, journal: Shared) -> anyhow::Result<()> {
         println!("{} leads", node.id());
         while let Ok(permit) = lease.check() {
             let entry = format!("written by {} with token {}", node.id(), permit.token());
-            if let Err(error) = journal.lock().unwrap_or_else(PoisonError::into_inner).write(&permit, entry) {
+            if let Err(error) =
+                journal.lock().unwrap_or_else(PoisonError::into_inner).write(&permit, entry)
+            {
                 println!("{}: {error}", node.id());
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
@@ -79,10 +82,16 @@ async fn lead(node: Node, journal: Shared) -> anyhow::Result<()> {
 }
 
 /// Waits until a condition holds.
-async fn until(what: &str, mut is: impl AsyncFnMut() -> anyhow::Result<bool>) -> anyhow::Result<()> {
+async fn until(
+    what: &str,
+    mut is: impl AsyncFnMut() -> anyhow::Result<bool>,
+) -> anyhow::Result<()> {
     let began = Instant::now();
     while !is().await? {
-        ensure!(began.elapsed() < Duration::from_secs(30), "timed out after 30 s waiting for: {what}");
+        ensure!(
+            began.elapsed() < Duration::from_secs(30),
+            "timed out after 30 s waiting for: {what}"
+        );
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     println!("{what}");
@@ -96,24 +105,31 @@ async fn main() -> anyhow::Result<()> {
     for node in NODES {
         nodes.push(start(node, &nodes, dir.path()).await?);
     }
-    let gate = PersistentGate::create(dir.path().join("gate"), nodes[0].cluster_id().await?.0, "leader")?;
+    let gate =
+        PersistentGate::create(dir.path().join("gate"), nodes[0].cluster_id().await?.0, "leader")?;
     let journal = Arc::new(Mutex::new(Journal { gate, entries: Vec::new() }));
     for node in &nodes {
         tokio::spawn(lead(node.clone(), journal.clone()));
     }
     until("the journal is written", async || Ok(entries(&journal) > 0)).await?;
-    until("n4 and n5 resize pictures", async || Ok(route(&nodes[0], "resize").await? == ["n4", "n5"]))
-        .await?;
+    until("n4 and n5 resize pictures", async || {
+        Ok(route(&nodes[0], "resize").await? == ["n4", "n5"])
+    })
+    .await?;
 
     nodes[1].shutdown().await; // like a crash: no graceful leave
     nodes[2].shutdown().await;
-    until("n1 alone stores pictures", async || Ok(route(&nodes[3], "store").await? == ["n1"])).await?;
+    until("n1 alone stores pictures", async || Ok(route(&nodes[3], "store").await? == ["n1"]))
+        .await?;
     until("no majority, no leader", async || {
         Ok(nodes[0].quorum_status() == gossip::voters::QuorumStatus::Isolated)
     })
     .await?;
     let written = entries(&journal);
-    ensure!(route(&nodes[0], "resize").await? == ["n4", "n5"], "routing must continue without a majority");
+    ensure!(
+        route(&nodes[0], "resize").await? == ["n4", "n5"],
+        "routing must continue without a majority"
+    );
 
     nodes[1] = start(NODES[1], &nodes[..1], dir.path()).await?;
     tokio::spawn(lead(nodes[1].clone(), journal.clone()));

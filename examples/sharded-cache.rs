@@ -1,11 +1,12 @@
-//! A sharded cache without voters and without disks. A client reads through a pool while each cache node in turn is killed and
-//! replaced under a new name.
+//! A sharded cache without voters and without disks. A client reads through a pool while each cache
+//! node in turn is killed and replaced under a new name.
 //!
 //! ```text
 //! cargo run --example sharded-cache
 //! ```
 //!
-//! The nodes share this process, but talk only through sockets: gossip over UDP, and the cache over TCP.
+//! The nodes share this process, but talk only through sockets: gossip over UDP, and the cache over
+//! TCP.
 
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
@@ -43,7 +44,8 @@ async fn serve(listener: TcpListener) -> Result<()> {
         }
         let found = if cache.contains_key(&key) { "hit" } else { "miss" };
         let value = cache.entry(key).or_insert_with_key(|key| key.to_uppercase());
-        _ = stream.write_all(format!("{found} {value}").as_bytes()).await; // the client may have given up
+        // the client may have given up
+        _ = stream.write_all(format!("{found} {value}").as_bytes()).await;
     }
 }
 
@@ -65,7 +67,8 @@ struct Tally {
     failed: usize,
 }
 
-/// Reads one key after another. A crashed owner stays in the pool for a moment, so the client then asks the next replica.
+/// Reads one key after another. A crashed owner stays in the pool for a moment, so the client then
+/// asks the next replica.
 async fn read(pool: &Pool, tally: &mut Tally) {
     for key in keys().cycle() {
         let (members, mut attempts, mut answer) = (pool.snapshot(), 0, None);
@@ -90,13 +93,17 @@ fn keys() -> impl Iterator<Item = String> + Clone {
 
 /// Waits until the pool has all caches, and not the one that was `killed`.
 async fn complete(pool: &Pool, killed: Option<&Node>) -> Result<Snapshot> {
-    let right =
-        pool.wait_for(|now| now.len() == CACHES && killed.is_none_or(|node| now.get(node.id()).is_none()));
+    let right = pool.wait_for(|now| {
+        now.len() == CACHES && killed.is_none_or(|node| now.get(node.id()).is_none())
+    });
     Ok(timeout(Duration::from_secs(30), right).await.context("the pool is still wrong")??)
 }
 
 /// Kills and replaces each cache. Returns how many keys moved.
-async fn replace_all(pool: &Pool, caches: &mut Vec<(Node, JoinHandle<Result<()>>)>) -> Result<usize> {
+async fn replace_all(
+    pool: &Pool,
+    caches: &mut Vec<(Node, JoinHandle<Result<()>>)>,
+) -> Result<usize> {
     let mut moved_in_all = 0;
     for number in CACHES..2 * CACHES {
         sleep(BETWEEN_KILLS).await;
@@ -109,7 +116,8 @@ async fn replace_all(pool: &Pool, caches: &mut Vec<(Node, JoinHandle<Result<()>>
         let moved = keys().filter(|key| before.owner(key) != after.owner(key)).count();
         let (took, old) = (began.elapsed().as_secs_f64(), old.id());
         println!(
-            "{old} killed, {} started: the pool is right after {took:.2} s, {moved} of {KEYS} keys moved",
+            "{old} killed, {} started: the pool is right after {took:.2} s, {moved} of {KEYS} \
+             keys moved",
             new.id()
         );
         caches.push((new, server));
@@ -134,12 +142,19 @@ async fn main() -> Result<()> {
         () = read(&pool, &mut tally) => unreachable!("the keys repeat for ever"),
     };
     let Tally { requests, hits, retried, failed } = tally;
-    println!("{requests} requests: {failed} failed, {retried} went to a second replica, {hits} were hits");
-    // A replacement moves the keys of the old node, and those that the new node wins: 2 / (CACHES + 1) of all.
+    println!(
+        "{requests} requests: {failed} failed, {retried} went to a second replica, {hits} were \
+         hits"
+    );
+    // A replacement moves the keys of the old node, and those that the new node wins: 2 /
+    // (CACHES + 1) of all.
     println!(
         "{moved} keys moved in {CACHES} replacements; about {} are expected",
         2 * KEYS * CACHES / (CACHES + 1)
     );
-    ensure!(failed == 0, "only one cache is down at a time, so the second replica should have answered");
+    ensure!(
+        failed == 0,
+        "only one cache is down at a time, so the second replica should have answered"
+    );
     Ok(())
 }

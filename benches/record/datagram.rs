@@ -1,4 +1,5 @@
-//! The datagrams of a recording: 36 bytes, big-endian. A datagram is fully validated before any field is used.
+//! The datagrams of a recording: 36 bytes, big-endian. A datagram is fully validated before any
+//! field is used.
 //!
 //! ```text
 //! 0   magic "hbtr"    4   version 1    5   kind    6   zero (2)
@@ -11,8 +12,8 @@ pub(crate) const LENGTH: usize = 36;
 const MAGIC: [u8; 4] = *b"hbtr";
 const VERSION: u8 = 1;
 const CHECKED: usize = LENGTH - 4;
-/// The latest accepted send time, 104 days. Up to here an `f64` holds whole nanoseconds exactly, and the accuracy program accepts
-/// them.
+/// The latest accepted send time, 104 days. Up to here an `f64` holds whole nanoseconds exactly,
+/// and the accuracy program accepts them.
 const SENT_MAX_NS: u64 = 1 << 53;
 
 /// The kind of a datagram.
@@ -28,7 +29,8 @@ pub(crate) enum Kind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Datagram {
     pub(crate) kind: Kind,
-    /// Chosen at random when the sender starts, so that a restarted sender is not mistaken for the previous one.
+    /// Chosen at random when the sender starts, so that a restarted sender is not mistaken for the
+    /// previous one.
     pub(crate) session: u64,
     /// Counts up from 0.
     pub(crate) seq: u64,
@@ -98,8 +100,12 @@ impl Datagram {
 mod tests {
     use super::*;
 
-    const HEARTBEAT: Datagram =
-        Datagram { kind: Kind::Heartbeat, session: 0x0123_4567_89AB_CDEF, seq: 258, sent_ns: 25_800_000_001 };
+    const HEARTBEAT: Datagram = Datagram {
+        kind: Kind::Heartbeat,
+        session: 0x0123_4567_89AB_CDEF,
+        seq: 258,
+        sent_ns: 25_800_000_001,
+    };
 
     #[test]
     fn encoding_round_trips() {

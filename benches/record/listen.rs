@@ -1,8 +1,10 @@
-//! The listener. One thread only receives datagrams and reads the clock; another one interprets them.
+//! The listener. One thread only receives datagrams and reads the clock; another one interprets
+//! them.
 //!
-//! A heartbeat's arrival time is when this process receives it. The kernel can report when the network card delivered it
-//! (`SO_TIMESTAMPNS`), but that uses the wall clock, which is stepped and slewed, while everything here uses the monotonic clock.
-//! A failure detector also runs in a process, so scheduling delay is part of the input that it has to handle.
+//! A heartbeat's arrival time is when this process receives it. The kernel can report when the
+//! network card delivered it (`SO_TIMESTAMPNS`), but that uses the wall clock, which is stepped and
+//! slewed, while everything here uses the monotonic clock. A failure detector also runs in a
+//! process, so scheduling delay is part of the input that it has to handle.
 
 use super::datagram::{Datagram, Kind, LENGTH, Unreadable};
 use super::log::Log;
@@ -26,8 +28,8 @@ const TICK: Duration = Duration::from_millis(50);
 /// How often the log is flushed to the operating system.
 const FLUSH_EVERY: Duration = Duration::from_secs(1);
 
-/// The size of the receive buffer to ask the kernel for, to hold datagrams while this process does not run. The kernel may give
-/// less.
+/// The size of the receive buffer to ask the kernel for, to hold datagrams while this process does
+/// not run. The kernel may give less.
 const RECEIVE_BUFFER_BYTES: usize = 1 << 20;
 
 /// How many other senders are reported, at most.
@@ -59,7 +61,8 @@ struct Arrived {
     received_ns: u64,
 }
 
-/// Records the first sender heard on `socket`, until it finishes, `limits` are reached or `stop` is raised.
+/// Records the first sender heard on `socket`, until it finishes, `limits` are reached or `stop` is
+/// raised.
 pub(crate) fn listen(
     socket: &UdpSocket,
     limits: Limits,
@@ -113,8 +116,8 @@ fn receive(socket: &UdpSocket, over: &Stop, arrived: &SyncSender<Arrived>) -> st
     Ok(())
 }
 
-/// The error with which Windows reports a datagram longer than the buffer (`WSAEMSGSIZE`), which any host can send. Other systems
-/// truncate it, and have no error with this number.
+/// The error with which Windows reports a datagram longer than the buffer (`WSAEMSGSIZE`), which
+/// any host can send. Other systems truncate it, and have no error with this number.
 const TOO_LONG: i32 = 10040;
 
 /// Whether the socket can go on receiving after this error.
@@ -123,7 +126,8 @@ fn is_harmless(error: &std::io::Error) -> bool {
         ErrorKind::WouldBlock,
         ErrorKind::TimedOut,
         ErrorKind::Interrupted,
-        // Windows reports here that a datagram sent earlier from this socket was refused. This socket sends none.
+        // Windows reports here that a datagram sent earlier from this socket was refused. This
+        // socket sends none.
         ErrorKind::ConnectionReset,
     ];
     harmless.contains(&error.kind()) || error.raw_os_error() == Some(TOO_LONG)
@@ -152,7 +156,9 @@ impl<T: FnMut(&str)> Recorder<'_, T> {
         let mut flush_at = Instant::now() + FLUSH_EVERY;
         while !stop.is_raised() {
             match arrivals.recv_timeout(TICK) {
-                Ok(arrived) => self.handle(&arrived).context("the arrivals cannot be written to the log")?,
+                Ok(arrived) => {
+                    self.handle(&arrived).context("the arrivals cannot be written to the log")?;
+                }
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => break,
             }
@@ -164,11 +170,14 @@ impl<T: FnMut(&str)> Recorder<'_, T> {
             let (received, missing) = (self.recording.tally().received, self.recording.missing());
             counts.received.store(received, Ordering::Relaxed);
             counts.missing.store(missing, Ordering::Relaxed);
-            if received > 0 && limits.duration.is_some_and(|d| now - *first_at.get_or_insert(now) >= d) {
+            if received > 0
+                && limits.duration.is_some_and(|d| now - *first_at.get_or_insert(now) >= d)
+            {
                 break;
             }
             if self.recording.is_over()
-                && (missing == 0 || now - *over_at.get_or_insert(now) >= limits.late_arrival_timeout)
+                && (missing == 0
+                    || now - *over_at.get_or_insert(now) >= limits.late_arrival_timeout)
             {
                 break;
             }
@@ -182,7 +191,8 @@ impl<T: FnMut(&str)> Recorder<'_, T> {
             Ok(datagram) => datagram,
             Err(Unreadable::Version(version)) => {
                 (self.notify)(&format!(
-                    "{from} sends version {version}, which this program does not know: use the same release on both hosts"
+                    "{from} sends version {version}, which this program does not know: use the \
+                     same release on both hosts"
                 ));
                 return Ok(());
             }
@@ -219,8 +229,9 @@ impl<T: FnMut(&str)> Recorder<'_, T> {
     fn report_ignored(&mut self, session: u64, from: SocketAddr) {
         if self.other_senders.len() < OTHER_SENDERS_MAX && self.other_senders.insert(session) {
             (self.notify)(&format!(
-                "ignoring {from}: it is another sender, or the first one was restarted. To record it, stop this recording \
-                 (Ctrl-C) and start a new one, or listen on another port as well"
+                "ignoring {from}: it is another sender, or the first one was restarted. To record \
+                 it, stop this recording (Ctrl-C) and start a new one, or listen on another port \
+                 as well"
             ));
         }
     }
@@ -233,6 +244,9 @@ mod tests {
     #[test]
     fn foreign_datagrams_do_not_end_a_recording() {
         assert!(is_harmless(&std::io::Error::from_raw_os_error(TOO_LONG)));
-        assert!(is_harmless(&ErrorKind::TimedOut.into()) && !is_harmless(&ErrorKind::NotConnected.into()));
+        assert!(
+            is_harmless(&ErrorKind::TimedOut.into())
+                && !is_harmless(&ErrorKind::NotConnected.into())
+        );
     }
 }

@@ -1,8 +1,9 @@
 //! The write-ahead log of arrivals. With it, a crash loses at most the last second of a recording.
 //!
-//! There is one line per arrival, `seq,sent_ns,received_ns`, each time by its own host's clock. A line without `received_ns` is
-//! the sender's last heartbeat, as the sender reports it. When the recording is over, the trace is written from memory and the
-//! log is removed. After a crash, `record finish` makes the trace from the log.
+//! There is one line per arrival, `seq,sent_ns,received_ns`, each time by its own host's clock. A
+//! line without `received_ns` is the sender's last heartbeat, as the sender reports it. When the
+//! recording is over, the trace is written from memory and the log is removed. After a crash,
+//! `record finish` makes the trace from the log.
 
 use super::recording::Recording;
 use anyhow::{Context as _, bail};
@@ -25,7 +26,12 @@ impl Log {
         Ok(log)
     }
 
-    pub(crate) fn heartbeat(&mut self, seq: u64, sent_ns: u64, received_ns: u64) -> std::io::Result<()> {
+    pub(crate) fn heartbeat(
+        &mut self,
+        seq: u64,
+        sent_ns: u64,
+        received_ns: u64,
+    ) -> std::io::Result<()> {
         writeln!(self.0, "{seq},{sent_ns},{received_ns}")
     }
 
@@ -33,7 +39,8 @@ impl Log {
         writeln!(self.0, "{seq},{sent_ns},")
     }
 
-    /// Flushes to the operating system, without fsync. The data then survives a crash of this program, but not a power failure.
+    /// Flushes to the operating system, without fsync. The data then survives a crash of this
+    /// program, but not a power failure.
     pub(crate) fn flush(&mut self) -> std::io::Result<()> {
         self.0.flush()
     }
@@ -54,13 +61,15 @@ pub(crate) fn read(path: &Path) -> anyhow::Result<Recording> {
         if line == 1 {
             if whole != HEADER {
                 bail!(
-                    "{}: this is not a log of `record listen`, it does not begin with `{HEADER}`; give the .part file",
+                    "{}: this is not a log of `record listen`, it does not begin with `{HEADER}`; \
+                     give the .part file",
                     path.display()
                 );
             }
         } else if parse_line(&mut recording, whole).is_none() {
             bail!(
-                "{}: line {line}: `{whole}` is not seq,sent_ns,received_ns; delete the line to go on",
+                "{}: line {line}: `{whole}` is not seq,sent_ns,received_ns; delete the line to go \
+                 on",
                 path.display()
             );
         }
@@ -97,8 +106,12 @@ mod tests {
         log.end(7, 70).unwrap();
         log.0.write_all(b"8,80,10").unwrap();
         log.flush().unwrap();
-        let rows: Vec<_> =
-            read(&path).unwrap().rows().unwrap().map(|row| (row.sent_ns, row.received_ns)).collect();
+        let rows: Vec<_> = read(&path)
+            .unwrap()
+            .rows()
+            .unwrap()
+            .map(|row| (row.sent_ns, row.received_ns))
+            .collect();
         assert_eq!(rows, [(0, Some(1)), (10, None), (20, Some(20)), (30, None)]);
         assert!(Log::create(&path).is_err(), "a log is not overwritten");
         std::fs::remove_file(path).unwrap();

@@ -1,12 +1,13 @@
-//! Records a heartbeat trace between two hosts, on which the accuracy program can then evaluate detectors.
+//! Records a heartbeat trace between two hosts, on which the accuracy program can then evaluate
+//! detectors.
 //!
 //! Run the first command on the observer's host, and the second on the monitored host:
 //!
 //!     cargo run --release --example record -- listen 0.0.0.0:9000 --out mine.csv.gz
 //!     cargo run --release --example record -- send HOST:9000 --interval 100ms --duration 1h
 //!
-//! [`send`] and [`listen`] are the two sides. `datagram` defines their messages, `recording` computes the trace, `log` keeps the
-//! arrivals in case of a crash, and `output` writes the trace.
+//! [`send`] and [`listen`] are the two sides. `datagram` defines their messages, `recording`
+//! computes the trace, `log` keeps the arrivals in case of a crash, and `output` writes the trace.
 
 mod datagram;
 mod listen;
@@ -38,11 +39,12 @@ use std::time::Duration;
 /// How long to wait for missing heartbeats after the sender has finished.
 const LATE_ARRIVAL_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Records when heartbeats between two hosts are sent and received, as a trace for the accuracy program
+/// Records when heartbeats between two hosts are sent and received, as a trace for the accuracy
+/// program
 ///
-/// Start `listen` on the observer's host, and `send` on the monitored host. Let them run for as long as you can: one hour at
-/// 100ms shows events that happen once in ten thousand heartbeats. You can stop either side with Ctrl-C; the trace is then
-/// complete up to that moment.
+/// Start `listen` on the observer's host, and `send` on the monitored host. Let them run for as
+/// long as you can: one hour at 100ms shows events that happen once in ten thousand heartbeats. You
+/// can stop either side with Ctrl-C; the trace is then complete up to that moment.
 #[derive(Debug, Parser)]
 #[command(name = "record", after_long_help = LONG_HELP)]
 struct Arguments {
@@ -52,13 +54,19 @@ struct Arguments {
 
 const LONG_HELP: &str = "\
 What the times mean:
-  Each host uses its own monotonic clock, and the offset between the two clocks looks the same as network delay.
-  So the trace takes the smallest delay as zero. Times between arrivals are exact, but all delays, and the detection
-  times computed from them, are too short by the same unknown amount. If the clocks drift apart, the delays drift
-  too. The trace is not corrected for this, but after ten minutes or more the summary reports the size of the drift.
-  A heartbeat counts as arrived when the listening process receives it. Kernel timestamps are not used: they follow
+  Each host uses its own monotonic clock, and the offset between the two clocks looks the same as \
+                         network delay.
+  So the trace takes the smallest delay as zero. Times between arrivals are exact, but all delays, \
+                         and the detection
+  times computed from them, are too short by the same unknown amount. If the clocks drift apart, \
+                         the delays drift
+  too. The trace is not corrected for this, but after ten minutes or more the summary reports the \
+                         size of the drift.
+  A heartbeat counts as arrived when the listening process receives it. Kernel timestamps are not \
+                         used: they follow
   the wall clock, and a detector also has to wait until its process runs.
-  The send time of a lost heartbeat is unknown; lost ones are placed evenly between their neighbours.
+  The send time of a lost heartbeat is unknown; lost ones are placed evenly between their \
+                         neighbours.
 
 Example, an hour between two hosts:
   b$ cargo run --release --example record -- listen 0.0.0.0:9000 --out a-to-b.csv.gz
@@ -73,7 +81,8 @@ enum Side {
         #[arg(value_name = "HOST:PORT")]
         to: String,
 
-        /// Time between two heartbeats, from 1ms to 1h. Use the interval of the system that you want to tune
+        /// Time between two heartbeats, from 1ms to 1h. Use the interval of the system that you
+        /// want to tune
         #[arg(long, value_name = "TIME", default_value = "100ms", value_parser = interval)]
         interval: Duration,
 
@@ -82,14 +91,15 @@ enum Side {
     },
     /// Receive heartbeats and write the trace; run this on the observer's host
     Listen {
-        /// Address and port to listen on: 0.0.0.0:9000 for all IPv4 addresses of this host, [::]:9000 for IPv6
+        /// Address and port to listen on: 0.0.0.0:9000 for all IPv4 addresses of this
+        /// host, [::]:9000 for IPv6
         #[arg(value_name = "ADDR:PORT")]
         on: String,
 
         /// File to write the trace to: FILE.csv.gz, FILE.csv, or - for standard output.
         ///
-        /// While recording, arrivals are kept in FILE.part. If the program crashes, `record finish FILE.part` makes a trace of
-        /// them.
+        /// While recording, arrivals are kept in FILE.part. If the program crashes,
+        /// `record finish FILE.part` makes a trace of them.
         #[arg(long, value_name = "FILE", value_parser = Output::parse)]
         out: Output,
 
@@ -108,11 +118,17 @@ enum Side {
     },
 }
 
-/// When to stop automatically. Ctrl-C always stops, and the listener also stops when the sender has finished.
+/// When to stop automatically. Ctrl-C always stops, and the listener also stops when the sender has
+/// finished.
 #[derive(Debug, Clone, Copy, Args)]
 struct Until {
     /// Stop after N heartbeats, lost ones included
-    #[arg(long, value_name = "N", conflicts_with = "duration", value_parser = clap::value_parser!(u64).range(1..=HEARTBEATS_MAX))]
+    #[arg(
+        long,
+        value_name = "N",
+        conflicts_with = "duration",
+        value_parser = clap::value_parser!(u64).range(1..=HEARTBEATS_MAX)
+    )]
     count: Option<u64>,
 
     /// Stop this long after the first heartbeat, for example 10m or 1h
@@ -137,23 +153,29 @@ fn main() -> ExitCode {
 
 fn send_to(to: &str, interval: Duration, until: Until) -> anyhow::Result<()> {
     let address = resolve(to)?;
-    let any = if address.is_ipv4() { Ipv4Addr::UNSPECIFIED.into() } else { Ipv6Addr::UNSPECIFIED.into() };
+    let any =
+        if address.is_ipv4() { Ipv4Addr::UNSPECIFIED.into() } else { Ipv6Addr::UNSPECIFIED.into() };
     let socket = UdpSocket::bind(SocketAddr::new(any, 0)).context("cannot open a UDP socket")?;
     socket.connect(address).with_context(|| format!("{to}: cannot send there"))?;
     let stop = stop_on_signals()?;
     let sent = Arc::new(AtomicU64::new(0));
-    let plan = Plan { session: rand::random(), interval, count: until.count, duration: until.duration };
+    let plan =
+        Plan { session: rand::random(), interval, count: until.count, duration: until.duration };
     note(&format!(
         "sending a heartbeat to {address} every {}; press Ctrl-C to stop",
         humantime::format_duration(interval)
     ));
     let Outcome { count, no_listener } = {
         let shown = sent.clone();
-        let _progress = Progress::show(move || format!("{} heartbeats sent", shown.load(Ordering::Relaxed)));
+        let _progress =
+            Progress::show(move || format!("{} heartbeats sent", shown.load(Ordering::Relaxed)));
         send(&socket, plan, &stop, &sent, note)
     };
     if no_listener {
-        bail!("nothing listens on {to}: start `record listen` on that host first, and send to its port");
+        bail!(
+            "nothing listens on {to}: start `record listen` on that host first, and send to its \
+             port"
+        );
     }
     note(&format!("{count} heartbeats sent; the listener writes the trace"));
     Ok(())
@@ -163,7 +185,10 @@ fn listen_on(on: &str, out: &Output, until: Until) -> anyhow::Result<()> {
     out.check()?;
     let address = resolve(on)?;
     let socket = UdpSocket::bind(address).with_context(|| {
-        format!("{on}: cannot listen there; use an address of this host and a free port, or 0.0.0.0:9000 for all addresses")
+        format!(
+            "{on}: cannot listen there; use an address of this host and a free port, or \
+             0.0.0.0:9000 for all addresses"
+        )
     })?;
     let part = out.log_path();
     let mut log = Log::create(&part).with_context(|| match part.exists() {
@@ -175,11 +200,15 @@ fn listen_on(on: &str, out: &Output, until: Until) -> anyhow::Result<()> {
     })?;
     let stop = stop_on_signals()?;
     let counts = Arc::new(Counts::default());
-    let limits =
-        Limits { count: until.count, duration: until.duration, late_arrival_timeout: LATE_ARRIVAL_TIMEOUT };
+    let limits = Limits {
+        count: until.count,
+        duration: until.duration,
+        late_arrival_timeout: LATE_ARRIVAL_TIMEOUT,
+    };
     let port = socket.local_addr()?.port();
     note(&format!(
-        "listening on {on}; press Ctrl-C to stop. On the other host, run:\n  cargo run --release --example record -- send THIS_HOST:{port}"
+        "listening on {on}; press Ctrl-C to stop. On the other host, run:\n  cargo run --release \
+         --example record -- send THIS_HOST:{port}"
     ));
     let recorded = {
         let shown = counts.clone();
@@ -190,14 +219,19 @@ fn listen_on(on: &str, out: &Output, until: Until) -> anyhow::Result<()> {
         });
         listen(&socket, limits, &mut log, &stop, &counts, note)
     };
-    let kept =
-        || format!("the arrivals so far are in {}; `record finish` makes a trace of them", part.display());
+    let kept = || {
+        format!(
+            "the arrivals so far are in {}; `record finish` makes a trace of them",
+            part.display()
+        )
+    };
     log.flush().with_context(kept)?;
     let recording = recorded.with_context(kept)?;
     if recording.tally().received == 0 {
         std::fs::remove_file(&part)?;
         bail!(
-            "no heartbeat arrived on {on}; check the sender's HOST:PORT, and that no firewall drops UDP to port {port}"
+            "no heartbeat arrived on {on}; check the sender's HOST:PORT, and that no firewall \
+             drops UDP to port {port}"
         );
     }
     write(&recording, out, &part)
@@ -211,7 +245,8 @@ fn finish(part: &Path, out: Option<Output>) -> anyhow::Result<()> {
             let text = text.with_context(|| {
                 format!("{}: not a .part file; name the trace with --out", part.display())
             })?;
-            Output::parse(text).map_err(|why| anyhow::anyhow!("{text}: {why}; name the trace with --out"))?
+            Output::parse(text)
+                .map_err(|why| anyhow::anyhow!("{text}: {why}; name the trace with --out"))?
         }
     };
     let recording = log::read(part)?;
@@ -229,13 +264,15 @@ fn write(recording: &Recording, out: &Output, part: &Path) -> anyhow::Result<()>
             part.display()
         )
     })?;
-    std::fs::remove_file(part)
-        .with_context(|| format!("the trace is written, but {} could not be removed", part.display()))?;
+    std::fs::remove_file(part).with_context(|| {
+        format!("the trace is written, but {} could not be removed", part.display())
+    })?;
     note(&Summary { recording, output: out }.to_string());
     Ok(())
 }
 
-/// Returns a flag that the first Ctrl-C (or SIGTERM, or SIGHUP) raises. A second signal exits immediately.
+/// Returns a flag that the first Ctrl-C (or SIGTERM, or SIGHUP) raises. A second signal exits
+/// immediately.
 fn stop_on_signals() -> anyhow::Result<Arc<Stop>> {
     let stop = Arc::new(Stop::default());
     let raised = stop.clone();
@@ -255,7 +292,8 @@ fn resolve(text: &str) -> anyhow::Result<SocketAddr> {
             format!("{host}: no address could be found for it")
         }
         _ => format!(
-            "{text}: the port is missing; write it as 192.0.2.7:9000, [2001:db8::7]:9000 or name:9000"
+            "{text}: the port is missing; write it as 192.0.2.7:9000, [2001:db8::7]:9000 or \
+             name:9000"
         ),
     })?;
     addresses.next().with_context(|| format!("{text}: the name has no address"))
@@ -263,16 +301,24 @@ fn resolve(text: &str) -> anyhow::Result<SocketAddr> {
 
 fn duration(text: &str) -> Result<Duration, String> {
     match humantime::parse_duration(text) {
-        Ok(duration) if duration.is_zero() => Err("it must be longer than zero, such as 10m".into()),
+        Ok(duration) if duration.is_zero() => {
+            Err("it must be longer than zero, such as 10m".into())
+        }
         Ok(duration) => Ok(duration),
-        Err(error) => Err(format!("{error}; write a number with its unit, such as 100ms, 10m or 1h")),
+        Err(error) => {
+            Err(format!("{error}; write a number with its unit, such as 100ms, 10m or 1h"))
+        }
     }
 }
 
 fn interval(text: &str) -> Result<Duration, String> {
     let interval = duration(text)?;
     let range = Duration::from_millis(1)..=Duration::from_secs(3_600);
-    if range.contains(&interval) { Ok(interval) } else { Err("an interval is from 1ms to 1h".into()) }
+    if range.contains(&interval) {
+        Ok(interval)
+    } else {
+        Err("an interval is from 1ms to 1h".into())
+    }
 }
 
 #[cfg(test)]
@@ -287,7 +333,8 @@ mod tests {
 
     #[test]
     fn errors_for_bad_values_suggest_valid_ones() {
-        let refusal = |arguments: &[&str]| Arguments::try_parse_from(arguments).unwrap_err().to_string();
+        let refusal =
+            |arguments: &[&str]| Arguments::try_parse_from(arguments).unwrap_err().to_string();
         let cases: [(&[&str], &str); 5] = [
             (&["record", "send", "h:1", "--interval", "100"], "such as 100ms, 10m or 1h"),
             (&["record", "send", "h:1", "--interval", "1us"], "from 1ms to 1h"),

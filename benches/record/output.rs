@@ -1,4 +1,5 @@
-//! Writes the finished trace, compressed, plain or to standard output, in the accuracy program's format: `seq,send_ns,recv_ns`.
+//! Writes the finished trace, compressed, plain or to standard output, in the accuracy program's
+//! format: `seq,send_ns,recv_ns`.
 
 use super::recording::Recording;
 use anyhow::{Context as _, bail};
@@ -30,7 +31,9 @@ impl Output {
     /// The log that holds the arrivals while recording.
     pub(crate) fn log_path(&self) -> PathBuf {
         match self {
-            Self::Stdout => std::env::temp_dir().join(format!("record-{}.part", std::process::id())),
+            Self::Stdout => {
+                std::env::temp_dir().join(format!("record-{}.part", std::process::id()))
+            }
             Self::File { path, .. } => with_suffix(path, ".part"),
         }
     }
@@ -39,7 +42,10 @@ impl Output {
     pub(crate) fn check(&self) -> anyhow::Result<()> {
         match self {
             Self::File { path, .. } if path.exists() => {
-                bail!("{}: it exists already; choose another name, or remove it first", path.display())
+                bail!(
+                    "{}: it exists already; choose another name, or remove it first",
+                    path.display()
+                )
             }
             _ => Ok(()),
         }
@@ -107,9 +113,15 @@ mod tests {
         recording.heartbeat(0, 0, 5);
         recording.heartbeat(2, 20, 27);
         output.write(&recording).unwrap();
-        assert_eq!(std::fs::read_to_string(&path).unwrap(), "seq,send_ns,recv_ns\n0,0,0\n1,10,\n2,20,22\n");
+        assert_eq!(
+            std::fs::read_to_string(&path).unwrap(),
+            "seq,send_ns,recv_ns\n0,0,0\n1,10,\n2,20,22\n"
+        );
         let refused = output.write(&recording).unwrap_err().to_string();
-        assert!(refused.ends_with("it exists already; choose another name, or remove it first"), "{refused}");
+        assert!(
+            refused.ends_with("it exists already; choose another name, or remove it first"),
+            "{refused}"
+        );
         std::fs::remove_file(path).unwrap();
     }
 }

@@ -1,5 +1,5 @@
-//! Shows the progress in one line on the terminal, from a thread of its own, so that a slow terminal does not delay the
-//! measurement.
+//! Shows the progress in one line on the terminal, from a thread of its own, so that a slow
+//! terminal does not delay the measurement.
 
 use crate::stop::Stop;
 use std::io::{IsTerminal as _, Write as _};

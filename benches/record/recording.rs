@@ -1,8 +1,9 @@
 //! Collects heartbeats in any order and makes a trace of them, without sockets, clocks or files.
 //!
-//! The two hosts' clocks have different origins, and the difference cannot be measured from one-way traffic. So the trace shifts
-//! the listener's clock by the constant that makes the smallest delay zero. Times between arrivals keep their length, and delays
-//! are relative to the smallest one. If the clocks drift apart, the delays show it ([`Recording::floor_drift_ns`]).
+//! The two hosts' clocks have different origins, and the difference cannot be measured from one-way
+//! traffic. So the trace shifts the listener's clock by the constant that makes the smallest delay
+//! zero. Times between arrivals keep their length, and delays are relative to the smallest one. If
+//! the clocks drift apart, the delays show it ([`Recording::floor_drift_ns`]).
 
 /// The most heartbeats in one recording: eleven days at ten a second, 240 MB in memory.
 pub(crate) const HEARTBEATS_MAX: u64 = 10_000_000;
@@ -58,8 +59,8 @@ pub(crate) struct Row {
     pub(crate) received_ns: Option<u64>,
 }
 
-/// The send times contradict the sequence numbers: this heartbeat was not sent later than the ones before it. Our sender never
-/// does that.
+/// The send times contradict the sequence numbers: this heartbeat was not sent later than the ones
+/// before it. Our sender never does that.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("heartbeat {seq} was not sent after those before it")]
 pub(crate) struct InconsistentSendTime {
@@ -72,8 +73,8 @@ impl Recording {
         Self { limit, ..Self::default() }
     }
 
-    /// Adds a heartbeat, and returns whether it was recorded. It ignores duplicates, heartbeats beyond the limit, and those sent
-    /// before the first one that was received.
+    /// Adds a heartbeat, and returns whether it was recorded. It ignores duplicates, heartbeats
+    /// beyond the limit, and those sent before the first one that was received.
     pub(crate) fn heartbeat(&mut self, seq: u64, sent_ns: u64, received_ns: u64) -> bool {
         let first_seq = *self.first_seq.get_or_insert(seq);
         let Some(index) = seq.checked_sub(first_seq) else {
@@ -98,7 +99,8 @@ impl Recording {
         true
     }
 
-    /// Records the sender's message that heartbeat `seq` was its last. Returns false for a duplicate.
+    /// Records the sender's message that heartbeat `seq` was its last. Returns false for a
+    /// duplicate.
     pub(crate) fn end(&mut self, seq: u64, sent_ns: u64) -> bool {
         // Without a first heartbeat, there is no recording to end.
         let Some(index) = self.first_seq.and_then(|first| seq.checked_sub(first)) else {
@@ -138,14 +140,17 @@ impl Recording {
         self.ended || self.len() == self.limit()
     }
 
-    /// The lines of the trace in the order of sending, or an error if the send times contradict that order.
+    /// The lines of the trace in the order of sending, or an error if the send times contradict
+    /// that order.
     ///
-    /// The send time of a lost heartbeat is unknown. Lost ones are placed evenly between their neighbours.
+    /// The send time of a lost heartbeat is unknown. Lost ones are placed evenly between their
+    /// neighbours.
     pub(crate) fn rows(&self) -> Result<impl Iterator<Item = Row>, InconsistentSendTime> {
         let mut before: Option<Sent> = None;
         for (sent, _) in self.known() {
             // Each lost heartbeat in between needs at least a nanosecond.
-            if before.is_some_and(|b| sent.sent_ns < b.sent_ns.saturating_add(sent.index - b.index)) {
+            if before.is_some_and(|b| sent.sent_ns < b.sent_ns.saturating_add(sent.index - b.index))
+            {
                 return Err(InconsistentSendTime { seq: sent.index });
             }
             before = Some(sent);
@@ -155,25 +160,34 @@ impl Recording {
         let rows = self.known().flat_map(move |(sent, delay_ns)| {
             let from = before.replace(sent).unwrap_or(sent);
             let lost = (from.index + 1..sent.index).map(move |index| {
-                let share = u128::from(sent.sent_ns - from.sent_ns) * u128::from(index - from.index)
+                let share = u128::from(sent.sent_ns - from.sent_ns)
+                    * u128::from(index - from.index)
                     / u128::from(sent.index - from.index);
                 // A part of the difference of two u64 fits into a u64.
-                Row { seq: index, sent_ns: from.sent_ns + share as u64 - base_ns, received_ns: None }
+                Row {
+                    seq: index,
+                    sent_ns: from.sent_ns + share as u64 - base_ns,
+                    received_ns: None,
+                }
             });
             let sent_ns = sent.sent_ns - base_ns;
-            let received_ns = delay_ns.map(|delay_ns| sent_ns.saturating_add_signed(delay_ns - floor_ns));
+            let received_ns =
+                delay_ns.map(|delay_ns| sent_ns.saturating_add_signed(delay_ns - floor_ns));
             lost.chain(std::iter::once(Row { seq: sent.index, sent_ns, received_ns }))
         });
         let len = self.len();
         Ok(rows.take_while(move |row| row.seq < len))
     }
 
-    /// How much the smallest delay grew from the first minute to the last, and how far apart these minutes are. If it changed,
-    /// the clocks drift or the path has changed. `None` for a recording of less than ten minutes.
+    /// How much the smallest delay grew from the first minute to the last, and how far apart these
+    /// minutes are. If it changed, the clocks drift or the path has changed. `None` for a recording
+    /// of less than ten minutes.
     pub(crate) fn floor_drift_ns(&self) -> Option<(i64, u64)> {
-        let received = || self.known().filter_map(|(sent, delay_ns)| Some((sent.sent_ns, delay_ns?)));
+        let received =
+            || self.known().filter_map(|(sent, delay_ns)| Some((sent.sent_ns, delay_ns?)));
         let (first, last) = (received().next()?.0, received().last()?.0);
-        let apart_ns = (last - first).checked_sub(FLOOR_NS).filter(|&apart_ns| apart_ns >= 9 * FLOOR_NS)?;
+        let apart_ns =
+            (last - first).checked_sub(FLOOR_NS).filter(|&apart_ns| apart_ns >= 9 * FLOOR_NS)?;
         let floor = |from: u64| {
             received()
                 .filter(|(sent, _)| (from..=from + FLOOR_NS).contains(sent))
@@ -188,12 +202,14 @@ impl Recording {
         self.known().next().map_or(0, |(sent, _)| sent.sent_ns)
     }
 
-    /// The smallest difference between the listener's clock at arrival and the sender's at departure.
+    /// The smallest difference between the listener's clock at arrival and the sender's at
+    /// departure.
     fn floor_ns(&self) -> Option<i64> {
         self.known().filter_map(|(_, delay_ns)| delay_ns).min()
     }
 
-    /// All heartbeats with a known send time. Those that arrived come with the difference between the two clocks' readings.
+    /// All heartbeats with a known send time. Those that arrived come with the difference between
+    /// the two clocks' readings.
     fn known(&self) -> impl Iterator<Item = (Sent, Option<i64>)> {
         let heard = (0..).zip(&self.heard).filter_map(|(index, heard)| {
             let Received { sent_ns, received_ns } = (*heard)?;
@@ -212,7 +228,8 @@ mod tests {
 
     const MS: u64 = 1_000_000;
 
-    /// Records heartbeats 10 ms apart, given as (number, delay in ms). The listener's clock is one second ahead.
+    /// Records heartbeats 10 ms apart, given as (number, delay in ms). The listener's clock is one
+    /// second ahead.
     fn recording(limit: Option<u64>, arrivals: &[(u64, u64)]) -> Recording {
         let mut recording = Recording::with_limit(limit);
         for &(seq, delay_ms) in arrivals {
@@ -243,7 +260,8 @@ mod tests {
     #[test]
     fn lost_heartbeats_are_interpolated_and_reordered_ones_sorted() {
         let recording = recording(None, &[(5, 0), (9, 0), (7, 35), (9, 50)]);
-        let expected = [(0, 0, Some(0)), (1, 10, None), (2, 20, Some(55)), (3, 30, None), (4, 40, Some(40))];
+        let expected =
+            [(0, 0, Some(0)), (1, 10, None), (2, 20, Some(55)), (3, 30, None), (4, 40, Some(40))];
         assert_eq!(rows(&recording), expected);
         assert_eq!(recording.tally(), Tally { received: 3, duplicates: 1, reordered: 1 });
         assert_eq!((recording.len(), recording.missing()), (5, 2));
@@ -299,14 +317,17 @@ mod tests {
     #[test]
     fn drift_shows_in_the_floor_of_the_delay() {
         let mut recording = Recording::with_limit(None);
-        // One heartbeat a second for half an hour. The listener's clock gains 20 ppm, and two of three heartbeats are late, by 5
-        // and 10 ms.
+        // One heartbeat a second for half an hour. The listener's clock gains 20 ppm, and two of
+        // three heartbeats are late, by 5 and 10 ms.
         for seq in 0..1_800 {
             let sent_ns = seq * 1_000 * MS;
             recording.heartbeat(seq, sent_ns, sent_ns + sent_ns / 50_000 + 5 * MS * (seq % 3));
         }
         let (drift_ns, apart_ns) = recording.floor_drift_ns().unwrap();
-        assert!((drift_ns as f64 / apart_ns as f64 / 20e-6 - 1.0).abs() < 0.01, "{drift_ns} in {apart_ns}");
+        assert!(
+            (drift_ns as f64 / apart_ns as f64 / 20e-6 - 1.0).abs() < 0.01,
+            "{drift_ns} in {apart_ns}"
+        );
         assert_eq!(self::recording(None, &[(0, 0), (1, 0)]).floor_drift_ns(), None);
     }
 }

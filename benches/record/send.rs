@@ -30,10 +30,12 @@ pub(crate) struct Outcome {
     pub(crate) no_listener: bool,
 }
 
-/// Sends heartbeats on the connected `socket` until the plan is complete or `stop` is raised. Keeps `sent` up to date.
+/// Sends heartbeats on the connected `socket` until the plan is complete or `stop` is raised. Keeps
+/// `sent` up to date.
 ///
-/// If this process does not run when a heartbeat is due, the heartbeat leaves as soon as possible, and the next ones follow at
-/// the usual interval from then on. Missed heartbeats are not sent later.
+/// If this process does not run when a heartbeat is due, the heartbeat leaves as soon as possible,
+/// and the next ones follow at the usual interval from then on. Missed heartbeats are not sent
+/// later.
 pub(crate) fn send(
     socket: &UdpSocket,
     plan: Plan,
@@ -51,8 +53,8 @@ pub(crate) fn send(
             break;
         }
         // Send times increase strictly, even if the clock is coarse. A `u64` holds 584 years.
-        let sent_ns =
-            ((now - start).as_nanos() as u64).max(last.map_or(0, |last: Datagram| last.sent_ns + 1));
+        let sent_ns = ((now - start).as_nanos() as u64)
+            .max(last.map_or(0, |last: Datagram| last.sent_ns + 1));
         let heartbeat = Datagram { kind: Kind::Heartbeat, session: plan.session, seq, sent_ns };
         let result = send_with_retry(socket, heartbeat);
         // The refusal of a heartbeat is reported by the next send.
@@ -63,7 +65,9 @@ pub(crate) fn send(
             && reported.insert(error.kind().to_string())
         {
             let advice = match error.kind() {
-                ErrorKind::ConnectionRefused => "no listener there; start `record listen` on that host",
+                ErrorKind::ConnectionRefused => {
+                    "no listener there; start `record listen` on that host"
+                }
                 _ => "this heartbeat counts as lost, sending continues",
             };
             notify(&format!("heartbeat {seq}: {error}: {advice}"));
@@ -95,8 +99,15 @@ struct Refusals {
 impl Refusals {
     const QUIET_MAX: Duration = Duration::from_secs(3);
 
-    /// Records the result of a send, which reports on an earlier datagram: a `heartbeat`, or an end marker.
-    fn note(&mut self, now: Instant, interval: Duration, answer: &std::io::Result<()>, heartbeat: bool) {
+    /// Records the result of a send, which reports on an earlier datagram: a `heartbeat`, or an end
+    /// marker.
+    fn note(
+        &mut self,
+        now: Instant,
+        interval: Duration,
+        answer: &std::io::Result<()>,
+        heartbeat: bool,
+    ) {
         let quiet_max = Self::QUIET_MAX.max(2 * interval);
         self.no_listener &= now - self.last <= quiet_max;
         if matches!(answer, Err(error) if error.kind() == ErrorKind::ConnectionRefused) {
@@ -106,13 +117,15 @@ impl Refusals {
     }
 }
 
-/// Sends the datagram. If an earlier one was refused, the kernel reports that instead of sending this one, so this retries once:
-/// otherwise the refusal would cost a second heartbeat.
+/// Sends the datagram. If an earlier one was refused, the kernel reports that instead of sending
+/// this one, so this retries once: otherwise the refusal would cost a second heartbeat.
 fn send_with_retry(socket: &UdpSocket, datagram: Datagram) -> std::io::Result<()> {
     let bytes = datagram.encode();
     let first = socket.send(&bytes);
     match first {
-        Err(error) if error.kind() == ErrorKind::ConnectionRefused => socket.send(&bytes).and(Err(error)),
+        Err(error) if error.kind() == ErrorKind::ConnectionRefused => {
+            socket.send(&bytes).and(Err(error))
+        }
         other => other.map(drop),
     }
 }

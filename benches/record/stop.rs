@@ -28,7 +28,8 @@ impl Stop {
             if left.is_zero() {
                 break;
             }
-            raised = self.changed.wait_timeout(raised, left).unwrap_or_else(PoisonError::into_inner).0;
+            raised =
+                self.changed.wait_timeout(raised, left).unwrap_or_else(PoisonError::into_inner).0;
         }
         *raised
     }

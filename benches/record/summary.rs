@@ -19,7 +19,11 @@ impl fmt::Display for Summary<'_> {
         let (recording, tally) = (self.recording, self.recording.tally());
         let (heartbeats, lost) = (recording.len(), recording.missing());
         let percent = 100.0 * lost as f64 / heartbeats.max(1) as f64;
-        writeln!(f, "{heartbeats} heartbeats: {} received, {lost} lost ({percent:.2} %)", tally.received)?;
+        writeln!(
+            f,
+            "{heartbeats} heartbeats: {} received, {lost} lost ({percent:.2} %)",
+            tally.received
+        )?;
         if tally.reordered + tally.duplicates > 0 {
             writeln!(
                 f,
@@ -29,18 +33,20 @@ impl fmt::Display for Summary<'_> {
         }
         write!(f, "delays are relative: the smallest one counts as zero")?;
         if let Some((drift_ns, apart_ns)) = recording.floor_drift_ns() {
-            let (drift_ms, parts) = (drift_ns as f64 / 1e6, drift_ns as f64 / apart_ns as f64 * 1e6);
+            let (drift_ms, parts) =
+                (drift_ns as f64 / 1e6, drift_ns as f64 / apart_ns as f64 * 1e6);
             let apart = humantime::format_duration(Duration::from_secs(apart_ns / 1_000_000_000));
             write!(
                 f,
-                "\nthe smallest delay changed by {drift_ms:+.3} ms within {apart}: the clocks drift \
-                 by {parts:+.1} ppm, or the network path has changed"
+                "\nthe smallest delay changed by {drift_ms:+.3} ms within {apart}: the clocks \
+                 drift by {parts:+.1} ppm, or the network path has changed"
             )?;
         }
         if tally.received < ARRIVALS_MIN {
             write!(
                 f,
-                "\nthe accuracy program needs at least {ARRIVALS_MIN} received heartbeats: record for longer"
+                "\nthe accuracy program needs at least {ARRIVALS_MIN} received heartbeats: record \
+                 for longer"
             )?;
         }
         match self.output {
@@ -48,7 +54,8 @@ impl fmt::Display for Summary<'_> {
             Output::File { path, .. } => {
                 write!(
                     f,
-                    "\nto compare detectors on this trace:\n  cargo run --release -p benches --bin accuracy -- --trace {}",
+                    "\nto compare detectors on this trace:\n  cargo run --release -p benches \
+                     --bin accuracy -- --trace {}",
                     path.display()
                 )
             }

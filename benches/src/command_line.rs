@@ -1,4 +1,5 @@
-//! Shared by programs that write a report: the command line, to show in the report, and the exit status.
+//! Shared by programs that write a report: the command line, to show in the report, and the exit
+//! status.
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -22,7 +23,9 @@ pub fn command_line(program: &str, arguments: impl Iterator<Item = String>) -> S
         text.push_str(if place == 0 { " -- " } else { " " });
         let path = Path::new(&argument);
         match path.file_name() {
-            Some(name) if path.is_absolute() => text.push_str(&format!("…/{}", name.to_string_lossy())),
+            Some(name) if path.is_absolute() => {
+                text.push_str(&format!("…/{}", name.to_string_lossy()));
+            }
             _ => text.push_str(&argument),
         }
     }
@@ -37,6 +40,9 @@ mod tests {
     fn the_command_line_is_shown_without_machine_paths() {
         let arguments = ["--trace", "/home/me/a.csv", "--seed", "2"].map(String::from);
         let shown = command_line("accuracy", arguments.into_iter());
-        assert_eq!(shown, "cargo run --release -p benches --bin accuracy -- --trace …/a.csv --seed 2");
+        assert_eq!(
+            shown,
+            "cargo run --release -p benches --bin accuracy -- --trace …/a.csv --seed 2"
+        );
     }
 }

@@ -1,12 +1,16 @@
-//! Programs that measure this project: a folder for each thing that is measured, and beside them what they share.
+//! Programs that measure this project: a folder for each thing that is measured, and beside them
+//! what they share.
 //!
-//! - [`accuracy`]: how often failure detectors are wrong, and how soon they notice a crash, on recorded heartbeats.
-//! - `adversity`: what real processes report about each other while they and their network are being broken (Linux only, as it
-//!   reads `/proc`).
-//! - [`scale`]: what a node costs, and how fast updates spread, in simulated clusters of many nodes.
+//! - [`accuracy`]: how often failure detectors are wrong, and how soon they notice a crash, on
+//!   recorded heartbeats.
+//! - `adversity`: what real processes report about each other while they and their network are
+//!   being broken (Linux only, as it reads `/proc`).
+//! - [`scale`]: what a node costs, and how fast updates spread, in simulated clusters of many
+//!   nodes.
 //! - [`cost`]: the CPU time and the throughput of real nodes, compared with a bare loop.
 //!
-//! The programs stand in the same folders: `main.rs`, and in `cost` two files with the programs' names.
+//! The programs stand in the same folders: `main.rs`, and in `cost` two files with the programs'
+//! names.
 
 pub mod accuracy;
 #[cfg(target_os = "linux")]

@@ -3,7 +3,8 @@
 /// Separates thousands: 10,000.
 pub(crate) fn grouped(number: usize) -> String {
     let digits = number.to_string();
-    let groups = digits.as_bytes().rchunks(3).rev().filter_map(|group| std::str::from_utf8(group).ok());
+    let groups =
+        digits.as_bytes().rchunks(3).rev().filter_map(|group| std::str::from_utf8(group).ok());
     groups.collect::<Vec<_>>().join(",")
 }
 
@@ -51,11 +52,15 @@ mod tests {
 
     #[test]
     fn numbers_are_written_for_people() {
-        for (value, text) in [(0.0, "0"), (3.217, "3.22"), (68.81, "68.8"), (1538.4, "1538"), (2e7, "2.00e7")]
+        for (value, text) in
+            [(0.0, "0"), (3.217, "3.22"), (68.81, "68.8"), (1538.4, "1538"), (2e7, "2.00e7")]
         {
             assert_eq!(short(value), text);
         }
-        assert_eq!((rate(1e-3), rate(4.25e-4), rate(0.0)), ("1e-3".into(), "4.2e-4".into(), "0".into()));
+        assert_eq!(
+            (rate(1e-3), rate(4.25e-4), rate(0.0)),
+            ("1e-3".into(), "4.2e-4".into(), "0".into())
+        );
         let times = [0.055, 2.5, 600.0, 7_200.0, 864_000.0].map(seconds);
         assert_eq!(times, ["55.0 ms", "2.50 s", "10.0 min", "2.00 h", "10.0 days"]);
     }

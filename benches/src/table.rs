@@ -1,7 +1,10 @@
 //! CSV tables for other programs.
 
 /// A table as CSV: a row of names, then the others. Cells are quoted where their text needs it.
-#[allow(clippy::expect_used, reason = "memory takes whatever is written, and all rows are of one length")]
+#[allow(
+    clippy::expect_used,
+    reason = "memory takes whatever is written, and all rows are of one length"
+)]
 pub(crate) fn table<const N: usize>(
     names: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
@@ -20,7 +23,10 @@ mod tests {
 
     #[test]
     fn text_cannot_break_a_row() {
-        let text = table(["x", "y"], [["plain".into(), "a, \"b\"\nc".into()], [String::new(), "φ".into()]]);
+        let text = table(
+            ["x", "y"],
+            [["plain".into(), "a, \"b\"\nc".into()], [String::new(), "φ".into()]],
+        );
         assert_eq!(str::from_utf8(&text).unwrap(), "x,y\nplain,\"a, \"\"b\"\"\nc\"\n,φ\n");
     }
 }

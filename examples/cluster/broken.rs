@@ -39,8 +39,8 @@ impl Broken {
         }
     }
 
-    /// Cuts the first half of the nodes, and one more, off from the rest. Restores these links if all are cut. Returns whether they are
-    /// cut now.
+    /// Cuts the first half of the nodes, and one more, off from the rest. Restores these links if
+    /// all are cut. Returns whether they are cut now.
     pub(crate) fn toggle_sides(&mut self, nodes: &mut Nodes) -> bool {
         let (count, half) = (nodes.len(), nodes.len() / 2 + 1);
         let across: Vec<_> = (0..half).flat_map(|a| (half..count).map(move |b| (a, b))).collect();

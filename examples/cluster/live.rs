@@ -55,7 +55,10 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
         live.model.keep_latest_facts();
         let key = match keys.try_recv() {
             // In raw mode, the terminal delivers Ctrl-C as an ordinary key.
-            Ok(key) if key.code == KeyCode::Char('c') && key.modifiers.contains(KeyModifiers::CONTROL) => {
+            Ok(key)
+                if key.code == KeyCode::Char('c')
+                    && key.modifiers.contains(KeyModifiers::CONTROL) =>
+            {
                 return Err(Interrupted.into());
             }
             Ok(key) if matches!(key.code, KeyCode::Char('q') | KeyCode::Esc) => return Ok(()),
@@ -75,7 +78,8 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
         }
         if key.is_some() || look.is_multiple_of(REDRAW_EVERY) {
             let states = (0..live.nodes.len()).map(|index| live.nodes.state(index)).collect();
-            let table = Table { plan: live.nodes.plan(), states, model: live.model, shown: &live.shown };
+            let table =
+                Table { plan: live.nodes.plan(), states, model: live.model, shown: &live.shown };
             screen.draw(&table)?;
         }
     }
@@ -114,7 +118,11 @@ impl Live<'_> {
             KeyCode::Down | KeyCode::Tab => self.choose((chosen + 1) % count),
             KeyCode::Char(digit @ '1'..='9') => {
                 let index = digit as usize - '1' as usize;
-                if index < count { self.choose(index) } else { format!("there are only {count} nodes") }
+                if index < count {
+                    self.choose(index)
+                } else {
+                    format!("there are only {count} nodes")
+                }
             }
             KeyCode::Char('k') => {
                 self.nodes.kill(chosen)?;

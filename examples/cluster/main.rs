@@ -29,40 +29,54 @@ use fleet::interrupt;
 use model::Model;
 use nodes::{Nodes, Plan, TimeIsOver};
 
-/// Starts a cluster of node processes on this machine, shows which node suspects which, and lets you kill, pause and disconnect
-/// nodes
+/// Starts a cluster of node processes on this machine, shows which node suspects which, and lets
+/// you kill, pause and disconnect nodes
 ///
 /// Without a terminal, prints events line by line until interrupted. All node processes exit with
 /// this one, however it exits.
 ///
-/// Exit status: 0, also with the key q; 1 after an error or if a check of the tour failed; 130 if interrupted, also by Ctrl-C.
+/// Exit status: 0, also with the key q; 1 after an error or if a check of the tour failed; 130 if
+/// interrupted, also by Ctrl-C.
 #[derive(Debug, Parser)]
 #[command(name = "cluster", version, args_conflicts_with_subcommands = true)]
 struct Args {
-    /// Number of nodes to start, 2 to 40. Up to 5 nodes, all of them vote; in a larger cluster, the first 3 do
+    /// Number of nodes to start, 2 to 40. Up to 5 nodes, all of them vote; in a larger cluster, the
+    /// first 3 do
     #[arg(short, long, default_value_t = 5, value_parser = clap::value_parser!(u16).range(2..=40))]
     nodes: u16,
-    /// Time between two heartbeats of a node, in milliseconds. Shorter intervals detect crashes sooner and cost more traffic
-    #[arg(long, value_name = "MS", default_value_t = 100, value_parser = clap::value_parser!(u64).range(10..=60_000))]
+    /// Time between two heartbeats of a node, in milliseconds. Shorter intervals detect crashes
+    /// sooner and cost more traffic
+    #[arg(
+        long,
+        value_name = "MS",
+        default_value_t = 100,
+        value_parser = clap::value_parser!(u64).range(10..=60_000)
+    )]
     interval_ms: u64,
-    /// Suspicion level φ at which a node suspects another. Each step up by 1 makes false suspicions ten times rarer and detection
-    /// slower
+    /// Suspicion level φ at which a node suspects another. Each step up by 1 makes false suspicions
+    /// ten times rarer and detection slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
-    /// Run a scripted demonstration that checks itself: crash, restart, pause, partition, leases, packet loss, and a node that
-    /// leaves. Needs at least 5 nodes
+    /// Run a scripted demonstration that checks itself: crash, restart, pause, partition, leases,
+    /// packet loss, and a node that leaves. Needs at least 5 nodes
     #[arg(long)]
     tour: bool,
     /// Show the cluster in a browser, with buttons that inject faults, on this port of 127.0.0.1 or
     /// on a free one
-    #[arg(long, value_name = "PORT", num_args = 0..=1, require_equals = true, default_missing_value = "0")]
+    #[arg(
+        long,
+        value_name = "PORT",
+        num_args = 0..=1,
+        require_equals = true,
+        default_missing_value = "0"
+    )]
     #[arg(conflicts_with_all = ["tour", "plain"])]
     page: Option<u16>,
     /// Print events line by line instead of the table, even on a terminal
     #[arg(long)]
     plain: bool,
-    /// Stop after this many seconds. By default the cluster runs until you quit; the tour ends by itself, and fails if it is
-    /// stopped before
+    /// Stop after this many seconds. By default the cluster runs until you quit; the tour ends by
+    /// itself, and fails if it is stopped before
     #[arg(long, value_name = "SECONDS")]
     seconds: Option<u64>,
     #[command(subcommand)]
@@ -94,7 +108,8 @@ fn main() -> ExitCode {
 fn show(args: &Args) -> anyhow::Result<bool> {
     if args.tour && args.nodes < 5 {
         anyhow::bail!(
-            "the tour needs at least 5 nodes, to split them into a majority and a minority: leave out --nodes, or raise it"
+            "the tour needs at least 5 nodes, to split them into a majority and a minority: leave \
+             out --nodes, or raise it"
         );
     }
     interrupt::listen()?;

@@ -132,9 +132,11 @@ impl Model {
                     let text = describe(&report, &line)?;
                     (What::Reported(report), node, text)
                 }
-                Err(error) => {
-                    (What::Complained, None, format!("printed a line that is not an event ({error}): {line}"))
-                }
+                Err(error) => (
+                    What::Complained,
+                    None,
+                    format!("printed a line that is not an event ({error}): {line}"),
+                ),
             },
             Printed::Complaint(line) => (What::Complained, None, line),
             Printed::End => {
@@ -152,8 +154,12 @@ impl Model {
             Report::Suspected { node, phi, .. } => {
                 (node, Some(Held { opinion: Opinion::Suspect, phi: *phi }))
             }
-            Report::Trusted { node, phi, .. } => (node, Some(Held { opinion: Opinion::Trust, phi: *phi })),
-            Report::Unsure { node, phi, .. } => (node, Some(Held { opinion: Opinion::Unsure, phi: *phi })),
+            Report::Trusted { node, phi, .. } => {
+                (node, Some(Held { opinion: Opinion::Trust, phi: *phi }))
+            }
+            Report::Unsure { node, phi, .. } => {
+                (node, Some(Held { opinion: Opinion::Unsure, phi: *phi }))
+            }
             Report::Left { node, .. } | Report::Unobserved { node, .. } => (node, None),
             Report::Started { node, incarnation, .. } => {
                 // The same process may have rejoined under a new incarnation, which has no opinions
@@ -190,9 +196,13 @@ impl Model {
         let quorum = &mut self.quorum[by];
         match report {
             // After a start, older views may still arrive.
-            Report::View(view) if Some(view.epoch) >= quorum.epoch() => quorum.view = Some(view.clone()),
+            Report::View(view) if Some(view.epoch) >= quorum.epoch() => {
+                quorum.view = Some(view.clone());
+            }
             Report::Standing { standing, .. } => quorum.standing = Some(*standing),
-            Report::Verdict { verdict, .. } => _ = about.map(|node| quorum.verdicts.insert(node, *verdict)),
+            Report::Verdict { verdict, .. } => {
+                _ = about.map(|node| quorum.verdicts.insert(node, *verdict));
+            }
             Report::Lease { name, token: Some(token), state: LeaseState::Granted, .. } => {
                 quorum.held.insert(name.clone(), *token);
             }
@@ -208,12 +218,14 @@ impl Model {
         about
     }
 
-    /// The epoch since which `by`'s newest view lists the current incarnation of `node`, or a later one, as dead.
+    /// The epoch since which `by`'s newest view lists the current incarnation of `node`, or a later
+    /// one, as dead.
     pub(crate) fn dead_since(&self, by: usize, node: usize) -> Option<Epoch> {
         let (name, incarnation) = (Nodes::name(node), self.incarnations[node]);
         let dead = &self.quorum[by].view.as_ref()?.dead;
-        let entry =
-            dead.iter().find(|entry| entry.node.as_str() == name && Some(entry.incarnation) >= incarnation);
+        let entry = dead
+            .iter()
+            .find(|entry| entry.node.as_str() == name && Some(entry.incarnation) >= incarnation);
         entry.map(|entry| entry.epoch)
     }
 
@@ -247,7 +259,8 @@ impl Model {
     /// own are first-hand.
     fn learn_matrix(&mut self, by: usize, suspicions: &[Suspicion]) {
         for said in suspicions {
-            if let (Some(observer), Some(target)) = (self.index(&said.observer), self.index(&said.node))
+            if let (Some(observer), Some(target)) =
+                (self.index(&said.observer), self.index(&said.node))
                 && observer == by
             {
                 self.held[by][target] = Some(Held { opinion: said.opinion, phi: said.phi });
@@ -273,11 +286,15 @@ fn describe(report: &Report, line: &str) -> Option<String> {
         Report::Trusted { node, .. } => format!("trusts {node}"),
         Report::Unsure { node, phi, .. } => format!("is unsure about {node}, φ = {phi:.1}"),
         Report::Paused { seconds, .. } => format!("notices that it was paused for {seconds:.1} s"),
-        Report::Verdict { node, verdict, epoch: None, .. } => format!("verdict about {node}: {verdict}"),
+        Report::Verdict { node, verdict, epoch: None, .. } => {
+            format!("verdict about {node}: {verdict}")
+        }
         Report::Verdict { node, incarnation, verdict, epoch: Some(epoch), .. } => {
             format!("learns that {node}, incarnation {incarnation}, is {verdict} (view {epoch})")
         }
-        Report::Standing { standing, .. } => format!("is now {}", standing.to_string().replace('_', " ")),
+        Report::Standing { standing, .. } => {
+            format!("is now {}", standing.to_string().replace('_', " "))
+        }
         Report::Lease { name, token: Some(token), state, .. } => {
             format!("lease {name}: {state}, token {token}")
         }

@@ -1,4 +1,5 @@
-//! The nodes of the cluster: processes of this program that each run a node, as the `node` example does.
+//! The nodes of the cluster: processes of this program that each run a node, as the `node` example
+//! does.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -52,7 +53,8 @@ impl Nodes {
     /// Finds a free address for each node. Starts no node yet.
     pub(crate) fn new(plan: Plan, longest: Option<Duration>) -> anyhow::Result<Self> {
         Ok(Self {
-            program: std::env::current_exe().context("cannot determine the path of this executable")?,
+            program: std::env::current_exe()
+                .context("cannot determine the path of this executable")?,
             role: Some(crate::NODE),
             addrs: fleet::free_addrs(plan.count)?,
             fleet: Fleet::new(plan.count),
@@ -97,7 +99,8 @@ impl Nodes {
         self.fleet.in_state(state)
     }
 
-    /// Starts a node that is down. All other nodes are its seeds, so that the nodes can start in any order.
+    /// Starts a node that is down. All other nodes are its seeds, so that the nodes can start in
+    /// any order.
     pub(crate) fn start(&mut self, index: usize) -> anyhow::Result<()> {
         let others = self.addrs.iter().enumerate().filter(|(other, _)| *other != index);
         let seeds: Vec<String> = others.map(|(_, addr)| addr.to_string()).collect();
@@ -131,7 +134,8 @@ impl Nodes {
         self.fleet.resume(index)
     }
 
-    /// Sends a command to a node. A paused node reads it once it is resumed. A node that is down never gets it.
+    /// Sends a command to a node. A paused node reads it once it is resumed. A node that is down
+    /// never gets it.
     pub(crate) fn command(&mut self, index: usize, command: &str) {
         self.fleet.tell(index, command);
     }

@@ -84,16 +84,23 @@ impl Table<'_> {
         let wide = width >= WIDE;
         let (before, cell) = if wide { (84, 7) } else { (33, 5) };
         let columns = width.saturating_sub(before) / cell;
-        Viewport { wide, cell, rows: around(chosen, count, rows), columns: around(chosen, count, columns) }
+        Viewport {
+            wide,
+            cell,
+            rows: around(chosen, count, rows),
+            columns: around(chosen, count, columns),
+        }
     }
 
     fn head(&self, viewport: &Viewport, width: usize) -> Vec<Vec<Piece>> {
         let Plan { count, interval, threshold, .. } = self.plan;
         let (loss, seconds) = (100.0 * self.shown.broken.loss, self.model.elapsed().as_secs_f64());
         let title = format!(
-            " {count} nodes   heartbeat {interval:?}   suspects at φ = {threshold}   loss {loss:.0} %   {seconds:.0} s"
+            " {count} nodes   heartbeat {interval:?}   suspects at φ = {threshold}   loss \
+             {loss:.0} %   {seconds:.0} s"
         );
-        let long = " A majority of the voters (*) decides verdicts, in numbered views. Cells: how strongly the row suspects the column (φ).";
+        let long = " A majority of the voters (*) decides verdicts, in numbered views. Cells: how \
+                    strongly the row suspects the column (φ).";
         let short = " Cells: how strongly the row suspects the column (φ). * votes.";
         let meaning = if long.chars().count() <= width { long } else { short };
         let names: String = viewport
@@ -103,7 +110,8 @@ impl Table<'_> {
             .collect();
         let (heads, last) = match viewport.wide {
             true => (
-                "   node    process   inc.  verdict     quorum      view  clock       suspected by   ",
+                "   node    process   inc.  verdict     quorum      view  clock       suspected \
+                 by   ",
                 "   lease (token)",
             ),
             false => ("  node is                accusers", ""),
@@ -128,9 +136,9 @@ impl Table<'_> {
         pieces.extend(viewport.columns.clone().map(|target| self.cell(viewport, index, target)));
         if viewport.wide && self.states[index] != State::Down {
             let held = self.model.quorum[index].held.iter();
-            pieces.extend(
-                held.map(|(lease, token)| (Color::Cyan, Attribute::Bold, format!("   {lease} ({token})"))),
-            );
+            pieces.extend(held.map(|(lease, token)| {
+                (Color::Cyan, Attribute::Bold, format!("   {lease} ({token})"))
+            }));
         }
         pieces
     }
@@ -139,9 +147,11 @@ impl Table<'_> {
     fn in_columns(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
         let quorum = &self.model.quorum[index];
         let epoch = quorum.epoch().map_or(String::new(), |epoch| epoch.to_string());
-        let incarnation = self.model.incarnations[index].map_or(String::new(), |number| number.to_string());
+        let incarnation =
+            self.model.incarnations[index].map_or(String::new(), |number| number.to_string());
         let (process, verdict) = (self.process(index), self.verdict(index));
-        let (standing, clock, accused) = (self.standing(index), self.clock(index), self.accused(index));
+        let (standing, clock, accused) =
+            (self.standing(index), self.clock(index), self.accused(index));
         let plain = Attribute::Reset;
         vec![
             (Color::Cyan, Attribute::Bold, if chosen { " ▸ " } else { "   " }.to_owned()),
@@ -158,16 +168,19 @@ impl Table<'_> {
 
     /// A node's state in the compact layout: only what is unusual.
     fn in_words(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
-        let (process, verdict, standing) = (self.process(index), self.verdict(index), self.standing(index));
+        let (process, verdict, standing) =
+            (self.process(index), self.verdict(index), self.standing(index));
         let mut said = Vec::new();
         said.extend(Some(process).filter(|(_, word)| *word != "running"));
         said.extend(Some(verdict).filter(|(_, word)| !["", "alive"].contains(&word.as_str())));
         let is_running = self.states[index] == State::Running;
         said.extend(
-            Some(standing).filter(|(_, word)| is_running && !["", "in quorum"].contains(&word.as_str())),
+            Some(standing)
+                .filter(|(_, word)| is_running && !["", "in quorum"].contains(&word.as_str())),
         );
         said.extend(Some(self.clock(index)).filter(|(color, _)| *color == Color::Yellow));
-        let held = self.model.quorum[index].held.iter().filter(|_| self.states[index] != State::Down);
+        let held =
+            self.model.quorum[index].held.iter().filter(|_| self.states[index] != State::Down);
         said.extend(held.map(|(lease, token)| (Color::Cyan, format!("{lease} ({token})"))));
         let color = said.iter().map(|(color, _)| *color).max_by_key(|color| *color == Color::Red);
         let words: Vec<String> = said.into_iter().map(|(_, word)| word).collect();
@@ -197,7 +210,10 @@ impl Table<'_> {
 
     /// The verdict about a node, as reported by the running node with the newest view.
     fn verdict(&self, index: usize) -> (Color, String) {
-        let newest = self.running().filter(|&by| by != index).max_by_key(|&by| self.model.quorum[by].epoch());
+        let newest = self
+            .running()
+            .filter(|&by| by != index)
+            .max_by_key(|&by| self.model.quorum[by].epoch());
         let verdict = newest.and_then(|by| self.model.verdict(by, index));
         let color = match verdict {
             Some(Verdict::Alive) => Color::Green,
@@ -256,8 +272,12 @@ impl Table<'_> {
         let (color, text) = match self.held(index, target) {
             _ if index == target => (Color::DarkGrey, "·".to_owned()),
             None => (Color::DarkGrey, String::new()),
-            Some(Held { opinion: Opinion::Suspect, phi }) => (Color::Red, format!("{}!", level(phi))),
-            Some(Held { opinion: Opinion::Unsure, phi }) => (Color::Yellow, format!("{}?", level(phi))),
+            Some(Held { opinion: Opinion::Suspect, phi }) => {
+                (Color::Red, format!("{}!", level(phi)))
+            }
+            Some(Held { opinion: Opinion::Unsure, phi }) => {
+                (Color::Yellow, format!("{}?", level(phi)))
+            }
             Some(Held { phi, .. }) if phi >= 1.0 => (Color::Yellow, format!("{} ", level(phi))),
             Some(Held { phi, .. }) => (Color::Green, format!("{} ", level(phi))),
         };
@@ -285,9 +305,9 @@ impl Table<'_> {
         let line = |fact: &crate::model::Fact| {
             let color = match &fact.what {
                 What::Reported(Report::Suspected { .. }) => Color::Red,
-                What::Reported(Report::Verdict { .. } | Report::Standing { .. } | Report::Lease { .. }) => {
-                    Color::Cyan
-                }
+                What::Reported(
+                    Report::Verdict { .. } | Report::Standing { .. } | Report::Lease { .. },
+                ) => Color::Cyan,
                 What::Reported(Report::Trusted { .. } | Report::Ready { .. }) => Color::Green,
                 What::Reported(Report::Error { .. }) | What::Complained => Color::Magenta,
                 _ => Color::Reset,
@@ -346,7 +366,8 @@ mod tests {
     /// Draws a cluster in which all nodes run and suspect each other, at a level that fills a whole
     /// cell.
     fn draw(count: usize, chosen: usize, (width, height): (usize, usize)) -> Vec<String> {
-        let plan = Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
+        let plan =
+            Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
         let mut model = Model::new(count);
         for by in 0..count {
             for target in (0..count).filter(|target| *target != by) {
@@ -360,7 +381,12 @@ mod tests {
             }
         }
         let shown = Shown { chosen, ..Shown::default() };
-        let table = Table { plan: &plan, states: vec![State::Running; count], model: &model, shown: &shown };
+        let table = Table {
+            plan: &plan,
+            states: vec![State::Running; count],
+            model: &model,
+            shown: &shown,
+        };
         let text = |line: Vec<Piece>| line.into_iter().map(|(_, _, text)| text).collect::<String>();
         table.lines(width, height).into_iter().map(text).collect()
     }
@@ -393,7 +419,12 @@ mod tests {
     #[test]
     fn dead_nodes_are_not_shown_as_suspected() {
         let began = Instant::now();
-        let plan = Plan { count: 3, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
+        let plan = Plan {
+            count: 3,
+            interval: Duration::from_millis(100),
+            threshold: 5.0,
+            opinions: false,
+        };
         let (mut model, shown) = (Model::new(3), Shown::default());
         let mut hear = |event: &str| {
             let line = format!(r#"{{"t":1.0,"node":"n3","incarnation":1,{event}}}"#);

@@ -16,7 +16,8 @@ pub(crate) async fn run(member: &Member, deposit: i64) -> anyhow::Result<()> {
     let node = member.start("fencing-example").await?;
     let mut input = BufReader::new(tokio::io::stdin()).lines();
     // The first line of input is the address of the storage.
-    let addr: SocketAddr = input.next_line().await?.context("standard input was closed")?.parse()?;
+    let addr: SocketAddr =
+        input.next_line().await?.context("standard input was closed")?.parse()?;
     let mut connection =
         BufReader::new(TcpStream::connect(addr).await.context("cannot connect to the storage")?);
     loop {

@@ -18,7 +18,8 @@ use clap::{Parser, Subcommand};
 use examples::stage::{self, Member};
 use fleet::interrupt;
 
-/// Shows with real processes why a storage must check fencing tokens: without them, a paused client overwrites newer data
+/// Shows with real processes why a storage must check fencing tokens: without them, a paused client
+/// overwrites newer data
 ///
 /// Starts a storage and two clients, and runs the scenario twice: without a fencing gate in front
 /// of the storage, and with one. Takes no options.
@@ -64,7 +65,9 @@ fn main() -> ExitCode {
 fn run_role(role: Role) -> anyhow::Result<()> {
     fleet::die_with_parent()?;
     match role {
-        Role::Storage { member, without_gate } => stage::perform(storage::run(&member, !without_gate)),
+        Role::Storage { member, without_gate } => {
+            stage::perform(storage::run(&member, !without_gate))
+        }
         Role::Client { member, deposit } => stage::perform(client::run(&member, deposit)),
     }
 }

@@ -15,8 +15,8 @@ use tokio::sync::Mutex;
 
 pub(crate) const LEASE: &str = "balance";
 
-/// The balance and its gate. One lock protects both, so that no client is admitted between another client's admission and its
-/// write.
+/// The balance and its gate. One lock protects both, so that no client is admitted between another
+/// client's admission and its write.
 struct Storage {
     balance: i64,
     gate: Option<PersistentGate>,
@@ -62,7 +62,8 @@ impl Storage {
             _ => anyhow::bail!("expected `read GENESIS TOKEN` or `write GENESIS TOKEN BALANCE`"),
         };
         if let Some(gate) = &mut self.gate {
-            // Reads pass the gate too: once the new holder has read, the former holder must not be able to write any more (T3).
+            // Reads pass the gate too: once the new holder has read, the former holder must not be
+            // able to write any more (T3).
             gate.admit(genesis.parse()?, LEASE, Token::new(token.parse()?))?;
         }
         self.balance = balance.unwrap_or(self.balance);

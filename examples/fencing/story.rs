@@ -11,12 +11,16 @@ const SECOND: usize = 2;
 
 pub(crate) fn tell() -> anyhow::Result<bool> {
     let mut checks = Checks::default();
-    say("Two clients add money to the same balance. A client first acquires a lease, so that only one of");
-    say("them works at a time. Then it reads the balance, adds its deposit, and writes the sum back.");
-    say("The balance is 100. The first client adds 10 and the second adds 20, so it should end at 130.");
+    say("Two clients add money to the same balance. A client first acquires a lease, so that \
+         only one of");
+    say("them works at a time. Then it reads the balance, adds its deposit, and writes the sum \
+         back.");
+    say("The balance is 100. The first client adds 10 and the second adds 20, so it should end \
+         at 130.");
     say("\n1. Without a gate: the storage accepts every write.\n");
     without(&mut checks)?;
-    say("\n2. With a gate: each time the lease is granted, its token is higher. The storage remembers the");
+    say("\n2. With a gate: each time the lease is granted, its token is higher. The storage \
+         remembers the");
     say("   highest token it has seen, and refuses requests with a lower one.\n");
     with(&mut checks)?;
     Ok(checks.conclude())
@@ -61,9 +65,8 @@ impl Scenario {
         self.cast.fleet.tell(FIRST, "deposit");
         let first = token(&self.cast.says(FIRST, "holds the lease, token")?)?;
         self.cast.says(FIRST, "is about to write 110")?;
-        say(
-            "\n  … At this very moment the first client is paused (SIGSTOP). Garbage collection or a busy host can do the same.",
-        );
+        say("\n  … At this very moment the first client is paused (SIGSTOP). Garbage collection \
+             or a busy host can do the same.");
         say("  While it is paused, its lease expires, and the second client acquires the lease.\n");
         self.cast.fleet.pause(FIRST)?;
         // The first client reads this line when it resumes, and continues exactly where it was.
@@ -71,16 +74,17 @@ impl Scenario {
         self.cast.fleet.tell(SECOND, "deposit");
         let second = token(&self.cast.says(SECOND, "holds the lease, token")?)?;
         checks.check(
-            &format!("the second client's token, {second}, is higher than the first client's, {first}"),
+            &format!(
+                "the second client's token, {second}, is higher than the first client's, {first}"
+            ),
             second > first,
         );
         self.cast.says(SECOND, "is about to write 120")?;
         self.cast.fleet.tell(SECOND, "go on");
         self.cast.says(SECOND, "writes 120")?;
         self.cast.says(SECOND, "still holds")?;
-        say(
-            "\n  … Now the first client resumes (SIGCONT). It checked its lease before the pause, so it goes on and writes.\n",
-        );
+        say("\n  … Now the first client resumes (SIGCONT). It checked its lease before the \
+             pause, so it goes on and writes.\n");
         self.cast.fleet.resume(FIRST)
     }
 }
@@ -91,12 +95,12 @@ fn without(checks: &mut Checks) -> anyhow::Result<()> {
     let answer = scenario.cast.says(FIRST, "writes 110, and the storage answers:")?;
     scenario.cast.says(FIRST, "checks its lease again")?;
     checks.check(
-        "the late write was accepted, and the second client's deposit is lost: the balance is 110, not 130",
+        "the late write was accepted, and the second client's deposit is lost: the balance is \
+         110, not 130",
         answer == "110",
     );
-    say(
-        "    The first client made no mistake: it checked its lease right before the write. But it was paused in between.",
-    );
+    say("    The first client made no mistake: it checked its lease right before the write. But \
+         it was paused in between.");
     Ok(())
 }
 
@@ -109,9 +113,8 @@ fn with(checks: &mut Checks) -> anyhow::Result<()> {
         "the gate refused the late write, because its token is outdated",
         answer.starts_with("refused") && answer.contains("outdated"),
     );
-    say(
-        "\n  … The first client does what the error message says: it acquires the lease again and starts over.\n",
-    );
+    say("\n  … The first client does what the error message says: it acquires the lease again \
+         and starts over.\n");
     scenario.cast.fleet.tell(FIRST, "deposit");
     scenario.cast.says(FIRST, "read 120")?;
     scenario.cast.says(FIRST, "is about to write 130")?;

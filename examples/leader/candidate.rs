@@ -33,8 +33,8 @@ pub(crate) async fn run(member: &Member) -> anyhow::Result<()> {
 /// caches the result.
 async fn lead(lease: &Lease) {
     while let Ok(permit) = lease.check() {
-        // All processes run on one host and share its clock, so the tour can put their work in order. Nothing else depends on
-        // this clock.
+        // All processes run on one host and share its clock, so the tour can put their work in
+        // order. Nothing else depends on this clock.
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         println!("works {} {}", permit.token(), now.as_micros());
         tokio::select! {

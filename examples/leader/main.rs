@@ -16,8 +16,8 @@ use fleet::interrupt;
 
 /// Elects a leader among several processes by means of a lease
 ///
-/// Without a command, starts three candidates, kills one leader, pauses the next, and checks that there is never more than
-/// one leader at work.
+/// Without a command, starts three candidates, kills one leader, pauses the next, and checks that
+/// there is never more than one leader at work.
 ///
 /// Exit status: 0 if all checks passed, 1 if not, 130 if interrupted.
 #[derive(Debug, Parser)]
@@ -29,11 +29,13 @@ struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Role {
-    /// Run one candidate until interrupted: it waits for its turn, then leads as long as it holds the lease
+    /// Run one candidate until interrupted: it waits for its turn, then leads as long as it holds
+    /// the lease
     Run {
         #[command(flatten)]
         member: Member,
-        /// Exit when the parent process exits, even if that crashes (Linux only). For scripts that start candidates
+        /// Exit when the parent process exits, even if that crashes (Linux only). For scripts that
+        /// start candidates
         #[arg(long)]
         exit_with_parent: bool,
     },
@@ -42,7 +44,9 @@ enum Role {
 fn main() -> ExitCode {
     stage::exit_status(match Args::parse().role {
         None => interrupt::listen().and_then(|()| tour::play()),
-        Some(Role::Run { member, exit_with_parent }) => run(&member, exit_with_parent).map(|()| true),
+        Some(Role::Run { member, exit_with_parent }) => {
+            run(&member, exit_with_parent).map(|()| true)
+        }
     })
 }
 

@@ -17,11 +17,14 @@ pub(crate) fn play() -> anyhow::Result<bool> {
         .tempdir()
         .context("cannot create a temporary directory")?;
     let members = Member::all(&NAMES, &free_addrs(NAMES.len())?, dir.path());
-    let mut tour =
-        Tour { cast: Cast::new(&NAMES)?, members, work: BTreeMap::new(), checks: Checks::default() };
-    say(
-        "Three processes each want to be the leader. The one that holds the lease \"leader\" is the leader.\n",
-    );
+    let mut tour = Tour {
+        cast: Cast::new(&NAMES)?,
+        members,
+        work: BTreeMap::new(),
+        checks: Checks::default(),
+    };
+    say("Three processes each want to be the leader. The one that holds the lease \"leader\" is \
+         the leader.\n");
     for index in 0..NAMES.len() {
         tour.start(index)?;
     }
@@ -62,9 +65,12 @@ impl Tour {
         say(&format!("\n  … {name}, the leader with token {}, is killed (SIGKILL).", leader.token));
         self.cast.fleet.kill(leader.index)?;
         let next = self.next_leader(leader.token)?;
-        let what = format!("{} took over with token {} > {}", NAMES[next.index], next.token, leader.token);
+        let what =
+            format!("{} took over with token {} > {}", NAMES[next.index], next.token, leader.token);
         self.checks.check(&what, next.index != leader.index && next.token > leader.token);
-        say(&format!("\n  … {name} is started again, from the same data directory, and waits for its turn."));
+        say(&format!(
+            "\n  … {name} is started again, from the same data directory, and waits for its turn."
+        ));
         self.start(leader.index)?;
         self.listen(Duration::from_secs(2))?;
         Ok(next)
@@ -75,7 +81,8 @@ impl Tour {
         say(&format!("\n  … {name}, the leader with token {}, is paused (SIGSTOP).", leader.token));
         self.cast.fleet.pause(leader.index)?;
         let next = self.next_leader(leader.token)?;
-        let what = format!("{} took over with token {} > {}", NAMES[next.index], next.token, leader.token);
+        let what =
+            format!("{} took over with token {} > {}", NAMES[next.index], next.token, leader.token);
         self.checks.check(&what, next.index != leader.index && next.token > leader.token);
         self.listen(Duration::from_secs(1))?;
         say(&format!("\n  … {name} resumes (SIGCONT)."));
@@ -85,7 +92,10 @@ impl Tour {
             match self.hear(end)? {
                 Some((by, Said::SteppedDown(token))) if by == leader.index => {
                     self.checks.check(
-                        &format!("{name} saw by its own clock that its lease has expired, and stepped down"),
+                        &format!(
+                            "{name} saw by its own clock that its lease has expired, and stepped \
+                             down"
+                        ),
                         token == leader.token,
                     );
                     return Ok(next);
@@ -107,8 +117,10 @@ impl Tour {
         }
         let apart = spans.windows(2).all(|pair| pair[0].1.1 < pair[1].1.0);
         self.checks.check("no two leaders worked at the same time", apart && spans.len() >= 3);
-        self.checks
-            .check("the last leader is still at work", spans.last().is_some_and(|(token, _)| *token >= last));
+        self.checks.check(
+            "the last leader is still at work",
+            spans.last().is_some_and(|(token, _)| *token >= last),
+        );
     }
 }
 
@@ -124,8 +136,9 @@ impl Tour {
     fn hear(&mut self, end: Instant) -> anyhow::Result<Option<(usize, Said)>> {
         let Some((by, line)) = self.cast.next(end)? else { return Ok(None) };
         let words: Vec<&str> = line.split_whitespace().collect();
-        let number =
-            |text: &str| text.parse::<u64>().with_context(|| format!("\"{line}\" contains no number"));
+        let number = |text: &str| {
+            text.parse::<u64>().with_context(|| format!("\"{line}\" contains no number"))
+        };
         if words.first() != Some(&"works") {
             say(&format!("    {:>8}: {line}", NAMES[by]));
         }
@@ -148,7 +161,9 @@ impl Tour {
         let end = Instant::now() + LIMIT;
         loop {
             match self.hear(end)? {
-                Some((index, Said::Leads(token))) if token > above => return Ok(Leader { index, token }),
+                Some((index, Said::Leads(token))) if token > above => {
+                    return Ok(Leader { index, token });
+                }
                 Some(_) => {}
                 None => bail!("no new leader within {LIMIT:?}"),
             }

@@ -4,11 +4,13 @@ use core::fmt;
 
 use crate::{LeaseName, NameError, Token};
 
-/// Admits the current holder of a lease, and rejects all earlier holders. See the [crate](crate) for how to use it.
+/// Admits the current holder of a lease, and rejects all earlier holders. See the [crate](crate)
+/// for how to use it.
 ///
-/// This gate is in memory, so it forgets the highest token when the resource restarts. It then admits a holder from before the
-/// restart, which is wrong if the lease has had a later holder. Where that matters, use `PersistentGate`, or store
-/// [`highest`](Self::highest) in the same transaction as the data and [`resume`](Self::resume) from it.
+/// This gate is in memory, so it forgets the highest token when the resource restarts. It then
+/// admits a holder from before the restart, which is wrong if the lease has had a later holder.
+/// Where that matters, use `PersistentGate`, or store [`highest`](Self::highest) in the same
+/// transaction as the data and [`resume`](Self::resume) from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FencingGate {
     cluster_id: u64,
@@ -33,7 +35,8 @@ pub enum Refused {
         /// The lease that this gate checks.
         gate: LeaseName,
     },
-    /// The token is outdated: the gate has admitted a later grant, so the caller no longer holds the lease.
+    /// The token is outdated: the gate has admitted a later grant, so the caller no longer holds
+    /// the lease.
     Stale {
         /// The highest token that was admitted.
         highest: Token,
@@ -43,7 +46,8 @@ pub enum Refused {
 }
 
 impl FencingGate {
-    /// Creates a gate for `lease` in the cluster with the id `cluster_id`. It has admitted no token yet.
+    /// Creates a gate for `lease` in the cluster with the id `cluster_id`. It has admitted no token
+    /// yet.
     ///
     /// # Errors
     ///
@@ -52,7 +56,8 @@ impl FencingGate {
         Self::resume(cluster_id, lease, None)
     }
 
-    /// Creates a gate that continues from an earlier one, whose highest admitted token was `highest`.
+    /// Creates a gate that continues from an earlier one, whose highest admitted token was
+    /// `highest`.
     ///
     /// # Errors
     ///
@@ -61,7 +66,8 @@ impl FencingGate {
         Ok(Self { cluster_id, lease: LeaseName::new(lease)?, highest })
     }
 
-    /// Admits this token, and rejects all lower ones from now on. Call it before reads too (rule T3 of `docs/protocol.md`).
+    /// Admits this token, and rejects all lower ones from now on. Call it before reads too (rule T3
+    /// of `docs/protocol.md`).
     ///
     /// # Errors
     ///
@@ -72,7 +78,8 @@ impl FencingGate {
         Ok(())
     }
 
-    /// Whether [`admit`](Self::admit) would admit this token. It records nothing, so it does not fence off earlier holders.
+    /// Whether [`admit`](Self::admit) would admit this token. It records nothing, so it does not
+    /// fence off earlier holders.
     ///
     /// # Errors
     ///
@@ -124,13 +131,16 @@ impl fmt::Display for Refused {
         match self {
             Self::Genesis { gate, given } => write!(
                 f,
-                "the token has cluster id {given:016x}, but this gate is for {gate:016x}: one of the two belongs to another \
-                 cluster, or to one that was bootstrapped again"
+                "the token has cluster id {given:016x}, but this gate is for {gate:016x}: one of \
+                 the two belongs to another cluster, or to one that was bootstrapped again"
             ),
-            Self::Lease { gate } => write!(f, "the token is for another lease, this gate is for \"{gate}\""),
+            Self::Lease { gate } => {
+                write!(f, "the token is for another lease, this gate is for \"{gate}\"")
+            }
             Self::Stale { highest, given } => write!(
                 f,
-                "token {given} is outdated, the gate has already admitted token {highest}: step down, and acquire the lease again"
+                "token {given} is outdated, the gate has already admitted token {highest}: step \
+                 down, and acquire the lease again"
             ),
         }
     }

@@ -2,7 +2,8 @@
 
 use core::fmt;
 
-/// A fencing token. Of two grants of the same lease under the same cluster id, the later one has the higher token.
+/// A fencing token. Of two grants of the same lease under the same cluster id, the later one has
+/// the higher token.
 ///
 /// ```
 /// use fencing_gate::Token;

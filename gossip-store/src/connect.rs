@@ -15,7 +15,8 @@ const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 #[derive(Debug)]
 pub(crate) struct Connector {
     resolver: Resolver,
-    /// The address of the latest connection, until it has given a good answer. A hung server still accepts connections.
+    /// The address of the latest connection, until it has given a good answer. A hung server still
+    /// accepts connections.
     unproven: Option<SocketAddr>,
 }
 
@@ -45,13 +46,15 @@ impl Connector {
     }
 }
 
-/// Returns the first connection that any address accepts, or the last error. It has no time limit of its own.
+/// Returns the first connection that any address accepts, or the last error. It has no time limit
+/// of its own.
 pub(crate) async fn connect_any(addrs: Vec<SocketAddr>) -> io::Result<(TcpStream, SocketAddr)> {
     let (mut untried, mut attempts) = (addrs.into_iter(), JoinSet::new());
     let mut failure = io::Error::other("the name has no address");
     loop {
         if let Some(addr) = untried.next() {
-            attempts.spawn(async move { Ok::<_, io::Error>((TcpStream::connect(addr).await?, addr)) });
+            attempts
+                .spawn(async move { Ok::<_, io::Error>((TcpStream::connect(addr).await?, addr)) });
         }
         let ended = if untried.as_slice().is_empty() {
             Ok(attempts.join_next().await)
@@ -59,7 +62,9 @@ pub(crate) async fn connect_any(addrs: Vec<SocketAddr>) -> io::Result<(TcpStream
             timeout(ATTEMPT_DELAY, attempts.join_next()).await
         };
         match ended {
-            Ok(Some(Ok(Ok((stream, addr))))) => return stream.set_nodelay(true).map(|()| (stream, addr)),
+            Ok(Some(Ok(Ok((stream, addr))))) => {
+                return stream.set_nodelay(true).map(|()| (stream, addr));
+            }
             Ok(Some(Ok(Err(error)))) => failure = error,
             Ok(Some(Err(error))) => failure = error.into(),
             Ok(None) => return Err(failure),
@@ -87,8 +92,12 @@ mod tests {
         let (silent, closed) = (bound().listen(0).unwrap(), bound());
         let _queued = TcpStream::connect(silent.local_addr().unwrap()).await.unwrap();
         let good = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let addrs = [silent.local_addr(), closed.local_addr(), good.local_addr()].map(Result::unwrap);
+        let addrs =
+            [silent.local_addr(), closed.local_addr(), good.local_addr()].map(Result::unwrap);
         assert_eq!(connect_any(addrs.to_vec()).await.unwrap().1, addrs[2]);
-        assert_eq!(connect_any(vec![addrs[1]]).await.unwrap_err().kind(), io::ErrorKind::ConnectionRefused);
+        assert_eq!(
+            connect_any(vec![addrs[1]]).await.unwrap_err().kind(),
+            io::ErrorKind::ConnectionRefused
+        );
     }
 }

@@ -31,7 +31,8 @@ const BODY_MAX: usize = 4 << 20;
 
 type AnyError = Box<dyn Error + Send + Sync>;
 
-/// How long one call of a store may take, if the node drops it after `timeout`. It ends earlier, so that the error can name the server.
+/// How long one call of a store may take, if the node drops it after `timeout`. It ends earlier, so
+/// that the error can name the server.
 pub(crate) fn call_timeout(timeout: Duration) -> Duration {
     timeout - (timeout / 10).min(Duration::from_millis(500))
 }
@@ -43,7 +44,8 @@ pub(crate) struct Endpoint {
     name: ServerName<'static>,
     connector: Connector,
     idle: Option<(Connection, Instant)>,
-    /// What else it may mean if this kind of server closes a connection without an answer. It continues a sentence.
+    /// What else it may mean if this kind of server closes a connection without an answer. It
+    /// continues a sentence.
     hint: &'static str,
 }
 
@@ -78,12 +80,20 @@ impl Endpoint {
     pub(crate) fn new(address: &str, hint: &'static str) -> Result<Self, SetupError> {
         let parse = || {
             let authority: Authority = address.parse().ok().filter(|_| !address.contains('@'))?;
-            let name = ServerName::try_from(authority.host().trim_matches(['[', ']'])).ok()?.to_owned();
+            let name =
+                ServerName::try_from(authority.host().trim_matches(['[', ']'])).ok()?.to_owned();
             authority.port_u16().filter(|&port| port != 0)?;
-            Some(Self { connector: Connector::new(authority.as_str()), authority, name, idle: None, hint })
+            Some(Self {
+                connector: Connector::new(authority.as_str()),
+                authority,
+                name,
+                idle: None,
+                hint,
+            })
         };
         // What precedes an @ is a password.
-        let shown = address.rsplit_once('@').map_or(address.to_owned(), |(_, host)| format!("…@{host}"));
+        let shown =
+            address.rsplit_once('@').map_or(address.to_owned(), |(_, host)| format!("…@{host}"));
         parse().ok_or_else(|| {
             SetupError(format!(
                 "{shown:?} is no endpoint: write HOST:PORT, such as db1:2379 or [fd00::1]:2379"
@@ -91,7 +101,8 @@ impl Endpoint {
         })
     }
 
-    /// Sends a request with a JSON body. After a failure, or if the future is dropped, the next request opens a new connection.
+    /// Sends a request with a JSON body. After a failure, or if the future is dropped, the next
+    /// request opens a new connection.
     pub(crate) async fn send(
         &mut self,
         tls: Option<&Tls>,
@@ -125,7 +136,9 @@ impl Endpoint {
                 )));
             }
             Err(_) => {
-                return Err(Failure::sent("no answer in time: the server is down, overloaded or cut off"));
+                return Err(Failure::sent(
+                    "no answer in time: the server is down, overloaded or cut off",
+                ));
             }
         };
         // Behind a load balancer, a new connection may reach a healthy server.
@@ -136,7 +149,11 @@ impl Endpoint {
         Ok(response)
     }
 
-    async fn connect(&mut self, tls: Option<&Tls>, deadline: Instant) -> Result<Connection, Failure> {
+    async fn connect(
+        &mut self,
+        tls: Option<&Tls>,
+        deadline: Instant,
+    ) -> Result<Connection, Failure> {
         if let Some((mut connection, since)) = self.idle.take()
             && since.elapsed() < IDLE_MAX
             && matches!(timeout_at(deadline, connection.sender.ready()).await, Ok(Ok(())))
@@ -144,24 +161,31 @@ impl Endpoint {
             return Ok(connection);
         }
         let addrs = timeout_at(deadline, self.connector.addrs()).await;
-        let addrs = addrs.map_err(|_| Failure::unsent("no address in time: check the name servers"))?;
+        let addrs =
+            addrs.map_err(|_| Failure::unsent("no address in time: check the name servers"))?;
         let connection = timeout_at(deadline, self.open(addrs, tls)).await;
-        connection
-            .map_err(|_| Failure::unsent("no connection in time: check the address and any firewall"))?
+        connection.map_err(|_| {
+            Failure::unsent("no connection in time: check the address and any firewall")
+        })?
     }
 
-    async fn open(&mut self, addrs: Vec<SocketAddr>, tls: Option<&Tls>) -> Result<Connection, Failure> {
+    async fn open(
+        &mut self,
+        addrs: Vec<SocketAddr>,
+        tls: Option<&Tls>,
+    ) -> Result<Connection, Failure> {
         let connector = tls.map(Tls::connector).transpose()?;
-        let fail = |error: &(dyn Error + 'static), advice| Failure::unsent(describe(error, tls, advice));
+        let fail =
+            |error: &(dyn Error + 'static), advice| Failure::unsent(describe(error, tls, advice));
         let connected = connect_any(addrs).await;
-        let (stream, addr) =
-            connected.map_err(|error| fail(&error, "check the address, and that the server runs"))?;
+        let (stream, addr) = connected
+            .map_err(|error| fail(&error, "check the address, and that the server runs"))?;
         self.connector.begin(addr);
         let connection = match connector {
             Some(connector) => {
                 let stream = connector.connect(self.name.clone(), stream).await;
-                let stream =
-                    stream.map_err(|error| fail(&error, "check that the server uses TLS on this port"))?;
+                let stream = stream
+                    .map_err(|error| fail(&error, "check that the server uses TLS on this port"))?;
                 Connection::new(stream, addr).await
             }
             None => Connection::new(stream, addr).await,
@@ -189,14 +213,16 @@ impl Connection {
 
     async fn exchange(&mut self, request: Request<Full<Bytes>>) -> Result<Response, AnyError> {
         let (head, body) = self.sender.send_request(request).await?.into_parts();
-        let seconds = head.headers.get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
+        let seconds =
+            head.headers.get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
         let body = Limited::new(body, BODY_MAX).collect().await?.to_bytes();
         Ok(Response { status: head.status, body, retry_after: seconds.map(Duration::from_secs) })
     }
 }
 
 impl Response {
-    /// The server's own words: the field `message`, which both stores use, or else the start of the body.
+    /// The server's own words: the field `message`, which both stores use, or else the start of the
+    /// body.
     pub(crate) fn message(&self) -> String {
         #[derive(Deserialize)]
         struct Status {
@@ -253,8 +279,9 @@ pub(crate) fn secret(text: &str) -> Option<HeaderValue> {
 
 /// The advice for a TLS error or else `advice`, followed by the error and its causes.
 fn describe(error: &(dyn Error + 'static), tls: Option<&Tls>, advice: &str) -> String {
-    let causes: Vec<_> =
-        std::iter::successors(Some(error), |&error| error.source()).map(ToString::to_string).collect();
+    let causes: Vec<_> = std::iter::successors(Some(error), |&error| error.source())
+        .map(ToString::to_string)
+        .collect();
     let specific = tls.and_then(|tls| tls.advice(error));
     format!("{} ({})", specific.as_deref().unwrap_or(advice), causes.join(": "))
 }

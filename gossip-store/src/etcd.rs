@@ -17,7 +17,8 @@ use crate::error::SetupError;
 use crate::file;
 use crate::tls::Tls;
 
-/// How long one of several endpoints may take before the next is tried, unless they have all been slow.
+/// How long one of several endpoints may take before the next is tried, unless they have all been
+/// slow.
 const ENDPOINT_TIMEOUT_MIN: Duration = Duration::from_secs(2);
 /// With `--listen-client-http-urls`, etcd's client port closes every connection that is not gRPC.
 const GRPC_ONLY: &str = "; if etcd has --listen-client-http-urls, give that port";
@@ -29,7 +30,8 @@ const ADVICE: [(&str, &str); 9] = [
     ("permission denied", "give the user a role with readwrite permission on the key"),
     (
         "CommonName",
-        "with authentication on, etcd's JSON gateway needs a client certificate without a common name",
+        "with authentication on, etcd's JSON gateway needs a client certificate without a common \
+         name",
     ),
     (
         "database space exceeded",
@@ -39,16 +41,17 @@ const ADVICE: [(&str, &str); 9] = [
     ("no leader", "this member of etcd has no contact with a majority"),
     (
         "connection",
-        "etcd's JSON gateway cannot reach etcd itself. With --client-cert-auth it presents the server's certificate, which then needs \
-         the extended key usage clientAuth besides serverAuth",
+        "etcd's JSON gateway cannot reach etcd itself. With --client-cert-auth it presents the \
+         server's certificate, which then needs the extended key usage clientAuth besides \
+         serverAuth",
     ),
     ("HTTPS", "the server expects TLS: give its CA certificate"),
 ];
 
 /// A [`Store`] in one key of etcd 3.4 or later.
 ///
-/// Requests go to one endpoint for as long as it works, and then to the next. Turn on etcd's automatic compaction, since it
-/// otherwise keeps every version of the record.
+/// Requests go to one endpoint for as long as it works, and then to the next. Turn on etcd's
+/// automatic compaction, since it otherwise keeps every version of the record.
 ///
 /// ```no_run
 /// use gossip_store::{Etcd, Tls};
@@ -87,7 +90,8 @@ struct Header {
     revision: String,
 }
 
-/// The gateway omits fields that are empty or false. Demanding the header keeps another server's `{}` from meaning "no record".
+/// The gateway omits fields that are empty or false. Demanding the header keeps another server's
+/// `{}` from meaning "no record".
 #[derive(Deserialize)]
 struct Range {
     #[serde(rename = "header")]
@@ -123,21 +127,29 @@ enum Access {
 }
 
 impl Etcd {
-    /// Uses `key` in the etcd cluster whose members are at these endpoints, each `HOST:PORT`. This does not connect yet.
+    /// Uses `key` in the etcd cluster whose members are at these endpoints, each `HOST:PORT`. This
+    /// does not connect yet.
     ///
     /// # Errors
     ///
     /// There is no endpoint, one is invalid, or the key is empty.
-    pub fn new(endpoints: impl IntoIterator<Item = impl AsRef<str>>, key: &str) -> Result<Self, SetupError> {
+    pub fn new(
+        endpoints: impl IntoIterator<Item = impl AsRef<str>>,
+        key: &str,
+    ) -> Result<Self, SetupError> {
         let endpoints: Vec<_> = endpoints
             .into_iter()
             .map(|address| Endpoint::new(address.as_ref(), GRPC_ONLY))
             .collect::<Result<_, _>>()?;
         if endpoints.is_empty() {
-            return Err(SetupError("etcd needs at least one endpoint, such as db1:2379".to_owned()));
+            return Err(SetupError(
+                "etcd needs at least one endpoint, such as db1:2379".to_owned(),
+            ));
         }
         if key.is_empty() {
-            return Err(SetupError("etcd needs a key for the record, such as gossip/orders".to_owned()));
+            return Err(SetupError(
+                "etcd needs a key for the record, such as gossip/orders".to_owned(),
+            ));
         }
         let key = Base64::encode_string(key.as_bytes());
         Ok(Self {
@@ -162,13 +174,17 @@ impl Etcd {
         Ok(Self { tls: Some(tls), ..self })
     }
 
-    /// Authenticates as this user whenever etcd asks for it. The password is read again each time, so it may rotate. Without TLS it
-    /// is sent in the clear.
+    /// Authenticates as this user whenever etcd asks for it. The password is read again each time,
+    /// so it may rotate. Without TLS it is sent in the clear.
     ///
     /// # Errors
     ///
     /// The name is empty, or the file cannot be read.
-    pub fn with_user(self, name: &str, password_file: impl Into<PathBuf>) -> Result<Self, SetupError> {
+    pub fn with_user(
+        self,
+        name: &str,
+        password_file: impl Into<PathBuf>,
+    ) -> Result<Self, SetupError> {
         if name.is_empty() {
             return Err(SetupError("the name of etcd's user is empty".to_owned()));
         }
@@ -177,7 +193,8 @@ impl Etcd {
         Ok(Self { user: Some((name.to_owned(), password_file)), ..self })
     }
 
-    /// Tries each endpoint at most once. A write that may have arrived is not repeated: it would then conflict with itself.
+    /// Tries each endpoint at most once. A write that may have arrived is not repeated: it would
+    /// then conflict with itself.
     async fn call<T: DeserializeOwned>(
         &mut self,
         access: Access,
@@ -192,7 +209,8 @@ impl Etcd {
             // Before the await, so that the next call moves on if this future is dropped.
             self.preferred = (at + 1) % count;
             let began = Instant::now();
-            let until = if count == 1 { deadline } else { deadline.min(began + self.endpoint_timeout) };
+            let until =
+                if count == 1 { deadline } else { deadline.min(began + self.endpoint_timeout) };
             let mut failure = match self.call_endpoint(at, path, body, until).await {
                 Ok(answer) => {
                     self.preferred = at;
@@ -226,8 +244,9 @@ impl Etcd {
         body: &Value,
         deadline: Instant,
     ) -> Result<T, Failure> {
-        // After a restore, etcd holds a request with an earlier token instead of refusing it. So a token is used again only if its
-        // last request got an answer. One that is fetched during this call gets a second chance, since the login has used up time.
+        // After a restore, etcd holds a request with an earlier token instead of refusing it. So a
+        // token is used again only if its last request got an answer. One that is fetched during
+        // this call gets a second chance, since the login has used up time.
         if !matches!(self.login, Login::Due) {
             let mut token = None;
             if let Login::Token(known) = &self.login {
@@ -240,12 +259,19 @@ impl Etcd {
             }
         }
         // The request itself was not carried out, so another endpoint may get it.
-        let token = self.log_in(at, deadline).await.map_err(|failure| Failure { sent: false, ..failure })?;
+        let token = self
+            .log_in(at, deadline)
+            .await
+            .map_err(|failure| Failure { sent: false, ..failure })?;
         parse(&self.post(at, path, body, token.as_ref(), deadline).await?)
     }
 
     /// Fetches a token and keeps it. `None` if etcd needs none.
-    async fn log_in(&mut self, at: usize, deadline: Instant) -> Result<Option<HeaderValue>, Failure> {
+    async fn log_in(
+        &mut self,
+        at: usize,
+        deadline: Instant,
+    ) -> Result<Option<HeaderValue>, Failure> {
         let Some((name, password_file)) = &self.user else { return Ok(None) };
         let login = json!({"name": name, "password": file::read("the password", password_file)?});
         self.login = Login::Due;
@@ -279,7 +305,8 @@ impl Etcd {
 impl Store for Etcd {
     /// A range request is linearizable unless it asks to be serializable.
     async fn read(&mut self) -> Result<Option<(Version, Vec<u8>)>, StoreError> {
-        let range: Range = self.call(Access::Read, "/v3/kv/range", &json!({"key": self.key})).await?;
+        let range: Range =
+            self.call(Access::Read, "/v3/kv/range", &json!({"key": self.key})).await?;
         let Some(entry) = range.kvs.into_iter().next() else { return Ok(None) };
         let record = Base64::decode_vec(&entry.value)
             .map_err(|_| StoreError::new("etcd's answer is not base64: check the endpoints"))?;
@@ -294,7 +321,9 @@ impl Store for Etcd {
         // A key that does not exist has the revision 0.
         let revision = expected.map_or("0", Version::as_str);
         let request = json!({
-            "compare": [{"key": self.key, "target": "MOD", "result": "EQUAL", "mod_revision": revision}],
+            "compare": [
+                {"key": self.key, "target": "MOD", "result": "EQUAL", "mod_revision": revision}
+            ],
             "success": [{"request_put": {"key": self.key, "value": Base64::encode_string(record)}}],
         });
         let answer: Transaction = self.call(Access::Write, "/v3/kv/txn", &request).await?;
@@ -306,7 +335,8 @@ impl Store for Etcd {
     }
 }
 
-/// Whether etcd has refused a request because its token is missing, expired or older than the last change of a role.
+/// Whether etcd has refused a request because its token is missing, expired or older than the last
+/// change of a role.
 fn needs_token(response: &Response) -> bool {
     let reasons = [
         "user name is empty",
@@ -314,7 +344,8 @@ fn needs_token(response: &Response) -> bool {
         "revision of auth store is old",
         "revision in header is old",
     ];
-    !response.status.is_success() && reasons.iter().any(|reason| response.message().contains(reason))
+    !response.status.is_success()
+        && reasons.iter().any(|reason| response.message().contains(reason))
 }
 
 fn parse<T: DeserializeOwned>(response: &Response) -> Result<T, Failure> {
@@ -327,7 +358,8 @@ fn parse<T: DeserializeOwned>(response: &Response) -> Result<T, Failure> {
     Err(response.refusal(match ADVICE.iter().find(|(part, _)| message.contains(part)) {
         Some((_, advice)) => advice,
         None if response.status == StatusCode::NOT_FOUND => {
-            "use the client port of etcd 3.4 or later, with --enable-grpc-gateway, or the port of --listen-client-http-urls if it has that"
+            "use the client port of etcd 3.4 or later, with --enable-grpc-gateway, or the port of \
+             --listen-client-http-urls if it has that"
         }
         None if response.status == StatusCode::TOO_MANY_REQUESTS => "etcd is overloaded",
         None => "check etcd's log",

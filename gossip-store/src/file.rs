@@ -1,4 +1,5 @@
-//! Reads certificates, tokens and passwords. Callers read them again for each use, so that they can be rotated.
+//! Reads certificates, tokens and passwords. Callers read them again for each use, so that they can
+//! be rotated.
 
 use std::fs::File;
 use std::io::Read as _;

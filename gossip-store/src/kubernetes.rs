@@ -1,6 +1,7 @@
 //! The record as an annotation of a Lease object.
 //!
-//! A Lease is used because the API server refuses to update one without a resource version, whereas it would overwrite a ConfigMap.
+//! A Lease is used because the API server refuses to update one without a resource version, whereas
+//! it would overwrite a ConfigMap.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -23,7 +24,8 @@ use crate::tls::Tls;
 
 /// Where the kubelet mounts the pod's service account.
 const ACCOUNT_FOLDER: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// The annotation with the record, in base64. No manifest names it, so that `kubectl apply` leaves it as it is.
+/// The annotation with the record, in base64. No manifest names it, so that `kubectl apply` leaves
+/// it as it is.
 const RECORD: &str = "gossipd/record";
 /// The annotation in which a manifest gives the record, as text. It counts until [`RECORD`] exists.
 const INITIAL_RECORD: &str = "gossipd/initial-record";
@@ -32,9 +34,9 @@ const HOLDER: &str = "holderIdentity";
 
 /// A [`Store`] in one Lease object of the Kubernetes API.
 ///
-/// The service account needs the verbs `get`, `update` and `create` on that object. Its token is read again for each request, so
-/// it may rotate. The object's labels, other annotations and `spec` stay as they are, unless you ask it to
-/// [show a holder](Self::show_holder_of).
+/// The service account needs the verbs `get`, `update` and `create` on that object. Its token is
+/// read again for each request, so it may rotate. The object's labels, other annotations and `spec`
+/// stay as they are, unless you ask it to [show a holder](Self::show_holder_of).
 #[derive(Debug)]
 pub struct Kubernetes {
     server: Endpoint,
@@ -91,24 +93,27 @@ impl Lease {
 }
 
 impl Kubernetes {
-    /// Uses the API server and the service account of the pod in which this process runs. `lease` is `NAME` for a Lease in the pod's
-    /// namespace, or `NAMESPACE/NAME`.
+    /// Uses the API server and the service account of the pod in which this process runs. `lease`
+    /// is `NAME` for a Lease in the pod's namespace, or `NAMESPACE/NAME`.
     ///
     /// # Errors
     ///
     /// This is no pod, its service account is not mounted, or `lease` is not a valid name.
     pub fn in_cluster(lease: &str) -> Result<Self, SetupError> {
         let variable = |name| {
-            env::var(name)
-                .map_err(|_| SetupError(format!("{name} is not set, so this is not a Kubernetes pod")))
+            env::var(name).map_err(|_| {
+                SetupError(format!("{name} is not set, so this is not a Kubernetes pod"))
+            })
         };
-        let (host, port) = (variable("KUBERNETES_SERVICE_HOST")?, variable("KUBERNETES_SERVICE_PORT")?);
-        let server = if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };
+        let (host, port) =
+            (variable("KUBERNETES_SERVICE_HOST")?, variable("KUBERNETES_SERVICE_PORT")?);
+        let server =
+            if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };
         Self::new(&server, ACCOUNT_FOLDER, lease)
     }
 
-    /// Uses the API server at `HOST:PORT`. The folder `account` has the files `ca.crt`, `token` and, unless `lease` is `NAMESPACE/NAME`,
-    /// `namespace`. This does not connect yet.
+    /// Uses the API server at `HOST:PORT`. The folder `account` has the files `ca.crt`, `token`
+    /// and, unless `lease` is `NAMESPACE/NAME`, `namespace`. This does not connect yet.
     ///
     /// # Errors
     ///
@@ -144,10 +149,11 @@ impl Kubernetes {
         Ok(store)
     }
 
-    /// Makes `kubectl get lease` show which node holds this lease of the cluster, in `spec.holderIdentity`.
+    /// Makes `kubectl get lease` show which node holds this lease of the cluster, in
+    /// `spec.holderIdentity`.
     ///
-    /// The field is set whenever the record is written anyway. It is for display only: it still names a holder whose lease has expired,
-    /// until the voters have decided that.
+    /// The field is set whenever the record is written anyway. It is for display only: it still
+    /// names a holder whose lease has expired, until the voters have decided that.
     #[must_use]
     pub fn show_holder_of(self, lease: impl Into<String>) -> Self {
         Self { shown: Some(lease.into()), ..self }
@@ -160,10 +166,20 @@ impl Kubernetes {
         })
     }
 
-    async fn send(&mut self, method: Method, body: Bytes, deadline: Instant) -> Result<Response, Failure> {
-        let path = format!("/apis/coordination.k8s.io/v1/namespaces/{}/leases/{}", self.namespace, self.name);
-        let request =
-            Request::builder().method(method).uri(path).header(AUTHORIZATION, self.authorization()?);
+    async fn send(
+        &mut self,
+        method: Method,
+        body: Bytes,
+        deadline: Instant,
+    ) -> Result<Response, Failure> {
+        let path = format!(
+            "/apis/coordination.k8s.io/v1/namespaces/{}/leases/{}",
+            self.namespace, self.name
+        );
+        let request = Request::builder()
+            .method(method)
+            .uri(path)
+            .header(AUTHORIZATION, self.authorization()?);
         self.server.send(Some(&self.tls), request, body, deadline).await
     }
 
@@ -180,7 +196,11 @@ impl Kubernetes {
     }
 
     /// Creating is a `PUT` as well, because RBAC cannot limit a `POST` to one name.
-    async fn put(&mut self, expected: Option<&Version>, record: &[u8]) -> Result<Option<Version>, Failure> {
+    async fn put(
+        &mut self,
+        expected: Option<&Version>,
+        record: &[u8],
+    ) -> Result<Option<Version>, Failure> {
         let deadline = Instant::now() + self.timeout;
         if expected.is_some() && self.last.as_ref().map(Lease::version).as_ref() != expected {
             self.get(deadline).await?;
@@ -199,7 +219,8 @@ impl Kubernetes {
         if let Some(shown) = &self.shown {
             lease.set_holder(holder(record, shown));
         }
-        let body = serde_json::to_vec(&lease).map_err(|error| Failure::unsent(error.to_string()))?;
+        let body =
+            serde_json::to_vec(&lease).map_err(|error| Failure::unsent(error.to_string()))?;
         let response = self.send(Method::PUT, body.into(), deadline).await?;
         match response.status {
             StatusCode::OK | StatusCode::CREATED => Ok(Some(self.remember(&response)?.0)),
@@ -217,8 +238,9 @@ impl Kubernetes {
 
     /// Keeps the Lease of an answer for the next update, and returns its version and its record.
     fn remember(&mut self, response: &Response) -> Result<(Version, Vec<u8>), Failure> {
-        let mut lease: Lease = serde_json::from_slice(&response.body)
-            .map_err(|error| Failure::sent(format!("the answer is no Lease: check the address ({error})")))?;
+        let mut lease: Lease = serde_json::from_slice(&response.body).map_err(|error| {
+            Failure::sent(format!("the answer is no Lease: check the address ({error})"))
+        })?;
         // The server keeps these if an update omits them.
         lease.metadata.rest.remove("managedFields");
         let annotations = &mut lease.metadata.annotations;
@@ -228,7 +250,8 @@ impl Kubernetes {
             })?,
             (None, Some(initial)) => initial.clone().into_bytes(),
             (None, None) => {
-                let advice = "if another program uses it, choose another name, and otherwise delete it";
+                let advice =
+                    "if another program uses it, choose another name, and otherwise delete it";
                 return Err(Failure::sent(format!(
                     "it has neither of the annotations {RECORD} and {INITIAL_RECORD}: {advice}"
                 )));
@@ -246,19 +269,21 @@ impl Kubernetes {
                     self.token_file.display()
                 )
             }
-            StatusCode::FORBIDDEN => format!("bind the service account to a Role with {verbs} on this Lease"),
-            StatusCode::NOT_FOUND => "check the address, and that the namespace exists".to_owned(),
-            StatusCode::TOO_MANY_REQUESTS => {
-                "the API server is limiting requests: if this lasts, give the service account a FlowSchema"
-                    .to_owned()
+            StatusCode::FORBIDDEN => {
+                format!("bind the service account to a Role with {verbs} on this Lease")
             }
+            StatusCode::NOT_FOUND => "check the address, and that the namespace exists".to_owned(),
+            StatusCode::TOO_MANY_REQUESTS => "the API server is limiting requests: if this lasts, \
+                                              give the service account a FlowSchema"
+                .to_owned(),
             status if status.is_server_error() => "check the API server and its etcd".to_owned(),
             _ => "the API server refuses the request".to_owned(),
         })
     }
 
     fn error(&self, failure: Failure) -> StoreError {
-        failure.into_error(format_args!("Lease {}/{} at {}", self.namespace, self.name, self.server))
+        failure
+            .into_error(format_args!("Lease {}/{} at {}", self.namespace, self.name, self.server))
     }
 }
 
@@ -302,6 +327,7 @@ fn check_name(what: &str, name: &str) -> Result<(), SetupError> {
     if name.len() <= 253 && name.split('.').all(is_label) {
         return Ok(());
     }
-    let rule = "use up to 253 lower-case letters, digits, '-' and '.', with a letter or digit at each end";
+    let rule =
+        "use up to 253 lower-case letters, digits, '-' and '.', with a letter or digit at each end";
     Err(SetupError(format!("{name:?} cannot be the name of {what}: {rule}")))
 }

@@ -18,9 +18,11 @@ use crate::error::SetupError;
 use crate::file;
 
 /// The keys that `ring` supports.
-const KEY_KINDS: &str = "P-256, P-384, Ed25519 and RSA of at least 2048 bits work, and P-521 does not";
+const KEY_KINDS: &str =
+    "P-256, P-384, Ed25519 and RSA of at least 2048 bits work, and P-521 does not";
 
-/// The PEM files for TLS. They are read again for each connection, so they can be replaced while the node runs.
+/// The PEM files for TLS. They are read again for each connection, so they can be replaced while
+/// the node runs.
 #[derive(Debug, Clone)]
 pub struct Tls {
     authorities: PathBuf,
@@ -49,7 +51,10 @@ impl Tls {
         let mut roots = RootCertStore::empty();
         for authority in certificates("the CA certificate", &self.authorities)? {
             roots.add(authority).map_err(|error| {
-                SetupError(format!("{} has an invalid certificate: {error}", self.authorities.display()))
+                SetupError(format!(
+                    "{} has an invalid certificate: {error}",
+                    self.authorities.display()
+                ))
             })?;
         }
         #[allow(
@@ -65,34 +70,42 @@ impl Tls {
             return Ok(Arc::new(builder.with_no_client_auth()).into());
         };
         let chain = certificates("the client certificate", cert_file)?;
-        let key = PrivateKeyDer::from_pem_slice(file::read("the client's key", key_file)?.as_bytes())
-            .map_err(|_| {
-                SetupError(format!("{} has no unencrypted private key in PEM format", key_file.display()))
-            })?;
+        let key =
+            PrivateKeyDer::from_pem_slice(file::read("the client's key", key_file)?.as_bytes())
+                .map_err(|_| {
+                    SetupError(format!(
+                        "{} has no unencrypted private key in PEM format",
+                        key_file.display()
+                    ))
+                })?;
         let unusable = |problem: &dyn Display| {
             let (key_file, cert_file) = (key_file.display(), cert_file.display());
             SetupError(format!("{key_file} cannot be used as the key of {cert_file}: {problem}"))
         };
         let key = provider.key_provider.load_private_key(key);
-        let key = key.map_err(|_| unusable(&format_args!("make a key of another kind: {KEY_KINDS}")))?;
+        let key =
+            key.map_err(|_| unusable(&format_args!("make a key of another kind: {KEY_KINDS}")))?;
         let certified = CertifiedKey::new(chain, key);
-        // rustls cannot read a certificate of version 1 to compare its key. It only has to send it, and etcd accepts it.
+        // rustls cannot read a certificate of version 1 to compare its key. It only has to send it,
+        // and etcd accepts it.
         if let Err(error @ rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) =
             certified.keys_match()
         {
             return Err(unusable(&error));
         }
-        Ok(Arc::new(builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certified)))).into())
+        Ok(Arc::new(builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certified))))
+            .into())
     }
 
     /// What to fix, if TLS is among the causes of `error`.
     pub(crate) fn advice(&self, error: &(dyn Error + 'static)) -> Option<String> {
         use AlertDescription::{
-            BadCertificate, CertificateExpired, CertificateRequired, DecryptError, HandshakeFailure,
-            UnknownCA,
+            BadCertificate, CertificateExpired, CertificateRequired, DecryptError,
+            HandshakeFailure, UnknownCA,
         };
         let mut causes = std::iter::successors(Some(error), |&error| error.source());
-        let cause = causes.find_map(|error| error.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref())?;
+        let cause = causes
+            .find_map(|error| error.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref())?;
         Some(match cause {
             rustls::Error::InvalidCertificate(
                 CertificateError::UnknownIssuer | CertificateError::BadSignature,
@@ -102,28 +115,41 @@ impl Tls {
                     self.authorities.display()
                 )
             }
-            rustls::Error::InvalidCertificate(CertificateError::NotValidForNameContext { .. }) => {
-                "use a name or address that the server's certificate lists".to_owned()
-            }
+            rustls::Error::InvalidCertificate(CertificateError::NotValidForNameContext {
+                ..
+            }) => "use a name or address that the server's certificate lists".to_owned(),
             // rustls passes these two on as opaque errors of webpki.
-            rustls::Error::InvalidCertificate(other) if format!("{other:?}").contains("CaUsedAsEndEntity") => {
-                "the server's certificate is that of an authority: issue it again with basicConstraints=CA:FALSE".to_owned()
+            rustls::Error::InvalidCertificate(other)
+                if format!("{other:?}").contains("CaUsedAsEndEntity") =>
+            {
+                "the server's certificate is that of an authority: issue it again with \
+                 basicConstraints=CA:FALSE"
+                    .to_owned()
             }
-            rustls::Error::InvalidCertificate(other) if format!("{other:?}").contains("UnsupportedCertVersion") => {
-                "the server's certificate has version 1: issue one of version 3, with a subjectAltName".to_owned()
+            rustls::Error::InvalidCertificate(other)
+                if format!("{other:?}").contains("UnsupportedCertVersion") =>
+            {
+                "the server's certificate has version 1: issue one of version 3, with a \
+                 subjectAltName"
+                    .to_owned()
             }
             rustls::Error::InvalidCertificate(
                 CertificateError::UnsupportedSignatureAlgorithmContext { .. }
                 | CertificateError::UnsupportedSignatureAlgorithmForPublicKeyContext { .. },
-            ) => format!("give the server and its authority keys of another kind, and sign with SHA-2: {KEY_KINDS}"),
+            ) => format!(
+                "give the server and its authority keys of another kind, and sign with SHA-2: \
+                 {KEY_KINDS}"
+            ),
             rustls::Error::AlertReceived(HandshakeFailure) => format!(
-                "the server shares no algorithm with this client. Check its cipher suites, and the kind of its key: {KEY_KINDS}"
+                "the server shares no algorithm with this client. Check its cipher suites, and \
+                 the kind of its key: {KEY_KINDS}"
             ),
             rustls::Error::InvalidCertificate(_) => {
                 "check the server's certificate, and this host's clock".to_owned()
             }
             rustls::Error::AlertReceived(
-                BadCertificate | CertificateExpired | CertificateRequired | DecryptError | UnknownCA,
+                BadCertificate | CertificateExpired | CertificateRequired | DecryptError
+                | UnknownCA,
             ) => match &self.client {
                 Some((cert_file, _)) => format!(
                     "the server refuses the client certificate {}: check its issuer and its expiry",

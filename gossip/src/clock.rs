@@ -1,8 +1,9 @@
 //! Offsets between wall clocks, and cluster time.
 //!
-//! Heartbeats carry timestamps, from which a node computes how far each neighbour's wall clock is ahead of its own, as a lower and an
-//! upper bound ([`ClockOffset`]). *Cluster time* is the median of the [voters'](crate::voters) wall clocks, and each node knows
-//! [`Bounds`] on it. No verdict or lease depends on it. [`Node::clock`](crate::Node::clock) reads both.
+//! Heartbeats carry timestamps, from which a node computes how far each neighbour's wall clock is
+//! ahead of its own, as a lower and an upper bound ([`ClockOffset`]). *Cluster time* is the median
+//! of the [voters'](crate::voters) wall clocks, and each node knows [`Bounds`] on it. No verdict or
+//! lease depends on it. [`Node::clock`](crate::Node::clock) reads both.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -34,7 +35,8 @@
 //! # fn main() {}
 //! ```
 //!
-//! [`OnWrongClock`] sets what a node does with its leases while its own wall clock is known to be wrong.
+//! [`OnWrongClock`] sets what a node does with its leases while its own wall clock is known to be
+//! wrong.
 
 pub use crate::core::clock_offset::{Bounds, ClockOffset, MemberClock, Order};
 #[cfg(feature = "tokio")]

@@ -1,8 +1,8 @@
 //! The errors of starting a node, and of requests to it.
 //!
-//! A start fails with a [`StartError`]. A query fails only with [`Stopped`], which carries the [`StopReason`]. A request that the node
-//! may reject fails with a [`NodeError`]. Most other types here are the causes that these wrap, or are returned by
-//! [`core::Node`](crate::core::Node).
+//! A start fails with a [`StartError`]. A query fails only with [`Stopped`], which carries the
+//! [`StopReason`]. A request that the node may reject fails with a [`NodeError`]. Most other types
+//! here are the causes that these wrap, or are returned by [`core::Node`](crate::core::Node).
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -33,4 +33,6 @@ pub use crate::driver::error::{KeyFileError, StartError, StopReason, Stopped, St
 pub use crate::driver::handover::HandoverError;
 #[cfg(feature = "tokio")]
 pub use crate::handle::NodeError;
-pub use crate::input_error::{BroadcastError, CommandError, ConfigError, IdError, MetadataError, SetError};
+pub use crate::input_error::{
+    BroadcastError, CommandError, ConfigError, IdError, MetadataError, SetError,
+};

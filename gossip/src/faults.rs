@@ -1,6 +1,7 @@
 //! Loss, delay, duplication and reordering on a link. **For tests and demonstrations only.**
 //!
-//! A [`FaultyLink`] applies a [`Fault`] to datagrams. It has no socket and reads no clock: the caller supplies the time.
+//! A [`FaultyLink`] applies a [`Fault`] to datagrams. It has no socket and reads no clock: the
+//! caller supplies the time.
 
 use std::fmt;
 use std::time::{Duration, Instant};
@@ -22,8 +23,8 @@ pub use crate::driver::net::faults::{Direction, LinkFaults};
 pub struct Fault {
     /// Probability that a datagram is lost, clamped to 0 to 1.
     pub loss: f64,
-    /// Mean number of consecutive losses, in a Gilbert-Elliott model whose good state loses nothing and whose bad state loses
-    /// everything. At 1 or below, losses are independent.
+    /// Mean number of consecutive losses, in a Gilbert-Elliott model whose good state loses nothing
+    /// and whose bad state loses everything. At 1 or below, losses are independent.
     pub burst: f64,
     /// Probability that a datagram arrives twice, 0 to 1.
     pub duplicate: f64,
@@ -31,7 +32,8 @@ pub struct Fault {
     pub delay: Duration,
     /// By how much `delay` varies, up and down, at most a day. Datagrams stay in order.
     pub jitter: Duration,
-    /// Every nth datagram overtakes its predecessor, provided that `delay` exceeds the gap between them. 0 disables reordering.
+    /// Every nth datagram overtakes its predecessor, provided that `delay` exceeds the gap between
+    /// them. 0 disables reordering.
     pub overtake: u32,
 }
 
@@ -119,9 +121,11 @@ fn netem_config(fault: &Fault, seed: u64) -> NetemConfig {
     // A link that loses everything has no good state.
     if fault.burst > 1.0 && fault.loss > 0.0 && fault.loss < 1.0 {
         let good = fault.burst * (1.0 - fault.loss) / fault.loss;
-        // The good state lasts at least one datagram. To keep the loss rate, bursts may then be longer than requested.
+        // The good state lasts at least one datagram. To keep the loss rate, bursts may then be
+        // longer than requested.
         let (good, bad) = (good.max(1.0), fault.burst.max(fault.loss / (1.0 - fault.loss)));
-        return config.loss(GilbertElliot::new().good_duration(good as f32).bad_duration(bad as f32));
+        return config
+            .loss(GilbertElliot::new().good_duration(good as f32).bad_duration(bad as f32));
     }
     config.loss(RandomLoss::new(probability(fault.loss)))
 }

@@ -1,9 +1,9 @@
 //! A 64-bit hash that is the same on every machine and in every release.
 //!
-//! Keys, ring positions and digests are compared between nodes, so the standard library's hasher, which promises
-//! nothing across versions, will not do. FNV-1a folds the bytes in, and SplitMix64's finaliser (Steele, Lea, Flood,
-//! *Fast Splittable Pseudorandom Number Generators*, OOPSLA 2014) spreads them. The hash protects against accidents,
-//! not against attackers.
+//! Keys, ring positions and digests are compared between nodes, so the standard library's hasher,
+//! which promises nothing across versions, will not do. FNV-1a folds the bytes in, and SplitMix64's
+//! finaliser (Steele, Lea, Flood, *Fast Splittable Pseudorandom Number Generators*, OOPSLA 2014)
+//! spreads them. The hash protects against accidents, not against attackers.
 
 const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
@@ -31,8 +31,8 @@ pub(crate) fn mix(word: u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// Golden values from an independent implementation (Python). If they changed, nodes of two releases would disagree
-    /// about every ring and digest.
+    /// Golden values from an independent implementation (Python). If they changed, nodes of two
+    /// releases would disagree about every ring and digest.
     #[test]
     fn values_never_change() {
         assert_eq!(bytes(b""), 0xc381_7c01_6ba4_ff30);

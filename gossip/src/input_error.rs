@@ -1,4 +1,5 @@
-//! The errors that do not depend on a runtime, one enum per area. Each message states the given value and the accepted ones.
+//! The errors that do not depend on a runtime, one enum per area. Each message states the given
+//! value and the accepted ones.
 
 use std::error::Error;
 use std::fmt;
@@ -20,7 +21,8 @@ pub enum IdError {
     /// The text is not a cluster id.
     #[doc(alias = "ClusterId")]
     #[error(
-        "a cluster id is 16 hexadecimal digits, as `cluster_id` returns it (`genesis` in a view), not \"{text}\""
+        "a cluster id is 16 hexadecimal digits, as `cluster_id` returns it (`genesis` in a view), \
+         not \"{text}\""
     )]
     History {
         /// The text that was given.
@@ -64,7 +66,8 @@ pub enum MetadataError {
     Order,
 }
 
-/// A configuration that [`ConfigBuilder::build`](crate::ConfigBuilder::build) rejected, or a lease length that does not fit one.
+/// A configuration that [`ConfigBuilder::build`](crate::ConfigBuilder::build) rejected, or a lease
+/// length that does not fit one.
 #[derive(Clone, PartialEq, thiserror::Error)]
 #[non_exhaustive]
 pub enum ConfigError {
@@ -92,7 +95,8 @@ pub enum ConfigError {
     /// A number is outside its range.
     #[error("{} = {value} is outside {min}..={max}", standard_name(field))]
     Number {
-        /// The name of the setting. It is `founders` for `voters`, and `probe_relays` for `indirect_probes`.
+        /// The name of the setting. It is `founders` for `voters`, and `probe_relays` for
+        /// `indirect_probes`.
         field: &'static str,
         /// The value that was given.
         value: f64,
@@ -102,7 +106,9 @@ pub enum ConfigError {
         max: f64,
     },
     /// A duration is not a whole number of milliseconds.
-    #[error("{field} = {value:?} must be a whole number of milliseconds: it is sent to others as such")]
+    #[error(
+        "{field} = {value:?} must be a whole number of milliseconds: it is sent to others as such"
+    )]
     Millis {
         /// The name of the setting.
         field: &'static str,
@@ -149,8 +155,9 @@ pub enum CommandError {
     Voters,
     /// The cluster version cannot be raised yet.
     #[error(
-        "cannot raise the cluster version: a voter runs an earlier release or is unreachable, or there are no voters yet. Start or \
-         upgrade the voters that `cluster_version` (the command `level`) lists"
+        "cannot raise the cluster version: a voter runs an earlier release or is unreachable, or \
+         there are no voters yet. Start or upgrade the voters that `cluster_version` (the command \
+         `level`) lists"
     )]
     Behind,
     /// No other member has this name.
@@ -158,35 +165,44 @@ pub enum CommandError {
     NoSuchMember,
     /// A member cannot be forgotten, because the cluster has voters.
     #[error(
-        "this cluster has voters, and only they remove a crashed member: start a majority of them, and they will"
+        "this cluster has voters, and only they remove a crashed member: start a majority of \
+         them, and they will"
     )]
     HasVoters,
     /// A member cannot be forgotten, because another member runs a release that would keep it.
-    #[error("a running member has a release before 0.3.0, which cannot forget members: upgrade it first")]
+    #[error(
+        "a running member has a release before 0.3.0, which cannot forget members: upgrade it \
+         first"
+    )]
     LegacyMember,
     /// A takeover needs a [store](crate::store).
     #[error(
-        "this node has no store, so there is nothing to take over: see abandon_history for a lost majority of voters"
+        "this node has no store, so there is nothing to take over: see abandon_history for a lost \
+         majority of voters"
     )]
     NoStore,
     /// A takeover was refused, because the voters are running.
     #[error(
-        "this node hears a majority of the voters, and a takeover could give a lease two holders: stop them first"
+        "this node hears a majority of the voters, and a takeover could give a lease two holders: \
+         stop them first"
     )]
     VotersAlive,
     /// A takeover was refused, because the node's metadata says that it must not vote.
     #[error(
-        "this node has the metadata gossip.voter, so it must not vote: force the takeover on another node"
+        "this node has the metadata gossip.voter, so it must not vote: force the takeover on \
+         another node"
     )]
     Unwilling,
     /// The node has stopped, because the record in its store belongs to another cluster id.
     #[error(
-        "the record in the store was deleted and created anew: start this node again to join the new cluster"
+        "the record in the store was deleted and created anew: start this node again to join the \
+         new cluster"
     )]
     StoreReplaced,
     /// The node has stopped, because the cluster that it has joined does not use its store.
     #[error(
-        "the cluster does not use this node's store: start this node with the settings of the other members"
+        "the cluster does not use this node's store: start this node with the settings of the \
+         other members"
     )]
     WrongStore,
 }
@@ -196,13 +212,19 @@ pub enum CommandError {
 #[non_exhaustive]
 pub enum BroadcastError {
     /// The topic is invalid.
-    #[error("a broadcast topic must have 1 to 32 bytes and no control characters, this one has {len} bytes")]
+    #[error(
+        "a broadcast topic must have 1 to 32 bytes and no control characters, this one has {len} \
+         bytes"
+    )]
     Topic {
         /// The length of the topic, in bytes.
         len: usize,
     },
     /// The message is too long.
-    #[error("a broadcast may have 256 bytes with its topic, this one has {len}: send a reference instead")]
+    #[error(
+        "a broadcast may have 256 bytes with its topic, this one has {len}: send a reference \
+         instead"
+    )]
     Length {
         /// The length of the topic and the body, in bytes.
         len: usize,
@@ -233,7 +255,8 @@ pub enum SetError {
     Command(#[from] CommandError),
 }
 
-/// Implements `Debug` as the error's message, because `unwrap` and a `main` that returns an error print the `Debug` form.
+/// Implements `Debug` as the error's message, because `unwrap` and a `main` that returns an error
+/// print the `Debug` form.
 macro_rules! shown_as_messages {
     ($($error:ty),* $(,)?) => {$(
         /// The message, followed by its sources.
@@ -249,7 +272,8 @@ pub(crate) use shown_as_messages;
 
 shown_as_messages!(IdError, MetadataError, ConfigError, CommandError, BroadcastError, SetError);
 
-/// Writes an error's message, followed by the messages of its sources that it does not already contain.
+/// Writes an error's message, followed by the messages of its sources that it does not already
+/// contain.
 pub(crate) fn write_message(error: &dyn Error, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let mut text = error.to_string();
     let mut source = error.source();

@@ -1,8 +1,9 @@
 //! Leases with fencing tokens, to elect a leader or to let only one node act.
 //!
-//! A *lease* is a named, exclusive right that the [voters](crate::voters) grant to one node, which need not be a voter itself. Request
-//! one with [`Node::acquire`](crate::Node::acquire), and [check](Lease::check) it before each action. With etcd or Kubernetes as a
-//! [store](crate::store), leases need neither disks nor named voters.
+//! A *lease* is a named, exclusive right that the [voters](crate::voters) grant to one node, which
+//! need not be a voter itself. Request one with [`Node::acquire`](crate::Node::acquire), and
+//! [check](Lease::check) it before each action. With etcd or Kubernetes as a [store](crate::store),
+//! leases need neither disks nor named voters.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -30,16 +31,19 @@
 //!
 //! # Validity and fencing
 //!
-//! Leases are granted in [views](crate::voters::View), and the view's number ([`Epoch`]) is the *fencing token*. A lease is valid while
-//! its holder has [vouchers](crate::voters#vouchers-and-verdicts) from a majority of the voters, by the holder's own clock, which
-//! [`Lease::check`] reads at the moment of use. A process may be paused between a check and an action, so have the resource check the
-//! token too, for example with the crate `fencing-gate`.
+//! Leases are granted in [views](crate::voters::View), and the view's number ([`Epoch`]) is the
+//! *fencing token*. A lease is valid while its holder has
+//! [vouchers](crate::voters#vouchers-and-verdicts) from a majority of the voters, by the holder's
+//! own clock, which [`Lease::check`] reads at the moment of use. A process may be paused between a
+//! check and an action, so have the resource check the token too, for example with the crate
+//! `fencing-gate`.
 //!
 //! # Platforms
 //!
-//! On Linux a lease expires by the earlier of two clocks: one keeps running while the host sleeps, and the other is never slewed.
-//! Other systems use [`std::time::Instant`] for both. Where that stops during sleep, as on macOS, **a holder that wakes up still
-//! considers its leases valid**, and only the resource's token check protects the resource.
+//! On Linux a lease expires by the earlier of two clocks: one keeps running while the host sleeps,
+//! and the other is never slewed. Other systems use [`std::time::Instant`] for both. Where that
+//! stops during sleep, as on macOS, **a holder that wakes up still considers its leases valid**,
+//! and only the resource's token check protects the resource.
 
 pub use crate::core::holder::{Holder, LeaseWait};
 pub use crate::core::types::quorum_status::{Denial, LeaseState};

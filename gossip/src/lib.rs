@@ -1,10 +1,12 @@
 //! Cluster membership and failure detection over UDP.
 //!
-//! Membership follows SWIM: nodes probe each other directly and indirectly, and piggyback updates on heartbeats. Instead of a
-//! fixed timeout, each link has a φ accrual failure detector. It needs no coordinator and no disk.
+//! Membership follows SWIM: nodes probe each other directly and indirectly, and piggyback updates
+//! on heartbeats. Instead of a fixed timeout, each link has a φ accrual failure detector. It needs
+//! no coordinator and no disk.
 //!
-//! A [`Builder`] starts a [`Node`], which lists each [`Member`] of the cluster and reports each change as an [`Event`]. A [`Pool`]
-//! holds the members that can take work, and places keys on them.
+//! A [`Builder`] starts a [`Node`], which lists each [`Member`] of the cluster and reports each
+//! change as an [`Event`]. A [`Pool`] holds the members that can take work, and places keys on
+//! them.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -60,41 +62,54 @@
 //!
 //! # How it works
 //!
-//! - **Heartbeats** go to a node's neighbours: all members in a small cluster, and about ten on five hash rings in a large one,
-//!   so a node's load does not grow with the cluster. Each heartbeat acknowledges the latest one from its recipient.
-//! - **Records** hold a node's identity, address and metadata. Only the node writes its record, and a version counter orders them.
-//! - **Updates** are piggybacked on a limited number of heartbeats, but the first suspicion of a member is sent at once.
-//!   Anti-entropy repairs missed updates. It costs four bytes while two nodes agree, and its datagrams never exceed 1,200 bytes.
-//! - **Suspicion** is a level φ = −log₁₀ P(a live node is silent this long), computed from heartbeats and replies to probes. As
-//!   it rises, the observer probes the node directly and indirectly, and failed probes raise it further. At the threshold, the
-//!   observer publishes a versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached the node.
-//!   [`Node::suspicion`] returns each observer's opinion.
-//! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is unsure instead of suspicious.
-//! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without [`voters`], they are forgotten
-//!   after [`ConfigBuilder::forget_after`], and their tombstones are retried.
+//! - **Heartbeats** go to a node's neighbours: all members in a small cluster, and about ten on
+//!   five hash rings in a large one, so a node's load does not grow with the cluster. Each
+//!   heartbeat acknowledges the latest one from its recipient.
+//! - **Records** hold a node's identity, address and metadata. Only the node writes its record, and
+//!   a version counter orders them.
+//! - **Updates** are piggybacked on a limited number of heartbeats, but the first suspicion of a
+//!   member is sent at once. Anti-entropy repairs missed updates. It costs four bytes while two
+//!   nodes agree, and its datagrams never exceed 1,200 bytes.
+//! - **Suspicion** is a level φ = −log₁₀ P(a live node is silent this long), computed from
+//!   heartbeats and replies to probes. As it rises, the observer probes the node directly and
+//!   indirectly, and failed probes raise it further. At the threshold, the observer publishes a
+//!   versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached
+//!   the node. [`Node::suspicion`] returns each observer's opinion.
+//! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is
+//!   unsure instead of suspicious.
+//! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without
+//!   [`voters`], they are forgotten after [`ConfigBuilder::forget_after`], and their tombstones are
+//!   retried.
 //!
-//! [`Node`] is a handle to a tokio task that owns the socket and the state file. The task runs on a dedicated thread
-//! ([`Builder::start_on_thread`]), or on your runtime ([`Builder::start`]), where it stalls while anything blocks that runtime.
-//! Disk writes and DNS lookups have their own threads. All protocol logic is in the state machine [`core::Node`].
+//! [`Node`] is a handle to a tokio task that owns the socket and the state file. The task runs on a
+//! dedicated thread ([`Builder::start_on_thread`]), or on your runtime ([`Builder::start`]), where
+//! it stalls while anything blocks that runtime. Disk writes and DNS lookups have their own
+//! threads. All protocol logic is in the state machine [`core::Node`].
 //!
 //! # Features
 //!
-//! - `tokio` (default): [`Node`] and its driver. Without it there are only the state machines [`core`] and [`pool`].
-//! - `seal` (part of `tokio`): authenticated encryption of datagrams ([`crypto`]), also for other runtimes.
-//! - `stream`: [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for the combinators of `futures`.
+//! - `tokio` (default): [`Node`] and its driver. Without it there are only the state machines
+//!   [`core`] and [`pool`].
+//! - `seal` (part of `tokio`): authenticated encryption of datagrams ([`crypto`]), also for other
+//!   runtimes.
+//! - `stream`: [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for the
+//!   combinators of `futures`.
 //! - `tower`: [`Pool::discover`], which feeds a tower load balancer.
 //! - `fencing`: converts a lease's token to that of the crate `fencing-gate`.
 //! - `faults`: injects loss, delay and partitions between a node and its socket, for tests.
-//! - `faulty-links`: only the link emulator of `faults`, without I/O, for programs that relay datagrams.
+//! - `faulty-links`: only the link emulator of `faults`, without I/O, for programs that relay
+//!   datagrams.
 //!
 //! # Limits
 //!
-//! Nodes are assumed to be honest. A corrupt datagram, or one from another cluster, is counted and ignored. A forged one is
-//! accepted unless the cluster has keys ([`crypto`]). Constants or [`Config`] bound all names, metadata, members and queues.
+//! Nodes are assumed to be honest. A corrupt datagram, or one from another cluster, is counted and
+//! ignored. A forged one is accepted unless the cluster has keys ([`crypto`]). Constants or
+//! [`Config`] bound all names, metadata, members and queues.
 //!
-//! The library has run only on Linux. The code for other systems follows their documentation: on Windows a node sets
-//! `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered datagrams, and on FreeBSD and macOS it falls back
-//! to smaller socket buffers. Leases have [a weaker guarantee](lease#platforms) on some of these systems.
+//! The library has run only on Linux. The code for other systems follows their documentation: on
+//! Windows a node sets `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered
+//! datagrams, and on FreeBSD and macOS it falls back to smaller socket buffers. Leases have [a
+//! weaker guarantee](lease#platforms) on some of these systems.
 
 pub mod clock;
 mod codec;

@@ -1,8 +1,9 @@
 //! Details of a [`Member`](crate::Member), and of events about one.
 //!
-//! Most programs need only the types at the root of the crate, and meet these as their fields. [`StorageId`] and [`BootId`] are parts
-//! of an [`Identity`](crate::Identity). [`Version`] and [`Pause`] belong to a member's [`Record`](crate::Record), and [`Link`] is the
-//! quality of the link to a neighbour. Events carry a [`MetadataChange`], a [`SuspicionReason`] or a [`Refusal`].
+//! Most programs need only the types at the root of the crate, and meet these as their fields.
+//! [`StorageId`] and [`BootId`] are parts of an [`Identity`](crate::Identity). [`Version`] and
+//! [`Pause`] belong to a member's [`Record`](crate::Record), and [`Link`] is the quality of the
+//! link to a neighbour. Events carry a [`MetadataChange`], a [`SuspicionReason`] or a [`Refusal`].
 //! [`Node::matrix`](crate::Node::matrix) returns a [`HeldOpinion`] for each observer and target.
 
 pub use crate::core::events::event::Refusal;

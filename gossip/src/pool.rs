@@ -1,8 +1,9 @@
 //! The members that can take work, and which of them owns a key.
 //!
-//! A *pool* holds the members that [take work](crate::Member::takes_work), are [ready](crate::Metadata::is_ready), are not
-//! [draining](crate::Metadata::is_draining), and pass a [`Filter`] on their metadata. It includes the local node. It needs no voters
-//! and no disk. `Node::pool` makes one; this module has what a `Pool` returns, and does no I/O.
+//! A *pool* holds the members that [take work](crate::Member::takes_work), are
+//! [ready](crate::Metadata::is_ready), are not [draining](crate::Metadata::is_draining), and pass a
+//! [`Filter`] on their metadata. It includes the local node. It needs no voters and no disk.
+//! `Node::pool` makes one; this module has what a `Pool` returns, and does no I/O.
 //!
 //! ```
 //! # #[cfg(not(feature = "tokio"))] fn main() {}
@@ -12,7 +13,8 @@
 //! use gossip::Node;
 //! use gossip::pool::Change;
 //!
-//! let node = Node::builder("demo", "n1").metadata("role", "cache").start_on_thread().await?;
+//! let node =
+//!     Node::builder("demo", "n1").metadata("role", "cache").start_on_thread().await?;
 //! let pool = node.pool().with("role", "cache").build().await?;
 //!
 //! // On the path of a request: no `await`, no allocation.
@@ -36,9 +38,10 @@
 //!
 //! # A pool excludes nobody
 //!
-//! Each node computes its pool from what it hears. Two nodes with the same members agree on every owner and rank, but they learn of
-//! a change at different moments, and **each side of a partition places keys on its own members**. Two nodes can then both own a
-//! key, or both have rank 0. That suits caches, load balancing and work that may be done twice. Only a lease (`Node::acquire`)
+//! Each node computes its pool from what it hears. Two nodes with the same members agree on every
+//! owner and rank, but they learn of a change at different moments, and **each side of a partition
+//! places keys on its own members**. Two nodes can then both own a key, or both have rank 0. That
+//! suits caches, load balancing and work that may be done twice. Only a lease (`Node::acquire`)
 //! excludes a second owner.
 //!
 //! # When a member is removed
@@ -49,14 +52,16 @@
 //! | leaves, is declared dead, or is forgotten | at once |
 //! | drains, is no longer ready, announces a pause, or no longer passes the filter | at once |
 //!
-//! The hold time ([`HOLD_DEFAULT`]) keeps a brief suspicion from moving work. It never delays an addition.
+//! The hold time ([`HOLD_DEFAULT`]) keeps a brief suspicion from moving work. It never delays an
+//! addition.
 //!
 //! # Placement
 //!
-//! [`Snapshot::owner`] and [`Snapshot::replicas`] use weighted rendezvous hashing (Thaler and Ravishankar, 1998; the logarithmic
-//! weights are Schindelhauer and Schomaker's, 2005). When a member is added or removed, only its own keys move. The result depends
-//! on the key and on the members' names and weights, and is the same on every platform and in every release. A client in another
-//! language gets the same order from this:
+//! [`Snapshot::owner`] and [`Snapshot::replicas`] use weighted rendezvous hashing (Thaler and
+//! Ravishankar, 1998; the logarithmic weights are Schindelhauer and Schomaker's, 2005). When a
+//! member is added or removed, only its own keys move. The result depends on the key and on the
+//! members' names and weights, and is the same on every platform and in every release. A client in
+//! another language gets the same order from this:
 //!
 //! ```python
 #![doc = include_str!("core/pool/placement.py")]

@@ -1,8 +1,8 @@
 //! Key/value state for each member: every node writes its own keys, and holds a copy of everyone's.
 //!
-//! Use it for what outgrows [`Metadata`](crate::Metadata): shard lists, positions, load figures or token rings. A reader always sees a
-//! member's keys exactly as that member had them after one of its writes. `docs/state.md` in the repository has the guarantees, the
-//! limits and the protocol.
+//! Use it for what outgrows [`Metadata`](crate::Metadata): shard lists, positions, load figures or
+//! token rings. A reader always sees a member's keys exactly as that member had them after one of
+//! its writes. `docs/state.md` in the repository has the guarantees, the limits and the protocol.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -30,11 +30,12 @@
 //! # fn main() {}
 //! ```
 //!
-//! Without tokio, use [`core::Node::write_state`](crate::core::Node::write_state), [`core::Node::state`](crate::core::Node::state)
-//! and a [`Cursor`].
+//! Without tokio, use [`core::Node::write_state`](crate::core::Node::write_state),
+//! [`core::Node::state`](crate::core::Node::state) and a [`Cursor`].
 
 pub use crate::core::state::{
-    Batch, Change, Cursor, KEY_MAX, KEY_OVERHEAD, MemberState, Snapshot, Stats, Status, VALUE_MAX, WriteError,
+    Batch, Change, Cursor, KEY_MAX, KEY_OVERHEAD, MemberState, Snapshot, Stats, Status, VALUE_MAX,
+    WriteError,
 };
 #[cfg(feature = "tokio")]
 pub use crate::handle::state::{State, Subscription};

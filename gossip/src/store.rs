@@ -1,12 +1,16 @@
-//! Verdicts and leases on an external store, such as etcd or the Kubernetes API, without disks or named voters.
+//! Verdicts and leases on an external store, such as etcd or the Kubernetes API, without disks or
+//! named voters.
 //!
-//! The store holds one record, and each decision is one compare-and-swap on it. Failure detection and lease renewal stay on UDP.
-//! The crate `gossip-store` implements [`Store`] for etcd and Kubernetes. Pass one to [`Builder::store`](crate::Builder::store).
+//! The store holds one record, and each decision is one compare-and-swap on it. Failure detection
+//! and lease renewal stay on UDP. The crate `gossip-store` implements [`Store`] for etcd and
+//! Kubernetes. Pass one to [`Builder::store`](crate::Builder::store).
 //!
-//! The nodes choose one, three or five of themselves as voters, spread over [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST), and replace
-//! those that leave or crash. If a majority of them is lost at once, another node takes over after the
-//! [grace period](crate::ConfigBuilder::store_grace). While the store is away nothing is decided, and leases go on for most of
-//! that period. `docs/store-protocol.md` in the repository specifies the rules.
+//! The nodes choose one, three or five of themselves as voters, spread over
+//! [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST), and replace those that leave
+//! or crash. If a majority of them is lost at once, another node takes over after the [grace
+//! period](crate::ConfigBuilder::store_grace). While the store is away nothing is decided, and
+//! leases go on for most of that period. `docs/store-protocol.md` in the repository specifies the
+//! rules.
 
 use std::time::Duration;
 
@@ -17,31 +21,38 @@ pub use crate::core::types::store::{
 #[cfg(feature = "tokio")]
 pub use crate::driver::dns::Resolver;
 
-/// The time that a [`Store`] should allow for a call until it is [told another](Store::set_timeout), as when it is used without a node.
+/// The time that a [`Store`] should allow for a call until it is [told
+/// another](Store::set_timeout), as when it is used without a node.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// One record in a linearizable store with compare-and-swap.
 ///
-/// A node makes one call at a time, on a thread of its own that runs a tokio runtime with I/O and timers. It drops a future after
-/// [`store_timeout`](crate::ConfigBuilder::store_timeout), so the store must stay usable after that.
+/// A node makes one call at a time, on a thread of its own that runs a tokio runtime with I/O and
+/// timers. It drops a future after [`store_timeout`](crate::ConfigBuilder::store_timeout), so the
+/// store must stay usable after that.
 pub trait Store: Send + 'static {
     /// Reads the record and its version. `None` if there is no record.
     ///
-    /// **The read must be linearizable**: it reflects every swap that completed before the call. An answer from a cache, a watch
-    /// or a lagging replica can give a lease two holders.
-    fn read(&mut self) -> impl Future<Output = Result<Option<(Version, Vec<u8>)>, StoreError>> + Send;
+    /// **The read must be linearizable**: it reflects every swap that completed before the call. An
+    /// answer from a cache, a watch or a lagging replica can give a lease two holders.
+    fn read(
+        &mut self,
+    ) -> impl Future<Output = Result<Option<(Version, Vec<u8>)>, StoreError>> + Send;
 
-    /// Replaces the record if its version is still `expected`, or creates it if `expected` is `None` and there is none.
+    /// Replaces the record if its version is still `expected`, or creates it if `expected` is
+    /// `None` and there is none.
     ///
-    /// Returns the new version, or `None` if the condition did not hold. After an error the outcome is unknown, and the swap may
-    /// still take effect later. The node reads after a conflict or an error, so an implementation need not retry.
+    /// Returns the new version, or `None` if the condition did not hold. After an error the outcome
+    /// is unknown, and the swap may still take effect later. The node reads after a conflict or an
+    /// error, so an implementation need not retry.
     fn swap(
         &mut self,
         expected: Option<&Version>,
         record: &[u8],
     ) -> impl Future<Output = Result<Option<Version>, StoreError>> + Send;
 
-    /// Tells the store after how long the node drops a call. A store that gives up a little earlier can say which server has failed.
+    /// Tells the store after how long the node drops a call. A store that gives up a little earlier
+    /// can say which server has failed.
     fn set_timeout(&mut self, timeout: Duration) {
         _ = timeout;
     }

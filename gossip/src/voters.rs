@@ -1,9 +1,10 @@
 //! Optional voters, which decide by majority which nodes are dead and who holds which lease.
 //!
-//! Membership needs no voters. If you name a few ([`Builder::voters`](crate::Builder::voters)) and give each a
-//! [data directory](crate::Builder::data_dir), they use Paxos to decide numbered [views](View) that are the same on all nodes. A view
-//! lists the voters, the nodes that are suspended, dead or have left, and the holders of [leases](crate::lease). A
-//! [store](crate::store) can take the place of Paxos and the disks.
+//! Membership needs no voters. If you name a few ([`Builder::voters`](crate::Builder::voters)) and
+//! give each a [data directory](crate::Builder::data_dir), they use Paxos to decide numbered
+//! [views](View) that are the same on all nodes. A view lists the voters, the nodes that are
+//! suspended, dead or have left, and the holders of [leases](crate::lease). A [store](crate::store)
+//! can take the place of Paxos and the disks.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -43,12 +44,14 @@
 //!
 //! # Vouchers and verdicts
 //!
-//! The voters give each node *vouchers*, which are short liveness leases. A node is *in quorum* ([`QuorumStatus`]) while it has
-//! vouchers from a majority, and may use its leases only then.
+//! The voters give each node *vouchers*, which are short liveness leases. A node is *in quorum*
+//! ([`QuorumStatus`]) while it has vouchers from a majority, and may use its leases only then.
 //!
-//! A [`Verdict`](crate::Verdict) against a silent node takes two views. The first suspends the node, which stops the voters from giving
-//! it vouchers. Once a majority certifies that its vouchers have expired, the second declares that incarnation dead, which is final.
-//! [`Event::Verdict`](crate::Event::Verdict) reports each step. With voters, an unreachable member stays listed until it is declared dead.
+//! A [`Verdict`](crate::Verdict) against a silent node takes two views. The first suspends the
+//! node, which stops the voters from giving it vouchers. Once a majority certifies that its
+//! vouchers have expired, the second declares that incarnation dead, which is final.
+//! [`Event::Verdict`](crate::Event::Verdict) reports each step. With voters, an unreachable member
+//! stays listed until it is declared dead.
 //!
 //! `docs/protocol.md` in the repository specifies the rules.
 

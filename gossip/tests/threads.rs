@@ -1,5 +1,5 @@
-//! Nodes on dedicated threads. The tests count the threads of this process, so they are a program of their own,
-//! and run one at a time.
+//! Nodes on dedicated threads. The tests count the threads of this process, so they are a program
+//! of their own, and run one at a time.
 #![cfg(all(feature = "tokio", target_os = "linux"))]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
@@ -23,13 +23,16 @@ static ALONE: Mutex<()> = Mutex::const_new(());
 
 /// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
 async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(30), future).await.unwrap_or_else(|_| panic!("{what} took 30 s"))
+    tokio::time::timeout(Duration::from_secs(30), future)
+        .await
+        .unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
 /// The names of this process's threads that belong to nodes, or that tokio has started for them.
 fn threads() -> Vec<String> {
     let all = std::fs::read_dir("/proc/self/task").expect("there is one for each thread");
-    let names = all.filter_map(|entry| std::fs::read_to_string(entry.ok()?.path().join("comm")).ok());
+    let names =
+        all.filter_map(|entry| std::fs::read_to_string(entry.ok()?.path().join("comm")).ok());
     names
         .map(|name| name.trim().to_owned())
         .filter(|name| name.starts_with("gossip") || name.starts_with("tokio"))
@@ -54,7 +57,8 @@ fn voter(index: usize, disk: &TempDir, seeds: &[SocketAddr]) -> Builder {
         .data_dir(disk.path())
 }
 
-/// Acquires a lease, blocks the runtime for three times as long as it lasts, and returns whether it is still held.
+/// Acquires a lease, blocks the runtime for three times as long as it lasts, and returns whether it
+/// is still held.
 async fn keeps_its_lease(node: &Node) -> bool {
     let lease = soon("a grant", node.acquire("db")).await.expect("granted");
     thread::sleep(3 * LEASE);
@@ -72,7 +76,8 @@ async fn a_program_that_blocks_its_runtime_keeps_its_lease_if_the_node_has_its_o
     let seeds = [one.addr(), two.addr()];
     let three = voter(2, &disks[2], &seeds).start().await.expect("starts");
     assert!(!keeps_its_lease(&three).await, "its node stood still for longer than a lease lasts");
-    // A busy machine may starve a node for half a second, whatever thread it is on. A node that is blocked never keeps its lease.
+    // A busy machine may starve a node for half a second, whatever thread it is on. A node that is
+    // blocked never keeps its lease.
     let mut kept = false;
     for _ in 0..10 {
         kept = kept || keeps_its_lease(&one).await;
@@ -87,7 +92,8 @@ async fn nothing_is_left_of_a_node_that_has_stopped() {
     let builder = || Node::builder("apart-test", "n1").voters(["n1"]).data_dir(disk.path());
     for dropped in [false, true] {
         let node = builder().start_on_thread().await.expect("starts");
-        // A grant is written to the disk. That must need no further thread, which the system might refuse.
+        // A grant is written to the disk. That must need no further thread, which the system might
+        // refuse.
         drop(soon("a grant", node.acquire("db")).await.expect("granted"));
         let mut names = threads();
         names.sort();
@@ -109,9 +115,18 @@ async fn a_start_that_is_given_up_ends_its_thread() {
     let _alone = ALONE.lock().await;
     let disk = tempfile::tempdir().expect("a directory");
     let pipe = disk.path().join("state.tmp");
-    assert!(std::process::Command::new("mkfifo").arg(&pipe).status().expect("there is mkfifo").success());
+    assert!(
+        std::process::Command::new("mkfifo")
+            .arg(&pipe)
+            .status()
+            .expect("there is mkfifo")
+            .success()
+    );
     let start = Node::builder("apart-test", "n1").data_dir(disk.path()).start_on_thread();
-    assert!(tokio::time::timeout(Duration::from_millis(50), start).await.is_err(), "it waits for the disk");
+    assert!(
+        tokio::time::timeout(Duration::from_millis(50), start).await.is_err(),
+        "it waits for the disk"
+    );
     gone("gossip").await;
     // A FIFO opened for reading and writing does not block, and the write finds a reader.
     let _read = std::fs::File::options().read(true).write(true).open(&pipe).expect("is there");
@@ -151,7 +166,8 @@ fn no_runtime_is_needed() {
     lease.end_unless_checked(Duration::from_millis(50));
     // The lease must expire even though nothing calls `check`.
     assert_eq!(block_on(lease.expired()).token, token);
-    let again = block_on(node.acquire("db")).expect("it was given back, although the handle is still there");
+    let again = block_on(node.acquire("db"))
+        .expect("it was given back, although the handle is still there");
     assert!(again.token() > token);
     drop(lease);
     assert!(again.check().is_ok());

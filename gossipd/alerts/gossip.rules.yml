@@ -1,4 +1,5 @@
-# Alert rules for a gossip cluster whose members are scraped as one job. Name this file in `rule_files` of Prometheus.
+# Alert rules for a gossip cluster whose members are scraped as one job. Name this file in
+# `rule_files` of Prometheus.
 #
 # `critical`: something does not work, or soon will not. `warning`: look at it in the next days.
 # Each rule is played against made-up members in gossip.test.yml.

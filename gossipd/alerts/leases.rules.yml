@@ -1,4 +1,5 @@
-# For a lease that somebody must hold all the time. This one is called `leader`: put the name of yours in both places.
+# For a lease that somebody must hold all the time. This one is called `leader`: put the name of
+# yours in both places.
 groups:
 - name: gossip-leases
   rules:

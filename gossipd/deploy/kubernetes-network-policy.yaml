@@ -1,6 +1,8 @@
-# What the pods of kubernetes.yaml need in a namespace that denies traffic by default. The quick start does not apply this file.
+# What the pods of kubernetes.yaml need in a namespace that denies traffic by default. The quick
+# start does not apply this file.
 #
-# Where no other policy selects these pods, this one would block all their other traffic: add rules for your own ports.
+# Where no other policy selects these pods, this one would block all their other traffic: add rules
+# for your own ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-# Three pods that elect a leader. The Kubernetes API keeps the cluster's state, so they need no volumes, seeds or named voters.
-# docs/kubernetes.md explains this file.
+# Three pods that elect a leader. The Kubernetes API keeps the cluster's state, so they need no
+# volumes, seeds or named voters. docs/kubernetes.md explains this file.
 #
 #     (umask 077; gossipd keys new > ring)
 #     kubectl create secret generic gossip-keys --from-file ring
@@ -58,13 +58,16 @@ spec:
       labels: {app: orders}
     spec:
       serviceAccountName: orders
-      # The token may write the record, and so controls the cluster. Only the member gets it, from the volume `account`.
+      # The token may write the record, and so controls the cluster. Only the member gets it, from
+      # the volume `account`.
       automountServiceAccountToken: false
       # The variables of a service called gossip would look like settings.
       enableServiceLinks: false
-      # 30 s for your program, and then eight lease lengths and 2 s in which a voter hands its vote over.
+      # 30 s for your program, and then eight lease lengths and 2 s in which a voter hands its vote
+      # over.
       terminationGracePeriodSeconds: 75
-      # Both containers are in one group, so that yours may use the socket. Only the member's own user may change the cluster.
+      # Both containers are in one group, so that yours may use the socket. Only the member's own
+      # user may change the cluster.
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -86,7 +89,8 @@ spec:
         matchLabelKeys: [pod-template-hash]
       initContainers:
       - name: gossipd
-        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
+        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and
+        # write that name here.
         image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
         # It starts before your container, and ends after it.
@@ -101,12 +105,14 @@ spec:
         - {name: GOSSIP_BIND, value: "$(POD_IP):7001"}
         - {name: GOSSIP_HTTP, value: "$(POD_IP):7002"}
         - {name: GOSSIP_KEYS, value: /run/keys/ring}
-        # Virtual machines stall. A crashed leader is replaced after this time; on hosts of your own, 1s is enough.
+        # Virtual machines stall. A crashed leader is replaced after this time; on hosts of your
+        # own, 1s is enough.
         - {name: GOSSIP_LEASE_LENGTH, value: 5s}
         # Key/value state must fit the memory limit below. Raise them together.
         - {name: GOSSIP_STATE_MEMBER_MAX, value: 1MiB}
         - {name: GOSSIP_STATE_TOTAL_MAX, value: 16MiB}
-        # Voters are spread over zones and hosts. Before Kubernetes 1.35, pods have no zone label and only hosts count.
+        # Voters are spread over zones and hosts. Before Kubernetes 1.35, pods have no zone label
+        # and only hosts count.
         - {name: GOSSIP_HOST, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
         - {name: GOSSIP_ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
         ports:
@@ -144,7 +150,8 @@ spec:
         # Your image, with a copy of /usr/bin/gossipd in it.
         image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
-        # With --again it waits for the lease again after a loss. Kubernetes would restart it only after up to five minutes.
+        # With --again it waits for the lease again after a loss. Kubernetes would restart it only
+        # after up to five minutes.
         command: [gossipd, lease, hold, leader, --again, --]
         # Your program. It runs in one pod at a time.
         args: [sh, -c, 'while echo "leading with token $GOSSIP_TOKEN, genesis $GOSSIP_GENESIS"; do sleep 10; done']
@@ -166,6 +173,7 @@ spec:
           - serviceAccountToken: {path: token}
           - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
           - downwardAPI: {items: [{path: namespace, fieldRef: {fieldPath: metadata.namespace}}]}
-      # It also has the exit file, with which a restarted member proves that its previous process has ended.
+      # It also has the exit file, with which a restarted member proves that its previous process
+      # has ended.
       - name: socket
         emptyDir: {medium: Memory, sizeLimit: 1Mi}

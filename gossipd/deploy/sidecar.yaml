@@ -1,6 +1,8 @@
-# A service with a member of the cluster beside it, in each of its pods. The voters are those of voters.yaml.
+# A service with a member of the cluster beside it, in each of its pods. The voters are those of
+# voters.yaml.
 #
-# The service talks to the member through the socket in /run/gossipd: it can be listed by `gossipd members`, and hold leases.
+# The service talks to the member through the socket in /run/gossipd: it can be listed by
+# `gossipd members`, and hold leases.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -14,7 +16,8 @@ spec:
       labels: {app: web}
     spec:
       enableServiceLinks: false
-      # Both are in one group, so that the service may use the socket. Only the member's own user may change the cluster.
+      # Both are in one group, so that the service may use the socket. Only the member's own user
+      # may change the cluster.
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -23,7 +26,8 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
       - name: gossipd
-        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
+        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and
+        # write that name here.
         image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
         # It starts before the service, and ends after it.

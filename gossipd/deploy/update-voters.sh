@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Restarts the voters of voters.yaml that differ from the StatefulSet, and never stops a ready voter while another is down.
-# Run it after `kubectl apply`. Its arguments are passed to kubectl:
+# Restarts the voters of voters.yaml that differ from the StatefulSet, and never stops a ready voter
+# while another is down. Run it after `kubectl apply`. Its arguments are passed to kubectl:
 #
 #     ./update-voters.sh --namespace orders
 #
@@ -10,7 +10,8 @@ name=gossip-voters
 options=("$@")
 kube() { kubectl ${options[@]+"${options[@]}"} "$@"; }
 
-# Unlike a deletion, an eviction is checked against the PodDisruptionBudget, so it is safe beside a `kubectl drain` too.
+# Unlike a deletion, an eviction is checked against the PodDisruptionBudget, so it is safe beside a
+# `kubectl drain` too.
 evict() { # POD UID
     kube create --raw "/api/v1/namespaces/$namespace/pods/$1/eviction" --filename - 2>&1 > /dev/null <<JSON
 {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "$1"}, "deleteOptions": {"preconditions": {"uid": "$2"}}}
@@ -36,7 +37,8 @@ for (( ; ; )); do
         status="waiting: ${available:-0} of $replicas voters are available"
         for line in $outdated; do
             IFS=, read -r pod uid ready stopping <<< "$line"
-            # A voter that is down anyway may be replaced at any time: the update may be what fixes it.
+            # A voter that is down anyway may be replaced at any time: the update may be what fixes
+            # it.
             if [ -z "$stopping" ] && { [ "$ready" != True ] || [ "$available" = "$replicas" ]; }; then
                 if refusal=$(evict "$pod" "$uid"); then
                     status="restarting $pod"

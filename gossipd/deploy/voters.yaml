@@ -1,5 +1,5 @@
-# Three voters of a gossip cluster on Kubernetes, each with a disk of its own, so that leases do not depend on the API server.
-# kubernetes.yaml is simpler, and needs no disks. The voters need a key:
+# Three voters of a gossip cluster on Kubernetes, each with a disk of its own, so that leases do not
+# depend on the API server. kubernetes.yaml is simpler, and needs no disks. The voters need a key:
 #
 #     (umask 077; gossipd keys new > ring)
 #     kubectl create secret generic gossip-keys --from-file ring
@@ -40,9 +40,11 @@ spec:
   replicas: 3
   # All at once: in turns, the first would wait for the second, and the second for the first.
   podManagementPolicy: Parallel
-  # With Parallel, a rolling update can stop one voter while another is down. update-voters.sh does not.
+  # With Parallel, a rolling update can stop one voter while another is down. update-voters.sh does
+  # not.
   updateStrategy: {type: OnDelete}
-  # An update waits so long after each voter, so that all others hear it again before the next one stops.
+  # An update waits so long after each voter, so that all others hear it again before the next one
+  # stops.
   minReadySeconds: 5
   selector:
     matchLabels: {app: gossip-voters}
@@ -64,14 +66,15 @@ spec:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: DoNotSchedule
-        # Otherwise a tainted node, such as the control plane's, counts as an empty one, and voters wait for it forever. With fewer
-        # than three usable nodes, voters share a node.
+        # Otherwise a tainted node, such as the control plane's, counts as an empty one, and voters
+        # wait for it forever. With fewer than three usable nodes, voters share a node.
         nodeTaintsPolicy: Honor
         labelSelector:
           matchLabels: {app: gossip-voters}
       containers:
       - name: gossipd
-        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and write that name here.
+        # Built from the Dockerfile, and loaded into the nodes. Or push it to your registry, and
+        # write that name here.
         image: localhost/gossipd:0.4.0
         imagePullPolicy: IfNotPresent
         args: [run]
@@ -127,8 +130,10 @@ spec:
   - metadata:
       name: data
     spec:
-      # ReadWriteOncePod needs a CSI driver. The agent locks its directory, so a second pod cannot use it.
+      # ReadWriteOncePod needs a CSI driver. The agent locks its directory, so a second pod cannot
+      # use it.
       accessModes: [ReadWriteOnce]
       resources:
-        # A voter writes a few kilobytes. `gossipd doctor` wants 16 MiB free, and many providers offer no less than this.
+        # A voter writes a few kilobytes. `gossipd doctor` wants 16 MiB free, and many providers
+        # offer no less than this.
         requests: {storage: 1Gi}

@@ -1,6 +1,8 @@
-//! Access control. Permissions depend only on the listener and the peer's user id: there are no passwords and no tokens.
+//! Access control. Permissions depend only on the listener and the peer's user id: there are no
+//! passwords and no tokens.
 //!
-//! A handler gets the agent only through an extractor that checks a permission: [`ToProbe`], [`ToRead`], [`ToUse`], [`ToManage`].
+//! A handler gets the agent only through an extractor that checks a permission: [`ToProbe`],
+//! [`ToRead`], [`ToUse`], [`ToManage`].
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, OnceLock};
@@ -44,7 +46,11 @@ impl Caller {
     }
 
     pub(crate) fn of_user(user: u32) -> Self {
-        if user == 0 || user == rustix::process::geteuid().as_raw() { Self::Owner } else { Self::Group }
+        if user == 0 || user == rustix::process::geteuid().as_raw() {
+            Self::Owner
+        } else {
+            Self::Group
+        }
     }
 
     fn allows(self) -> Permission {
@@ -62,10 +68,12 @@ impl Caller {
         }
         let message = match self {
             Self::Outside => {
-                "this address answers /livez, /readyz and /metrics only: read the rest on the agent's host"
+                "this address answers /livez, /readyz and /metrics only: read the rest on the \
+                 agent's host"
             }
             Self::Loopback => {
-                "this address is for reading only: use the agent's Unix socket, or the commands of gossipd"
+                "this address is for reading only: use the agent's Unix socket, or the commands of \
+                 gossipd"
             }
             Self::Owner | Self::Group => "only root and the agent's own user may do this: use sudo",
         };
@@ -86,8 +94,8 @@ impl AppState {
 
     fn agent(&self) -> Result<Agent, Problem> {
         let starting = || {
-            let message =
-                "the member has not started yet: it waits until a seed can be resolved, as the log says";
+            let message = "the member has not started yet: it waits until a seed can be resolved, \
+                           as the log says";
             Problem::new(StatusCode::SERVICE_UNAVAILABLE, "starting", message)
         };
         self.0.get().cloned().ok_or_else(starting)
@@ -111,7 +119,9 @@ macro_rules! permissions {
         impl FromRequestParts<AppState> for $name {
             type Rejection = Problem;
 
-            async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+            async fn from_request_parts(
+                parts: &mut Parts, state: &AppState
+            ) -> Result<Self, Problem> {
                 state.admit(parts, $permission).map(Self)
             }
         }
@@ -131,16 +141,23 @@ permissions! {
 
 /// Refuses requests that a foreign web page makes a browser send (DNS rebinding, CSRF).
 ///
-/// Such a page can point its own name at this host, so `Host` must not be a name, except for probes: balancers send any `Host`, or none.
-/// Browsers add `Origin` to every request that could change something; programs do not. Both checks also protect a forwarded socket.
-fn check_origin(permission: Permission, method: &Method, headers: &HeaderMap) -> Result<(), Problem> {
+/// Such a page can point its own name at this host, so `Host` must not be a name, except for
+/// probes: balancers send any `Host`, or none. Browsers add `Origin` to every request that could
+/// change something; programs do not. Both checks also protect a forwarded socket.
+fn check_origin(
+    permission: Permission,
+    method: &Method,
+    headers: &HeaderMap,
+) -> Result<(), Problem> {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
     if permission > Permission::Probe && !text(header::HOST).is_some_and(is_here) {
-        let message = "the Host of a request must be localhost or an IP address, for instance http://localhost/v1/members";
+        let message = "the Host of a request must be localhost or an IP address, for instance \
+            http://localhost/v1/members";
         return Err(Problem::new(StatusCode::FORBIDDEN, "host", message));
     }
     if !matches!(*method, Method::GET | Method::HEAD) && headers.contains_key(header::ORIGIN) {
-        let message = "web pages may not change anything here: requests with an Origin can only read";
+        let message =
+            "web pages may not change anything here: requests with an Origin can only read";
         return Err(Problem::new(StatusCode::FORBIDDEN, "origin", message));
     }
     Ok(())
@@ -149,7 +166,9 @@ fn check_origin(permission: Permission, method: &Method, headers: &HeaderMap) ->
 /// Whether a `Host` is `localhost` or an IP address, with or without a port.
 fn is_here(host: &str) -> bool {
     let name = match host.rsplit_once(':') {
-        Some((name, port)) if port.parse::<u16>().is_ok() && (!name.contains(':') || name.ends_with(']')) => {
+        Some((name, port))
+            if port.parse::<u16>().is_ok() && (!name.contains(':') || name.ends_with(']')) =>
+        {
             name
         }
         _ => host,
@@ -195,9 +214,15 @@ mod tests {
 
     #[test]
     fn dns_rebinding_and_cross_site_changes_are_refused() {
-        for host in
-            ["localhost", "LOCALHOST:7002", "127.0.0.1", "127.0.0.1:7002", "[::1]:7002", "[::1]", "10.0.0.1"]
-        {
+        for host in [
+            "localhost",
+            "LOCALHOST:7002",
+            "127.0.0.1",
+            "127.0.0.1:7002",
+            "[::1]:7002",
+            "[::1]",
+            "10.0.0.1",
+        ] {
             assert!(is_here(host), "{host}");
         }
         for host in [
@@ -212,7 +237,10 @@ mod tests {
         }
         let mut headers = HeaderMap::new();
         assert!(check_origin(Permission::Read, &Method::GET, &headers).is_err(), "no host at all");
-        assert!(check_origin(Permission::Probe, &Method::GET, &headers).is_ok(), "probes come by any name");
+        assert!(
+            check_origin(Permission::Probe, &Method::GET, &headers).is_ok(),
+            "probes come by any name"
+        );
         headers.insert(header::HOST, HeaderValue::from_static("localhost"));
         assert!(check_origin(Permission::Read, &Method::POST, &headers).is_ok());
         headers.insert(header::ORIGIN, HeaderValue::from_static("http://localhost"));

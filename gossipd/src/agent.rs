@@ -46,7 +46,8 @@ impl Agent {
             liveness: Liveness::default(),
             leaving: watch::Sender::new(false),
         }));
-        // The data directory is locked now, so changes that the options have replaced can be deleted.
+        // The data directory is locked now, so changes that the options have replaced can be
+        // deleted.
         let parts = agent.0.clone();
         tokio::spawn(async move {
             if let Err(problem) = parts.metadata.store().await {
@@ -77,7 +78,11 @@ impl Agent {
     }
 
     /// Sets or removes an entry of the member's metadata. True if that has changed anything.
-    pub(crate) async fn set_metadata(&self, key: &str, value: Option<&str>) -> Result<bool, Problem> {
+    pub(crate) async fn set_metadata(
+        &self,
+        key: &str,
+        value: Option<&str>,
+    ) -> Result<bool, Problem> {
         self.refuse_if_leaving()?;
         self.0.metadata.set(self.node(), key, value).await
     }

@@ -1,6 +1,7 @@
 //! The JSON of the agent's answers. The agent writes these types, and the command line reads them.
 //!
-//! Members, views and events look as in `gossip::report`. Later versions add fields and change none.
+//! Members, views and events look as in `gossip::report`. Later versions add fields and change
+//! none.
 
 mod about;
 mod lease;
@@ -57,20 +58,22 @@ impl Problem {
     }
 
     pub(crate) fn no_voters() -> Self {
-        let message = "this cluster has no voters, so it has no leases and no verdicts: for those, start 1, 3 or 5 members with \
-                       --data and the same --voters, or give all members a --store";
+        let message = "this cluster has no voters, so it has no leases and no verdicts: for \
+                       those, start 1, 3 or 5 members with --data and the same --voters, or give \
+                       all members a --store";
         Self::new(StatusCode::NOT_FOUND, Self::NO_VOTERS, message)
     }
 
     pub(crate) fn joining() -> Self {
-        let message =
-            "this member has not caught up with the cluster yet: if that lasts, run `gossipd doctor`";
+        let message = "this member has not caught up with the cluster yet: if that lasts, run \
+                       `gossipd doctor`";
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "joining", message)
     }
 
     /// Whether the agent has not started yet, or is about to end.
     pub(crate) fn is_temporary(&self) -> bool {
-        ["starting", "joining", "leaving", "stopped", "connections", "streams"].contains(&&*self.error)
+        ["starting", "joining", "leaving", "stopped", "connections", "streams"]
+            .contains(&&*self.error)
     }
 
     /// Whether the agent answers that there is no such thing.
@@ -104,12 +107,16 @@ impl From<NodeError> for Problem {
             NodeError::Leases { .. } => (StatusCode::CONFLICT, "leases"),
             NodeError::Denied { .. } => (StatusCode::CONFLICT, "denied"),
             NodeError::Released { .. } => (StatusCode::CONFLICT, "released"),
-            NodeError::Command(gossip::error::CommandError::Voters) => (StatusCode::BAD_REQUEST, "invalid"),
+            NodeError::Command(gossip::error::CommandError::Voters) => {
+                (StatusCode::BAD_REQUEST, "invalid")
+            }
             NodeError::Command(gossip::error::CommandError::NoSuchMember) => {
                 (StatusCode::NOT_FOUND, Self::NOT_FOUND)
             }
             NodeError::State(WriteError::Full { .. }) => (StatusCode::CONFLICT, "full"),
-            NodeError::State(WriteError::NotRunning) => (StatusCode::SERVICE_UNAVAILABLE, "leaving"),
+            NodeError::State(WriteError::NotRunning) => {
+                (StatusCode::SERVICE_UNAVAILABLE, "leaving")
+            }
             NodeError::Command(_) => (StatusCode::CONFLICT, "refused"),
             _ => (StatusCode::BAD_REQUEST, "invalid"),
         };
@@ -138,7 +145,8 @@ impl FromStr for EventId {
             Some(Self { boot: u64::from_str_radix(boot, 16).ok()?, number: number.parse().ok()? })
         });
         id.ok_or_else(|| {
-            "this is not the id of an event: give back the `id` of the last one that you have read".to_owned()
+            "this is not the id of an event: give back the `id` of the last one that you have read"
+                .to_owned()
         })
     }
 }

@@ -1,6 +1,8 @@
-//! Control groups (cgroup v2): a client names its own, and the agent sees when no process is left in it.
+//! Control groups (cgroup v2): a client names its own, and the agent sees when no process is left
+//! in it.
 //!
-//! A group is named by its inode number, which is the same in all namespaces, and is not used again before a reboot.
+//! A group is named by its inode number, which is the same in all namespaces, and is not used again
+//! before a reboot.
 
 use std::collections::VecDeque;
 use std::fs::{self, File};
@@ -14,7 +16,8 @@ use tokio::time::sleep;
 pub(crate) const HEADER: &str = "gossip-cgroup";
 /// The most groups that a search visits.
 const GROUPS_MAX: usize = 16_384;
-/// The shortest and the longest time between two checks. Most groups are empty a moment after their connection ends.
+/// The shortest and the longest time between two checks. Most groups are empty a moment after their
+/// connection ends.
 const POLL_MIN: Duration = Duration::from_millis(1);
 const POLL_MAX: Duration = Duration::from_millis(50);
 
@@ -32,7 +35,8 @@ pub(crate) fn own() -> Option<u64> {
     let path = groups.lines().find_map(|line| line.strip_prefix("0::/"))?;
     let pid = std::process::id().to_string();
     let lists = |dir: &Path| {
-        fs::read_to_string(dir.join("cgroup.procs")).is_ok_and(|all| all.lines().any(|it| it == pid))
+        fs::read_to_string(dir.join("cgroup.procs"))
+            .is_ok_and(|all| all.lines().any(|it| it == pid))
     };
     // In a container, the mount may begin at this very group.
     let dir = [root.join(path), root.to_owned()].into_iter().find(|dir| lists(dir))?;
@@ -44,7 +48,8 @@ pub(crate) fn own() -> Option<u64> {
 pub(crate) struct Cgroup(File);
 
 impl Cgroup {
-    /// Searches the groups below the root that this process sees. The root itself contains this process. Blocks.
+    /// Searches the groups below the root that this process sees. The root itself contains this
+    /// process. Blocks.
     pub(crate) fn find(inode: u64) -> Option<Self> {
         let mut dirs = VecDeque::from([root()?.to_owned()]);
         for _ in 0..GROUPS_MAX {
@@ -74,7 +79,9 @@ impl Cgroup {
     pub(crate) fn is_empty(&self) -> bool {
         let mut events = [0; 256];
         match self.0.read_at(&mut events, 0) {
-            Ok(len) => events[..len].split(|&byte| byte == b'\n').any(|line| line == b"populated 0"),
+            Ok(len) => {
+                events[..len].split(|&byte| byte == b'\n').any(|line| line == b"populated 0")
+            }
             // The group was removed, which is possible only while it is empty.
             Err(error) => error.raw_os_error() == Some(rustix::io::Errno::NODEV.raw_os_error()),
         }

@@ -1,4 +1,5 @@
-//! The command line: its commands, and the dispatch to them. Each command has its own arguments in `command`.
+//! The command line: its commands, and the dispatch to them. Each command has its own arguments in
+//! `command`.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -6,7 +7,9 @@ use std::process::ExitCode;
 use clap::{Arg, Args as _, CommandFactory as _, Parser, Subcommand};
 
 use crate::args::Run;
-use crate::command::{self, Shell, doctor, keys, lease, members, own, pool, store, voters, wait, watch, why};
+use crate::command::{
+    self, Shell, doctor, keys, lease, members, own, pool, store, voters, wait, watch, why,
+};
 use crate::failure::Failure;
 use crate::settings::{Settings, with_variable};
 use crate::{run, socket};
@@ -18,7 +21,8 @@ use crate::{run, socket};
 #[command(
     name = "gossipd",
     version,
-    after_help = "Exit status: 0 done, 1 no or failed, 2 wrong arguments, 69 the agent could not be asked, 75 out of time."
+    after_help = "Exit status: 0 done, 1 no or failed, 2 wrong arguments, 69 the agent could not \
+                  be asked, 75 out of time."
 )]
 pub(crate) struct Args {
     #[command(flatten)]
@@ -30,7 +34,8 @@ pub(crate) struct Args {
 /// What all commands understand.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Common {
-    /// Unix socket of the agent [default: /run/gossipd/api.sock, else $XDG_RUNTIME_DIR/gossipd/api.sock]
+    /// Unix socket of the agent [default: /run/gossipd/api.sock, else
+    /// $XDG_RUNTIME_DIR/gossipd/api.sock]
     #[arg(long, global = true, value_name = "PATH")]
     pub(crate) socket: Option<PathBuf>,
     /// Print JSON, for programs
@@ -46,17 +51,22 @@ pub(crate) enum Command {
     Settings(Box<command::settings::Of>),
     /// List the members
     Members(members::Members),
-    /// List the members that take work, this one included. A member stays listed through a brief suspicion
+    /// List the members that take work, this one included. A member stays listed through a brief
+    /// suspicion
     Pool(pool::Pool),
-    /// Show which member of the pool owns a key. Each side of a partition answers on its own: only a lease excludes
+    /// Show which member of the pool owns a key. Each side of a partition answers on its own: only
+    /// a lease excludes
     Place(pool::Place),
-    /// Print the name of the member that holds a lease, to send requests there. Status 1 if the lease is free
+    /// Print the name of the member that holds a lease, to send requests there. Status 1 if the
+    /// lease is free
     Holder(pool::Holder),
     /// Explain a node's state: its verdict, and who suspects it, since when and how strongly
     Why(why::Why),
-    /// Remove a crashed member from a cluster without voters now, instead of after --forget-after. If it is alive, it rejoins
+    /// Remove a crashed member from a cluster without voters now, instead of after --forget-after.
+    /// If it is alive, it rejoins
     Forget(members::Forget),
-    /// Check seeds, store, voters, disk, CPU, clocks and keys, and say how to fix problems. Status 1 if there are any
+    /// Check seeds, store, voters, disk, CPU, clocks and keys, and say how to fix problems. Status
+    /// 1 if there are any
     Doctor,
     /// Print events as they happen
     Watch(watch::Watch),
@@ -67,7 +77,8 @@ pub(crate) enum Command {
     Lease(lease::Lease),
     /// Show the health of the voters, or change them
     Voters(voters::Voters),
-    /// Show this member's contact with its --store, write the initial record, or take over from lost voters
+    /// Show this member's contact with its --store, write the initial record, or take over from
+    /// lost voters
     Store {
         #[command(subcommand)]
         command: Option<store::Store>,
@@ -78,7 +89,8 @@ pub(crate) enum Command {
     /// Change this member's metadata. With --data, changes survive a restart
     #[command(subcommand)]
     Meta(own::Meta),
-    /// Write this member's key/value state, and read that of all members. It does not survive a restart
+    /// Write this member's key/value state, and read that of all members. It does not survive a
+    /// restart
     #[command(subcommand)]
     State(command::state::StateCommand),
     /// Say whether this member's application is ready for work. Pools leave it out while it is not
@@ -97,11 +109,14 @@ pub(crate) enum Command {
     Resume,
     /// Leave the cluster, and end the agent. Commands that hold leases here are ended first
     Leave,
-    /// End the agent for an upgrade, like SIGUSR2. Commands keep their leases if `run` follows within a third of a lease
+    /// End the agent for an upgrade, like SIGUSR2. Commands keep their leases if `run` follows
+    /// within a third of a lease
     Handover,
-    /// Tell the cluster that the process of a node on this host has ended, if its exit file proves that. For supervisors
+    /// Tell the cluster that the process of a node on this host has ended, if its exit file proves
+    /// that. For supervisors
     NotifyExit(command::exit::NotifyExit),
-    /// Run a program that links the gossip library, and tell the cluster when it ends. Exits with the program's status
+    /// Run a program that links the gossip library, and tell the cluster when it ends. Exits with
+    /// the program's status
     Wrap(command::exit::Wrap),
     /// Show the cluster version, and the members that keep it from rising
     Level {
@@ -110,7 +125,8 @@ pub(crate) enum Command {
     },
 }
 
-/// The command line, with a variable for each option of `run`, and the host's name as that of the member.
+/// The command line, with a variable for each option of `run`, and the host's name as that of the
+/// member.
 pub(crate) fn command() -> clap::Command {
     let host = rustix::system::uname().nodename().to_string_lossy().into_owned();
     let run = |command: clap::Command| {
@@ -120,15 +136,20 @@ pub(crate) fn command() -> clap::Command {
     };
     // Without any options, this is a question to the agent.
     let settings = |command| {
-        // clap leaves the group of a struct with a flattened field empty, but uses it to tell whether any option was given.
+        // clap leaves the group of a struct with a flattened field empty, but uses it to tell
+        // whether any option was given.
         let options = Run::augment_args(clap::Command::new("run"));
-        let command =
-            run(command).mut_group("Run", |group| group.args(options.get_arguments().map(Arg::get_id)));
+        let command = run(command)
+            .mut_group("Run", |group| group.args(options.get_arguments().map(Arg::get_id)));
         command.mut_arg("cluster", |cluster| cluster.required(false))
     };
     let command = Args::command().mut_arg("socket", with_variable);
-    let store = |store: clap::Command| store.mut_subcommand("init", |init| init.mut_args(with_variable));
-    command.mut_subcommand("run", run).mut_subcommand("settings", settings).mut_subcommand("store", store)
+    let store =
+        |store: clap::Command| store.mut_subcommand("init", |init| init.mut_args(with_variable));
+    command
+        .mut_subcommand("run", run)
+        .mut_subcommand("settings", settings)
+        .mut_subcommand("store", store)
 }
 
 /// Does what the command line says, and returns the exit status.

@@ -1,4 +1,5 @@
-//! The command line's side of the agent's Unix socket. No request waits for ever unless its caller says so.
+//! The command line's side of the agent's Unix socket. No request waits for ever unless its caller
+//! says so.
 
 mod deadline;
 
@@ -47,7 +48,8 @@ pub(crate) struct Answer(pub(crate) Bytes);
 impl Answer {
     /// Reads the JSON of the answer.
     pub(crate) fn parse<T: DeserializeOwned>(&self) -> Result<T, Failure> {
-        let other = "the agent's answer cannot be read: it may be of another release than this command";
+        let other =
+            "the agent's answer cannot be read: it may be of another release than this command";
         serde_json::from_slice(&self.0).map_err(Failure::system(other))
     }
 }
@@ -63,7 +65,8 @@ impl Client {
             ErrorKind::PermissionDenied => Failure::NoAccess { socket: socket.to_owned(), source },
             _ => Failure::NoAgent { socket: socket.to_owned(), source },
         };
-        // Neither step waits for the agent: a full backlog is an error, and HTTP/1 exchanges nothing before a request.
+        // Neither step waits for the agent: a full backlog is an error, and HTTP/1 exchanges
+        // nothing before a request.
         let stream = UnixStream::connect(socket).await.map_err(missing)?;
         let (sender, connection) =
             http1::handshake(TokioIo::new(stream)).await.map_err(disconnected(socket))?;
@@ -72,7 +75,8 @@ impl Client {
         Ok(Self { socket: socket.to_owned(), sender, deadline: None, header: None })
     }
 
-    /// Makes all requests wait for their answers until this deadline, which may be none, instead of for [`ANSWER_TIMEOUT`].
+    /// Makes all requests wait for their answers until this deadline, which may be none, instead of
+    /// for [`ANSWER_TIMEOUT`].
     pub(crate) fn until(self, deadline: Deadline) -> Self {
         Self { deadline: Some(deadline), ..self }
     }
@@ -103,7 +107,11 @@ impl Client {
         self.put_bytes(path, text.into()).await
     }
 
-    pub(crate) async fn put_bytes(&mut self, path: &str, bytes: Vec<u8>) -> Result<Answer, Failure> {
+    pub(crate) async fn put_bytes(
+        &mut self,
+        path: &str,
+        bytes: Vec<u8>,
+    ) -> Result<Answer, Failure> {
         let request = Request::builder().method(Method::PUT).uri(path).header(ACCEPT, JSON);
         let response = self.send(path, request, bytes).await?;
         self.read(response).await
@@ -121,7 +129,8 @@ impl Client {
         let body = match body {
             Some(body) => {
                 request = request.header(CONTENT_TYPE, JSON);
-                serde_json::to_vec(body).map_err(Failure::system("the request cannot be written"))?
+                serde_json::to_vec(body)
+                    .map_err(Failure::system("the request cannot be written"))?
             }
             None => Vec::new(),
         };
@@ -135,8 +144,10 @@ impl Client {
         body: Vec<u8>,
     ) -> Result<Response<Incoming>, Failure> {
         let request = request.header(HOST, "localhost");
-        let request =
-            self.header.iter().fold(request, |request, (name, value)| request.header(*name, *value));
+        let request = self
+            .header
+            .iter()
+            .fold(request, |request, (name, value)| request.header(*name, *value));
         let request = request
             .body(Full::new(body.into()))
             .map_err(Failure::system(format!("{path} cannot be asked for")))?;
@@ -157,20 +168,26 @@ impl Client {
     }
 
     async fn read(&self, response: Response<Incoming>) -> Result<Answer, Failure> {
-        Ok(Answer(in_time(&self.socket, self.deadline, response.into_body().collect()).await?.to_bytes()))
+        Ok(Answer(
+            in_time(&self.socket, self.deadline, response.into_body().collect()).await?.to_bytes(),
+        ))
     }
 
-    /// Opens a stream of lines, such as events. The time limit covers the start of the answer, and not the lines.
+    /// Opens a stream of lines, such as events. The time limit covers the start of the answer, and
+    /// not the lines.
     pub(crate) async fn lines(mut self, path: &str, accept: &str) -> Result<Lines, Failure> {
         let body = self.open(Method::GET, path, accept, None::<&()>).await?.into_body();
         Ok(Lines { client: self, body, read: Vec::new() })
     }
 
-    /// Opens the events for a command that has asked for a change and reads its outcome. The agent keeps some streams free for this.
+    /// Opens the events for a command that has asked for a change and reads its outcome. The agent
+    /// keeps some streams free for this.
     pub(crate) async fn outcomes(mut self) -> Result<Lines, Failure> {
         let path = "/v1/events";
-        let body =
-            self.send(path, Request::get(path).header("priority", "u=0"), Vec::new()).await?.into_body();
+        let body = self
+            .send(path, Request::get(path).header("priority", "u=0"), Vec::new())
+            .await?
+            .into_body();
         Ok(Lines { client: self, body, read: Vec::new() })
     }
 }
@@ -184,7 +201,9 @@ async fn in_time<T>(
         Some(deadline) => deadline.run(step).await,
         None => timeout(ANSWER_TIMEOUT, step).await.ok(),
     };
-    result.ok_or_else(|| Failure::NoAnswer { socket: socket.to_owned() })?.map_err(disconnected(socket))
+    result
+        .ok_or_else(|| Failure::NoAnswer { socket: socket.to_owned() })?
+        .map_err(disconnected(socket))
 }
 
 fn disconnected(socket: &Path) -> impl FnOnce(hyper::Error) -> Failure {
@@ -201,7 +220,8 @@ pub(crate) struct Lines {
 }
 
 impl Lines {
-    /// Waits for the next line, and returns it without its end. `None` once the agent has ended. Cancel safe.
+    /// Waits for the next line, and returns it without its end. `None` once the agent has ended.
+    /// Cancel safe.
     pub(crate) async fn next(&mut self) -> Result<Option<Vec<u8>>, Failure> {
         loop {
             if let Some(end) = self.read.iter().position(|&byte| byte == b'\n') {

@@ -1,7 +1,8 @@
 //! The leases that clients on this host hold through the agent.
 //!
-//! A node can hold a lease once. So clients on one host queue here, and only the first of them asks the voters. [`lease`] serves one
-//! client that has been granted a lease, and [`handover`] passes all of them to the next agent.
+//! A node can hold a lease once. So clients on one host queue here, and only the first of them asks
+//! the voters. [`lease`] serves one client that has been granted a lease, and [`handover`] passes
+//! all of them to the next agent.
 
 pub(crate) mod handover;
 mod lease;
@@ -23,8 +24,8 @@ pub(crate) use self::lease::{ClientLease, Stream};
 use self::lease::{Phase, sleep_until};
 use crate::answer::Problem;
 
-/// How long after the time limit the voters may still grant a free lease, so that a limit of zero can succeed. The command line waits
-/// for one second.
+/// How long after the time limit the voters may still grant a free lease, so that a limit of zero
+/// can succeed. The command line waits for one second.
 const DECISION_TIME: Duration = Duration::from_millis(750);
 /// How often the agent checks during that time whether another node has been granted the lease.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -39,7 +40,8 @@ pub(crate) struct ClientLeases {
 
 #[derive(Debug, Default)]
 struct Slot {
-    /// The client that has this lock may ask the voters. Clients get it in the order of their requests.
+    /// The client that has this lock may ask the voters. Clients get it in the order of their
+    /// requests.
     turn: Arc<tokio::sync::Mutex<()>>,
     held: Mutex<Option<Arc<ClientLease>>>,
 }
@@ -54,7 +56,8 @@ impl Slot {
 #[derive(Debug)]
 pub(crate) struct Granted {
     lease: gossip::lease::Lease,
-    /// Keeps an exit of this agent from freeing its leases. An agent that has inherited leases needs none.
+    /// Keeps an exit of this agent from freeing its leases. An agent that has inherited leases
+    /// needs none.
     work: Option<ExternalWork>,
     turn: OwnedMutexGuard<()>,
     slot: Arc<Slot>,
@@ -100,7 +103,8 @@ impl ClientLeases {
         let turn = tokio::select! {
             biased;
             turn = slot.turn.clone().lock_owned() => turn,
-            () = limit.as_mut() => return Err(late("another program on this host holds it, or was the first to ask")),
+            () = limit.as_mut() => return Err(late("another program on this host holds it, or was \
+                the first to ask")),
         };
         let late = async {
             limit.await;
@@ -113,15 +117,16 @@ impl ClientLeases {
             problem = late => return Err(problem),
         };
         let work = node.begin_external_work().await.map_err(|error| {
-            let message =
-                format!("the agent cannot write its exit file: {error}: check its disk, and restart it");
+            let message = format!(
+                "the agent cannot write its exit file: {error}: check its disk, and restart it"
+            );
             Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "storage", message)
         })?;
         Ok(Granted { lease, work: Some(work), turn, slot })
     }
 
-    /// Registers the holder of a lease, and returns the task that serves it until the lease is over. Without a stream, the lease was
-    /// inherited, and its holder has yet to resume it.
+    /// Registers the holder of a lease, and returns the task that serves it until the lease is
+    /// over. Without a stream, the lease was inherited, and its holder has yet to resume it.
     pub(crate) fn serve(
         &self,
         node: &Node,
@@ -129,7 +134,8 @@ impl ClientLeases {
         id: Option<String>,
         stream: Option<Stream>,
     ) -> impl Future<Output = ()> + use<> {
-        let (held, serve) = ClientLease::new(node.clone(), lease, id, stream, self.phase.subscribe());
+        let (held, serve) =
+            ClientLease::new(node.clone(), lease, id, stream, self.phase.subscribe());
         *slot.held() = Some(held.clone());
         async move {
             serve.await;
@@ -144,7 +150,8 @@ impl ClientLeases {
         }
     }
 
-    /// Recalls all leases, and waits until their holders have finished. New requests must be refused by then.
+    /// Recalls all leases, and waits until their holders have finished. New requests must be
+    /// refused by then.
     pub(crate) async fn end(&self) {
         loop {
             let leases = self.all();
@@ -152,7 +159,8 @@ impl ClientLeases {
                 return;
             }
             for held in &leases {
-                tracing::info!(lease = %held.name(), "this agent leaves once the holder of the lease has finished");
+                tracing::info!(lease = %held.name(), "this agent leaves once the holder of the \
+                    lease has finished");
                 held.recall();
             }
             for held in &leases {
@@ -173,17 +181,31 @@ impl ClientLeases {
         self.handover_request.notified().await;
     }
 
-    /// During a handover the handles here are dead although the leases are not, so this agent must not answer for them.
+    /// During a handover the handles here are dead although the leases are not, so this agent must
+    /// not answer for them.
     pub(crate) fn refuse_if_handing_over(&self) -> Result<(), Problem> {
-        if matches!(*self.phase.borrow(), Phase::Serving) { Ok(()) } else { Err(Problem::leaving()) }
+        if matches!(*self.phase.borrow(), Phase::Serving) {
+            Ok(())
+        } else {
+            Err(Problem::leaving())
+        }
     }
 
-    /// Stops the node without releasing its leases, and ends the holders' streams. `None` if it holds none, and keeps running.
-    pub(crate) async fn hand_over(&self, node: &Node) -> Result<Option<(Handover, Vec<Holder>)>, Stopped> {
-        let Some(length) = node.view().await?.map(|view| view.vouch_for.get()) else { return Ok(None) };
+    /// Stops the node without releasing its leases, and ends the holders' streams. `None` if it
+    /// holds none, and keeps running.
+    pub(crate) async fn hand_over(
+        &self,
+        node: &Node,
+    ) -> Result<Option<(Handover, Vec<Holder>)>, Stopped> {
+        let Some(length) = node.view().await?.map(|view| view.vouch_for.get()) else {
+            return Ok(None);
+        };
         // A last renewal gives each holder all the time that the voters have promised.
-        let renewals =
-            self.all().iter().filter_map(|held| Some((held.name().clone(), held.renewal(length)?))).collect();
+        let renewals = self
+            .all()
+            .iter()
+            .filter_map(|held| Some((held.name().clone(), held.renewal(length)?)))
+            .collect();
         self.phase.send_replace(Phase::HandingOver);
         let handover = node.hand_over(length / 3).await;
         let Ok(Some(handover)) = handover else {
@@ -200,16 +222,26 @@ impl ClientLeases {
         Ok(Some((handover, holders)))
     }
 
-    /// Keeps the leases that the node has taken over for their holders, who have until the present expiry to resume them.
+    /// Keeps the leases that the node has taken over for their holders, who have until the present
+    /// expiry to resume them.
     pub(crate) async fn inherit(&self, node: &Node, holders: &[Holder]) {
         // If the node has stopped, there are no leases.
         for lease in node.inherited_leases().await.unwrap_or_default() {
             let (name, slot) = (lease.name().clone(), self.slot(lease.name()));
-            tracing::info!(lease = %name, token = %lease.token(), "this agent has taken over the lease");
+            tracing::info!(lease = %name, token = %lease.token(), "this agent has taken over the \
+                lease");
             let holder = holders.iter().find(|holder| holder.lease == name);
-            let granted = Granted { lease, work: None, turn: slot.turn.clone().lock_owned().await, slot };
-            tokio::spawn(self.serve(node, granted, holder.and_then(|holder| holder.id.clone()), None));
-            if let Some(held) = self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled)) {
+            let granted =
+                Granted { lease, work: None, turn: slot.turn.clone().lock_owned().await, slot };
+            tokio::spawn(self.serve(
+                node,
+                granted,
+                holder.and_then(|holder| holder.id.clone()),
+                None,
+            ));
+            if let Some(held) =
+                self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled))
+            {
                 held.recall();
             }
         }
@@ -222,7 +254,9 @@ async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
         let view = match node.view().await {
             Ok(Some(view)) => view,
             Ok(None) => {
-                return late("there are no voters yet: start all nodes of --voters, or see `gossipd store`");
+                return late(
+                    "there are no voters yet: start all nodes of --voters, or see `gossipd store`",
+                );
             }
             Err(stopped) => return stopped.into(),
         };
@@ -236,5 +270,9 @@ async fn why_late(node: &Node, lease: &LeaseName) -> Problem {
 }
 
 fn late(why: &str) -> Problem {
-    Problem::new(StatusCode::CONFLICT, Problem::LATE, format!("the lease was not granted in time: {why}"))
+    Problem::new(
+        StatusCode::CONFLICT,
+        Problem::LATE,
+        format!("the lease was not granted in time: {why}"),
+    )
 }

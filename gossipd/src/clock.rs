@@ -13,7 +13,8 @@ const CLOCKS: [ClockId; 2] = [ClockId::Monotonic; 2];
 
 /// A moment on both clocks, as all processes of this host read them.
 ///
-/// For its holder a lease expires when the first clock reaches the moment, and for the agent when the last one does.
+/// For its holder a lease expires when the first clock reaches the moment, and for the agent when
+/// the last one does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct Moment {
     /// `CLOCK_BOOTTIME`, which also runs while the host sleeps.
@@ -26,7 +27,8 @@ pub(crate) struct Moment {
 
 impl Moment {
     pub(crate) fn now() -> Self {
-        let [boot, raw] = CLOCKS.map(|clock| Duration::try_from(clock_gettime(clock)).unwrap_or_default());
+        let [boot, raw] =
+            CLOCKS.map(|clock| Duration::try_from(clock_gettime(clock)).unwrap_or_default());
         Self { boot, raw }
     }
 
@@ -61,7 +63,8 @@ impl Moment {
     }
 }
 
-/// Writes a time as seconds. What is left of a microsecond is dropped, so a promise never gets longer.
+/// Writes a time as seconds. What is left of a microsecond is dropped, so a promise never gets
+/// longer.
 pub(crate) mod seconds {
     use std::time::Duration;
 

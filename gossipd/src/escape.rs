@@ -1,4 +1,5 @@
-//! Escapes text from other nodes, which must not move a terminal's cursor or reverse the text around it.
+//! Escapes text from other nodes, which must not move a terminal's cursor or reverse the text
+//! around it.
 
 use std::fmt::Write as _;
 

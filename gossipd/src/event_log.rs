@@ -14,7 +14,8 @@ use tokio::sync::watch;
 use crate::answer::{EventId, EventRecord};
 use crate::print::time;
 
-/// How many events are kept, and about how many bytes: a view of a large cluster alone may take some ten kilobytes.
+/// How many events are kept, and about how many bytes: a view of a large cluster alone may take
+/// some ten kilobytes.
 const EVENTS_MAX: usize = 4096;
 const BYTES_MAX: usize = 4 << 20;
 
@@ -76,7 +77,8 @@ impl Entry {
 
 impl EventLog {
     fn new() -> Self {
-        let boot = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros() as u64;
+        let boot =
+            SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros() as u64;
         Self(Arc::new(Shared { boot, kept: Mutex::default(), progress: watch::Sender::default() }))
     }
 
@@ -167,10 +169,12 @@ pub(crate) enum Read {
 }
 
 impl Reader {
-    /// Waits for the next event. `None` once the node has stopped and all has been read. Cancel safe.
+    /// Waits for the next event. `None` once the node has stopped and all has been read. Cancel
+    /// safe.
     pub(crate) async fn next(&mut self) -> Option<Read> {
         let (next, needed) = (self.next, self.next.max(1));
-        let progress = *self.progress.wait_for(|now| now.newest >= needed || now.over).await.ok()?;
+        let progress =
+            *self.progress.wait_for(|now| now.newest >= needed || now.over).await.ok()?;
         if progress.newest < needed {
             return None;
         }
@@ -187,7 +191,8 @@ impl Reader {
     }
 }
 
-/// Logs an event, at the level `info` if it matters to an operator. The library logs its own warnings.
+/// Logs an event, at the level `info` if it matters to an operator. The library logs its own
+/// warnings.
 fn log(event: &Event) {
     let quiet = match event {
         Event::Opinion { .. }
@@ -250,7 +255,9 @@ mod tests {
         let (mut now, mut ahead) = (event_log.read(None), event_log.read(Some(id(99))));
         append(&event_log, 1, "");
         for reader in [&mut now, &mut ahead] {
-            assert!(matches!(reader.next().await, Some(Read::Event(entry)) if entry.record.id.number == 6));
+            assert!(matches!(
+                reader.next().await, Some(Read::Event(entry)) if entry.record.id.number == 6
+            ));
         }
         let of_another_process = EventId { boot: 7, number: 3 };
         assert_eq!(read(event_log.read(Some(of_another_process)), 2).await, [LOST, 1]);
@@ -267,7 +274,8 @@ mod tests {
         let (event_log, id) = (EventLog::new(), NodeId::new("n1").expect("a name"));
         event_log.append(Line::new(Duration::ZERO, Report::ready(&id, 1)), String::new());
         append(&event_log, 1, "n1");
-        let subjects: Vec<_> = event_log.entries().iter().map(|entry| entry.subject.clone()).collect();
+        let subjects: Vec<_> =
+            event_log.entries().iter().map(|entry| entry.subject.clone()).collect();
         assert_eq!(subjects, [Some(id), None]);
     }
 

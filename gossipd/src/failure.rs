@@ -24,7 +24,8 @@ pub(crate) enum Failure {
     Arguments(String),
     /// No process listens on the agent's socket.
     #[error(
-        "no agent answers at {}: start one with `gossipd run`, or name the socket of yours with --socket",
+        "no agent answers at {}: start one with `gossipd run`, or name the socket of yours with \
+            --socket",
         socket.display()
     )]
     NoAgent { socket: PathBuf, source: io::Error },
@@ -38,7 +39,9 @@ pub(crate) enum Failure {
     #[error("the agent at {} closed the connection before it answered", socket.display())]
     Disconnected { socket: PathBuf, source: hyper::Error },
     /// The agent accepted the connection, and did not answer in time.
-    #[error("the agent at {} did not answer in time: it may be stopped or overloaded", socket.display())]
+    #[error(
+        "the agent at {} did not answer in time: it may be stopped or overloaded", socket.display()
+    )]
     NoAnswer { socket: PathBuf },
     /// The given time has run out.
     #[error("{0}")]
@@ -79,7 +82,8 @@ impl Failure {
         eprintln!("error: {}", crate::escape::plain(&message));
     }
 
-    /// The exit status, as the manual lists them. "Could not ask" (69) is never reported as "no" (1).
+    /// The exit status, as the manual lists them. "Could not ask" (69) is never reported as "no"
+    /// (1).
     pub(crate) fn status(&self) -> ExitCode {
         ExitCode::from(match self {
             Self::Unread => 0,

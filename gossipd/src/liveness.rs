@@ -25,7 +25,9 @@ impl Liveness {
 
     async fn answers(&self, answer: impl Future<Output = ()> + Send + 'static) -> bool {
         let now = Instant::now();
-        let ask = |waiting: &mut Option<Instant>| waiting.is_none().then(|| *waiting = Some(now)).is_some();
+        let ask = |waiting: &mut Option<Instant>| {
+            waiting.is_none().then(|| *waiting = Some(now)).is_some()
+        };
         if self.asked.send_if_modified(ask) {
             let asked = self.asked.clone();
             tokio::spawn(async move {
@@ -35,7 +37,8 @@ impl Liveness {
         }
         let mut asked = self.asked.subscribe();
         let since = asked.borrow().unwrap_or(now);
-        timeout(ANSWER_WAIT, asked.wait_for(Option::is_none)).await.is_ok() || since.elapsed() < SILENCE_MAX
+        timeout(ANSWER_WAIT, asked.wait_for(Option::is_none)).await.is_ok()
+            || since.elapsed() < SILENCE_MAX
     }
 }
 
@@ -50,7 +53,8 @@ mod tests {
         let check = Liveness::default();
         assert!(check.answers(ready(())).await);
         assert!(check.answers(pending()).await, "it may still answer");
-        let long_ago = Instant::now().checked_sub(SILENCE_MAX).expect("the host has been up for longer");
+        let long_ago =
+            Instant::now().checked_sub(SILENCE_MAX).expect("the host has been up for longer");
         check.asked.send_replace(Some(long_ago));
         assert!(!check.answers(ready(())).await, "the first question still waits");
         check.asked.send_replace(None);

@@ -1,4 +1,5 @@
-//! The agent of a gossip cluster: one program that is a member (`gossipd run`), and the command line that asks it.
+//! The agent of a gossip cluster: one program that is a member (`gossipd run`), and the command
+//! line that asks it.
 //!
 //! | to change | see |
 //! | --- | --- |
@@ -9,7 +10,8 @@
 //! | leases: their commands, and what the agent does for them | `guard`, `client_leases`, `cgroup` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
 //!
-//! `lease hold`, `handover`, `notify-exit` and `wrap` need Linux. The rest also compiles for macOS. On Windows the program only says so.
+//! `lease hold`, `handover`, `notify-exit` and `wrap` need Linux. The rest also compiles for macOS.
+//! On Windows the program only says so.
 
 #[cfg(unix)]
 mod access;
@@ -65,7 +67,8 @@ use std::process::ExitCode;
 #[cfg(not(unix))]
 fn main() -> ExitCode {
     eprintln!(
-        "error: gossipd needs Unix sockets and signals: run it on Linux (WSL will do) or macOS, or use the gossip library"
+        "error: gossipd needs Unix sockets and signals: run it on Linux (WSL will do) or macOS, \
+         or use the gossip library"
     );
     ExitCode::FAILURE
 }
@@ -82,7 +85,8 @@ fn main() -> ExitCode {
         Ok(args) => args,
         Err(error) => error.exit(),
     };
-    let settings = matches.subcommand().map(|(_, matches)| Settings::read(matches)).unwrap_or_default();
+    let settings =
+        matches.subcommand().map(|(_, matches)| Settings::read(matches)).unwrap_or_default();
     match cli::dispatch(args, settings) {
         Ok(status) => status,
         Err(failure) => {

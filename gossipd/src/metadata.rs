@@ -1,7 +1,9 @@
-//! This member's metadata: the options of `run`, and the changes made since, which a data directory keeps across restarts.
+//! This member's metadata: the options of `run`, and the changes made since, which a data directory
+//! keeps across restarts.
 //!
-//! A stored change overrides the options, unless the option for its key has been edited since. That a member has become ready is
-//! not stored: after a restart with `--not-ready`, its application may be starting too.
+//! A stored change overrides the options, unless the option for its key has been edited since. That
+//! a member has become ready is not stored: after a restart with `--not-ready`, its application may
+//! be starting too.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -40,23 +42,27 @@ pub(crate) struct OwnMetadata {
 }
 
 impl OwnMetadata {
-    /// Reads the stored changes, and applies them to the options. It writes nothing: the directory is not locked yet.
+    /// Reads the stored changes, and applies them to the options. It writes nothing: the directory
+    /// is not locked yet.
     pub(crate) fn load(options: Metadata, data_dir: Option<&Path>) -> Result<Self, Failure> {
         let file = data_dir.map(ChangesFile::read).transpose()?;
         let mut stored: Vec<_> = file.iter().flat_map(|file| file.stored.clone()).collect();
-        // If the options have grown and not everything fits, removals come first, and then draining and readiness.
+        // If the options have grown and not everything fits, removals come first, and then draining
+        // and readiness.
         stored.sort_by_key(|(key, change)| {
             (change.value.is_some(), ![Metadata::DRAINING, Metadata::READY].contains(&&**key))
         });
         let (mut initial, mut changes) = (options.clone(), Changes::new());
         for (key, change) in stored {
             if change.option.as_deref() != options.value(&key) {
-                tracing::info!(target: "gossipd", "the option for metadata {key:?} has changed, and replaces what was set before");
+                tracing::info!(target: "gossipd", "the option for metadata {key:?} has changed, \
+                    and replaces what was set before");
                 continue;
             }
             match change.value.as_ref().map(|value| initial.set(&key, value)) {
                 Some(Err(error)) => {
-                    tracing::warn!(target: "gossipd", "the stored metadata {key:?} is dropped: {error}");
+                    tracing::warn!(target: "gossipd", "the stored metadata {key:?} is dropped: \
+                        {error}");
                     continue;
                 }
                 Some(Ok(_)) => {}
@@ -78,7 +84,12 @@ impl OwnMetadata {
     }
 
     /// Sets or removes an entry, and returns once that is stored. True if it has changed anything.
-    pub(crate) async fn set(&self, node: &Node, key: &str, value: Option<&str>) -> Result<bool, Problem> {
+    pub(crate) async fn set(
+        &self,
+        node: &Node,
+        key: &str,
+        value: Option<&str>,
+    ) -> Result<bool, Problem> {
         let mut changes = self.changes.lock().await;
         let changed = apply(node, key, value).await?;
         let option = self.options.value(key);
@@ -100,16 +111,20 @@ impl OwnMetadata {
         let Some(file) = &self.file else { return Ok(()) };
         let mut file = file.clone().lock_owned().await;
         let mut changes = self.changes.lock().await.clone();
-        changes.retain(|key, change| key != Metadata::READY || change.value.as_deref() == Some("false"));
+        changes.retain(|key, change| {
+            key != Metadata::READY || change.value.as_deref() == Some("false")
+        });
         if changes == file.stored {
             return Ok(());
         }
         let (path, (done, outcome)) = (file.dir.join(FILE), oneshot::channel());
-        // Not on tokio's blocking pool: the process waits for that when it exits, and a disk may hang.
-        let written = match std::thread::Builder::new().spawn(move || _ = done.send(file.write(changes))) {
-            Ok(_) => outcome.await.unwrap_or_else(|error| Err(io::Error::other(error))),
-            Err(error) => Err(error),
-        };
+        // Not on tokio's blocking pool: the process waits for that when it exits, and a disk may
+        // hang.
+        let written =
+            match std::thread::Builder::new().spawn(move || _ = done.send(file.write(changes))) {
+                Ok(_) => outcome.await.unwrap_or_else(|error| Err(io::Error::other(error))),
+                Err(error) => Err(error),
+            };
         written.map_err(|error| {
             let message = format!(
                 "the metadata is in effect, but a restart may undo it: cannot write {}: {error}",
@@ -120,7 +135,8 @@ impl OwnMetadata {
     }
 }
 
-/// Changes the node's metadata. The methods for reserved keys return only when the node's own pools show the change.
+/// Changes the node's metadata. The methods for reserved keys return only when the node's own pools
+/// show the change.
 async fn apply(node: &Node, key: &str, value: Option<&str>) -> Result<bool, Problem> {
     Ok(match (key, value) {
         (Metadata::READY, None | Some("false")) => node.set_ready(value.is_none()).await?,
@@ -154,7 +170,9 @@ impl ChangesFile {
         let stored = match fs::read(&path) {
             Ok(bytes) => serde_json::from_slice(&bytes).map_err(io::Error::from),
             // The member reports what is wrong with the directory itself.
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
+            Err(error)
+                if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) =>
+            {
                 Ok(Changes::new())
             }
             Err(error) => Err(error),

@@ -32,13 +32,19 @@ use crate::signals::{self, Request, Signals};
 use crate::socket::Socket;
 use crate::systemd::Systemd;
 
-/// A member that waits for DNS is a service that has started: it may have to wait for others that are started after it.
+/// A member that waits for DNS is a service that has started: it may have to wait for others that
+/// are started after it.
 const START_WAIT: Duration = Duration::from_secs(5);
-/// How long the last answers may take after a handover. The leases are running out until the next agent has started.
+/// How long the last answers may take after a handover. The leases are running out until the next
+/// agent has started.
 const HANDOVER_FLUSH_TIMEOUT: Duration = Duration::from_millis(100);
 
 /// Runs a member until it has left the cluster, or has to stop.
-pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Settings) -> Result<(), Failure> {
+pub(crate) async fn run(
+    args: &Run,
+    socket: Option<PathBuf>,
+    mut settings: Settings,
+) -> Result<(), Failure> {
     settings::refuse_unknown()?;
     let (config, mut builder) = (args.config()?, args.builder()?);
     init_log(&args.log)?;
@@ -58,8 +64,10 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     let metadata = OwnMetadata::load(args.metadata()?, args.node.data.as_deref())?;
     let handover_path = handover::path(socket.path());
     let (handover, holders) = take_handover(&handover_path);
-    let builder =
-        metadata.initial().iter().fold(builder, |builder, (key, value)| builder.metadata(key, value));
+    let builder = metadata
+        .initial()
+        .iter()
+        .fold(builder, |builder, (key, value)| builder.metadata(key, value));
     let start = start(builder, handover, &systemd);
     let node = tokio::select! {
         node = start => node.map_err(Failure::system("this member cannot start"))?,
@@ -73,7 +81,11 @@ pub(crate) async fn run(args: &Run, socket: Option<PathBuf>, mut settings: Setti
     tokio::spawn(notify(agent.clone(), systemd.clone()));
 
     let request = wait_for_request(&agent, &mut signals).await;
-    let flush = if matches!(request, Ok(Request::HandOver)) { HANDOVER_FLUSH_TIMEOUT } else { Duration::MAX };
+    let flush = if matches!(request, Ok(Request::HandOver)) {
+        HANDOVER_FLUSH_TIMEOUT
+    } else {
+        Duration::MAX
+    };
     systemd.stopping();
     let reason = match request {
         Ok(request) => tokio::select! {
@@ -120,13 +132,19 @@ async fn listeners(
 /// Reads what the previous agent has handed over, if anything.
 fn take_handover(path: &Path) -> (Option<Handover>, Vec<Holder>) {
     let taken = handover::take(path).inspect_err(|error| {
-        tracing::warn!(target: "gossipd", "{} cannot be used, so the leases of the previous agent are lost: {error}", path.display());
+        tracing::warn!(target: "gossipd", "{} cannot be used, so the leases of the previous agent \
+            are lost: {error}", path.display());
     });
     taken.ok().flatten().map(|(node, holders)| (Some(node), holders)).unwrap_or_default()
 }
 
-/// Starts the member, which may take as long as no seed can be resolved. That is no reason for the watchdog to end the agent.
-async fn start(builder: Builder, handover: Option<Handover>, systemd: &Systemd) -> Result<Node, StartError> {
+/// Starts the member, which may take as long as no seed can be resolved. That is no reason for the
+/// watchdog to end the agent.
+async fn start(
+    builder: Builder,
+    handover: Option<Handover>,
+    systemd: &Systemd,
+) -> Result<Node, StartError> {
     let start = async {
         match handover {
             Some(handover) => builder.start_from(handover).await,
@@ -155,15 +173,18 @@ async fn wait_for_request(agent: &Agent, signals: &mut Signals) -> Result<Reques
     }
 }
 
-/// Hands the leases over if that is requested and there are any. Otherwise leaves the cluster once their holders have finished.
+/// Hands the leases over if that is requested and there are any. Otherwise leaves the cluster once
+/// their holders have finished.
 async fn end(agent: &Agent, request: Request, handover_path: &Path) -> Result<StopReason, Failure> {
     let node = agent.node();
     if request == Request::HandOver
         && let Ok(Some((state, holders))) = agent.client_leases().hand_over(node).await
     {
-        let doing = format!("the leases are lost, because {} cannot be written", handover_path.display());
+        let doing =
+            format!("the leases are lost, because {} cannot be written", handover_path.display());
         handover::write(handover_path, state, holders).map_err(Failure::system(doing))?;
-        tracing::info!(target: "gossipd", "this agent has handed over its leases: start the next one now");
+        tracing::info!(target: "gossipd", "this agent has handed over its leases: start the next \
+            one now");
         return Ok(StopReason::Shutdown);
     }
     agent.leave();
@@ -179,12 +200,14 @@ async fn abort(node: &Node, signals: &mut Signals) -> StopReason {
     while signals.next().await != Request::Leave {}
     tokio::select! {
         reason = node.shutdown() => reason,
-        // It waits for the disk, which may hang. A write under way reaches the disk whole or not at all.
+        // It waits for the disk, which may hang. A write under way reaches the disk whole or not at
+        // all.
         _ = signals.next() => StopReason::Shutdown,
     }
 }
 
-/// Reports the member's status to systemd, and feeds the watchdog for as long as the member answers.
+/// Reports the member's status to systemd, and feeds the watchdog for as long as the member
+/// answers.
 async fn notify(agent: Agent, systemd: Arc<Systemd>) {
     if !systemd.listens() {
         return;
@@ -201,7 +224,9 @@ async fn notify(agent: Agent, systemd: Arc<Systemd>) {
     };
     tokio::select! {
         () = report => {}
-        never = systemd.feed_watchdog(|| async { agent.node().counters().await.is_ok() }) => match never {},
+        never = systemd.feed_watchdog(
+            || async { agent.node().counters().await.is_ok() }
+        ) => match never {},
     }
 }
 

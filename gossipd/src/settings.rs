@@ -1,4 +1,5 @@
-//! Options as variables: `--lease-length` is `GOSSIP_LEASE_LENGTH`. And which value came from where.
+//! Options as variables: `--lease-length` is `GOSSIP_LEASE_LENGTH`. And which value came from
+//! where.
 
 use std::env;
 use std::path::{Path, absolute};
@@ -14,8 +15,10 @@ use crate::failure::Failure;
 
 const PREFIX: &str = "GOSSIP_";
 
-/// Set for the commands that hold leases, which may run `gossipd` themselves; and one that the library reads.
-const HELD: [&str; 4] = ["GOSSIP_LEASE", "GOSSIP_TOKEN", "GOSSIP_GENESIS", gossip::exit::DIR_VARIABLE];
+/// Set for the commands that hold leases, which may run `gossipd` themselves; and one that the
+/// library reads.
+const HELD: [&str; 4] =
+    ["GOSSIP_LEASE", "GOSSIP_TOKEN", "GOSSIP_GENESIS", gossip::exit::DIR_VARIABLE];
 
 /// All settings of a command, and where each comes from.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -117,12 +120,16 @@ impl Settings {
     }
 }
 
-/// Refuses variables that look like settings and are none, since a misspelt one would count for nothing.
+/// Refuses variables that look like settings and are none, since a misspelt one would count for
+/// nothing.
 pub(crate) fn refuse_unknown() -> Result<(), Failure> {
     let known: Vec<String> = options().iter().filter_map(Arg::get_long).map(variable).collect();
     for (name, _) in env::vars_os() {
         let Some(name) = name.to_str().filter(|name| name.starts_with(PREFIX)) else { continue };
-        if !known.iter().any(|known| known == name) && !HELD.contains(&name) && !is_of_kubernetes(name) {
+        if !known.iter().any(|known| known == name)
+            && !HELD.contains(&name)
+            && !is_of_kubernetes(name)
+        {
             return Err(Failure::Arguments(unknown(name, &known)));
         }
     }
@@ -135,11 +142,14 @@ fn unknown(name: &str, known: &[String]) -> String {
         Some((distance, near)) if distance <= name.len() / 3 => {
             format!("there is no variable {name}: did you mean {near}?")
         }
-        _ => format!("there is no variable {name}: `gossipd run --help` lists them, so correct or remove it"),
+        _ => format!(
+            "there is no variable {name}: `gossipd run --help` lists them, so correct or remove it"
+        ),
     }
 }
 
-/// Kubernetes tells each pod the address of a service called `gossip…` in variables such as `GOSSIP_PORT=tcp://10.0.0.7:7001`.
+/// Kubernetes tells each pod the address of a service called `gossip…` in variables such as
+/// `GOSSIP_PORT=tcp://10.0.0.7:7001`.
 fn is_of_kubernetes(name: &str) -> bool {
     name.ends_with("_PORT") || name.contains("_PORT_") || name.contains("_SERVICE_")
 }
@@ -156,9 +166,12 @@ mod tests {
             options.iter().all(|name| !is_of_kubernetes(name) && !HELD.contains(&&**name)),
             "{options:?}"
         );
-        for set in
-            ["GOSSIP_PORT", "GOSSIP_SERVICE_HOST", "GOSSIP_PORT_7001_UDP_ADDR", "GOSSIP_DB_SERVICE_PORT_UDP"]
-        {
+        for set in [
+            "GOSSIP_PORT",
+            "GOSSIP_SERVICE_HOST",
+            "GOSSIP_PORT_7001_UDP_ADDR",
+            "GOSSIP_DB_SERVICE_PORT_UDP",
+        ] {
             assert!(is_of_kubernetes(set), "{set}");
         }
     }
@@ -166,7 +179,9 @@ mod tests {
     #[test]
     fn a_misspelt_variable_is_answered_with_the_nearest() {
         let known = ["GOSSIP_CLUSTER", "GOSSIP_LEASE_LENGTH", "GOSSIP_SEEDS"].map(str::to_owned);
-        assert!(unknown("GOSSIP_LEASE_LENGHT", &known).ends_with("did you mean GOSSIP_LEASE_LENGTH?"));
+        assert!(
+            unknown("GOSSIP_LEASE_LENGHT", &known).ends_with("did you mean GOSSIP_LEASE_LENGTH?")
+        );
         assert!(unknown("GOSSIP_SEED", &known).ends_with("did you mean GOSSIP_SEEDS?"));
         assert!(unknown("GOSSIP_WEATHER_REPORT", &known).contains("--help"));
     }

@@ -26,7 +26,8 @@ impl Signals {
     /// From now on, these signals no longer end the process by themselves.
     pub(crate) fn new() -> Result<Self, Failure> {
         let listen = |kind| signal(kind).map_err(Failure::system("cannot listen for signals"));
-        // Keys are read again by themselves, and nothing else can be reloaded. A request to reload must not end the member.
+        // Keys are read again by themselves, and nothing else can be reloaded. A request to reload
+        // must not end the member.
         drop(listen(SignalKind::hangup())?);
         Ok(Self {
             terminate: listen(SignalKind::terminate())?,
@@ -50,7 +51,8 @@ pub(crate) fn reap_orphans() -> Result<(), Failure> {
     if !getpid().is_init() {
         return Ok(());
     }
-    let mut ended = signal(SignalKind::child()).map_err(Failure::system("cannot listen for signals"))?;
+    let mut ended =
+        signal(SignalKind::child()).map_err(Failure::system("cannot listen for signals"))?;
     tokio::spawn(async move {
         while ended.recv().await.is_some() {
             // One signal may stand for several.

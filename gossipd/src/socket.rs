@@ -3,7 +3,9 @@
 use std::env;
 use std::fs::{self, File, Permissions};
 use std::io::{self, ErrorKind};
-use std::os::unix::fs::{DirBuilderExt as _, FileTypeExt as _, MetadataExt as _, PermissionsExt as _};
+use std::os::unix::fs::{
+    DirBuilderExt as _, FileTypeExt as _, MetadataExt as _, PermissionsExt as _,
+};
 use std::os::unix::net::{UnixListener, UnixStream};
 use std::path::{Path, PathBuf};
 
@@ -59,7 +61,8 @@ impl Socket {
     fn at(path: &Path) -> io::Result<(Self, UnixListener)> {
         let dir = path.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
         fs::DirBuilder::new().recursive(true).mode(0o755).create(dir)?;
-        // Of two agents that find the same dead socket, one removes it and the other finds a live one.
+        // Of two agents that find the same dead socket, one removes it and the other finds a live
+        // one.
         let lock = File::open(dir)?;
         lock.lock()?;
         if fs::symlink_metadata(path).is_ok_and(|found| !found.file_type().is_socket()) {
@@ -100,7 +103,9 @@ fn explain(path: &Path, error: io::Error) -> Failure {
         ErrorKind::AddrInUse => {
             format!("another gossipd runs at {path}: stop it, or give this one another --socket")
         }
-        ErrorKind::AlreadyExists => format!("{path} is there and is no socket: give another --socket"),
+        ErrorKind::AlreadyExists => {
+            format!("{path} is there and is no socket: give another --socket")
+        }
         ErrorKind::PermissionDenied => {
             format!("cannot listen at {path}: give a --socket in a directory of yours")
         }

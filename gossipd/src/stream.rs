@@ -11,7 +11,8 @@ use hyper::body::Frame;
 use tokio::sync::mpsc;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 
-/// How long a stream is idle before it sends a keep-alive. The HTML standard suggests this; proxies often time out after 60 s.
+/// How long a stream is idle before it sends a keep-alive. The HTML standard suggests this; proxies
+/// often time out after 60 s.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
 
 /// The sending end of a stream.
@@ -24,13 +25,15 @@ impl Out {
         self.0.send(bytes.into()).await.is_ok()
     }
 
-    /// Waits until the client no longer reads: the other side has closed the connection, or was cut off as it did not read.
+    /// Waits until the client no longer reads: the other side has closed the connection, or was cut
+    /// off as it did not read.
     pub(crate) async fn closed(&self) {
         self.0.closed().await;
     }
 }
 
-/// Answers with what `write` sends, until it returns. It must return when [`Out::closed`] does, and when the node has stopped.
+/// Answers with what `write` sends, until it returns. It must return when [`Out::closed`] does, and
+/// when the node has stopped.
 pub(crate) fn open<F: Future<Output = ()> + Send + 'static>(
     content_type: &'static str,
     write: impl FnOnce(Out) -> F,
@@ -38,7 +41,8 @@ pub(crate) fn open<F: Future<Output = ()> + Send + 'static>(
     open_with_keepalive(content_type, None, write)
 }
 
-/// Like [`open`], and sends `keepalive` whenever the stream has been idle for a while at the end of a line.
+/// Like [`open`], and sends `keepalive` whenever the stream has been idle for a while at the end of
+/// a line.
 pub(crate) fn open_with_keepalive<F: Future<Output = ()> + Send + 'static>(
     content_type: &'static str,
     keepalive: Option<&'static str>,
@@ -53,8 +57,11 @@ pub(crate) fn open_with_keepalive<F: Future<Output = ()> + Send + 'static>(
         (idle, text)
     });
     // Without the last header, nginx holds items back until its buffer is full.
-    let headers =
-        [("content-type", content_type), ("cache-control", "no-store"), ("x-accel-buffering", "no")];
+    let headers = [
+        ("content-type", content_type),
+        ("cache-control", "no-store"),
+        ("x-accel-buffering", "no"),
+    ];
     (headers, Body::new(StreamBody { chunks, keepalive, is_within_line: false })).into_response()
 }
 
@@ -109,8 +116,13 @@ mod tests {
             });
             let mut body = response.into_body();
             for &(second, text) in expected {
-                let chunk =
-                    body.frame().await.expect("a frame").expect("no error").into_data().expect("data");
+                let chunk = body
+                    .frame()
+                    .await
+                    .expect("a frame")
+                    .expect("no error")
+                    .into_data()
+                    .expect("data");
                 assert_eq!((start.elapsed().as_secs(), chunk), (second, text.into()));
             }
             assert!(body.frame().await.is_none());

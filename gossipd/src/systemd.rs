@@ -1,4 +1,5 @@
-//! What systemd wants to know of a service (`sd_notify(3)`): datagrams to the socket in `$NOTIFY_SOCKET`.
+//! What systemd wants to know of a service (`sd_notify(3)`): datagrams to the socket in
+//! `$NOTIFY_SOCKET`.
 
 use std::convert::Infallible;
 use std::env;
@@ -30,7 +31,8 @@ impl Systemd {
                 socket.set_nonblocking(true)?;
                 Ok((socket, addr?))
             });
-            let complain = |error: &io::Error| tracing::warn!(%error, "NOTIFY_SOCKET cannot be used");
+            let complain =
+                |error: &io::Error| tracing::warn!(%error, "NOTIFY_SOCKET cannot be used");
             socket.inspect_err(complain).ok()
         };
         Self(connect())
@@ -78,7 +80,8 @@ impl Systemd {
     }
 }
 
-/// How often systemd wants to hear that this process is alive (`WatchdogSec=`): half the time after which it would end it.
+/// How often systemd wants to hear that this process is alive (`WatchdogSec=`): half the time after
+/// which it would end it.
 fn watchdog_interval() -> Option<Duration> {
     let number = |name| env::var(name).ok()?.parse::<u64>().ok();
     // The variables may be those of a parent.

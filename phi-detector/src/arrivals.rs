@@ -1,4 +1,5 @@
-//! State that all detectors share: the newest heartbeat, and how often the caller's clock went backwards.
+//! State that all detectors share: the newest heartbeat, and how often the caller's clock went
+//! backwards.
 
 use crate::time::to_ns;
 use core::time::Duration;
@@ -23,13 +24,15 @@ pub(crate) enum Step {
     Stale,
     /// It is the first heartbeat ever.
     First,
-    /// It is the newest, `elapsed_ns` after the previous one. Its number is higher by `steps`, which is 1 if none was lost.
+    /// It is the newest, `elapsed_ns` after the previous one. Its number is higher by `steps`,
+    /// which is 1 if none was lost.
     After { elapsed_ns: u64, steps: u64 },
 }
 
 impl Arrivals {
-    /// Records the heartbeat `seq` at `now`. If `now` is before the newest heartbeat, the caller's clock has wrapped or was set
-    /// back. The gap is then unknown and counts as zero, and the following silence is measured from `now`.
+    /// Records the heartbeat `seq` at `now`. If `now` is before the newest heartbeat, the caller's
+    /// clock has wrapped or was set back. The gap is then unknown and counts as zero, and the
+    /// following silence is measured from `now`.
     pub(crate) fn record(&mut self, seq: u64, now: Duration) -> Step {
         let now_ns = to_ns(now);
         let Some(newest) = &mut self.newest else {

@@ -2,7 +2,8 @@
 
 /// How often heartbeats arrived above each suspicion level.
 ///
-/// A level of k predicts that one in 10^k heartbeats of a live peer arrives above it. The detector counts how many actually do:
+/// A level of k predicts that one in 10^k heartbeats of a live peer arrives above it. The detector
+/// counts how many actually do:
 ///
 /// ```
 /// use core::time::Duration;
@@ -40,7 +41,8 @@ impl Calibration {
         &self.exceeded
     }
 
-    /// Records a heartbeat, and the level at which it arrived. `None` stands for a level of at most 1.
+    /// Records a heartbeat, and the level at which it arrived. `None` stands for a level of at
+    /// most 1.
     #[inline]
     pub(crate) fn record(&mut self, phi: Option<f64>) {
         self.heartbeat();
@@ -69,12 +71,14 @@ impl Calibration {
         self.heartbeats
     }
 
-    /// How many heartbeats arrived while the level was above `level` decades; `None` for a level that is not counted.
+    /// How many heartbeats arrived while the level was above `level` decades; `None` for a level
+    /// that is not counted.
     pub const fn exceeded(&self, level: usize) -> Option<u32> {
         if level >= 1 && level <= Self::LEVELS { Some(self.exceeded[level - 1]) } else { None }
     }
 
-    /// How many heartbeats a perfectly calibrated detector would have seen above `level`: `heartbeats · 10^-level`.
+    /// How many heartbeats a perfectly calibrated detector would have seen above `level`:
+    /// `heartbeats · 10^-level`.
     pub fn expected(&self, level: usize) -> f64 {
         (0..level.min(308)).fold(self.heartbeats as f64, |expected, _| expected / 10.0)
     }
@@ -90,7 +94,8 @@ mod tests {
         for phi in [None, Some(1.0), Some(1.1), Some(2.5), Some(6.1), Some(100.0)] {
             calibration.record(phi);
         }
-        let counts: [u32; 6] = core::array::from_fn(|index| calibration.exceeded(index + 1).unwrap());
+        let counts: [u32; 6] =
+            core::array::from_fn(|index| calibration.exceeded(index + 1).unwrap());
         assert_eq!(counts, [4, 3, 2, 2, 2, 2]);
         assert_eq!((calibration.exceeded(0), calibration.exceeded(7)), (None, None));
         assert_eq!(calibration.expected(0), 6.0);

@@ -5,9 +5,11 @@ use crate::error::ConfigError;
 use crate::interval::{INTERVAL_MAX, INTERVAL_MIN};
 use core::time::Duration;
 
-/// The settings of a [`PhiDetector`](crate::PhiDetector). They are validated when you create the detector.
+/// The settings of a [`PhiDetector`](crate::PhiDetector). They are validated when you create the
+/// detector.
 ///
-/// Most users need only the interval. The threshold is not a setting: the caller gives it with each call.
+/// Most users need only the interval. The threshold is not a setting: the caller gives it with each
+/// call.
 ///
 /// ```
 /// use core::time::Duration;
@@ -33,29 +35,34 @@ const FAST_MEMORY: u32 = 400;
 /// How many heartbeats the slow table remembers by default.
 const SLOW_MEMORY: u32 = 100_000;
 
-/// The longest first interval, in intervals. The grace period, three times as long, still fits on the lateness scale.
+/// The longest first interval, in intervals. The grace period, three times as long, still fits on
+/// the lateness scale.
 pub(crate) const FIRST_INTERVALS_MAX: u32 = 170;
 
 impl Config {
     /// Settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
     ///
-    /// The interval only sets the scale on which lateness is measured, so the detector tolerates an error of about a factor of two.
+    /// The interval only sets the scale on which lateness is measured, so the detector tolerates an
+    /// error of about a factor of two.
     pub const fn new(interval: Duration) -> Self {
         Self { interval: Some(interval), ..Self::learning() }
     }
 
-    /// Settings with which the detector learns the interval. Prefer [`new`](Self::new) where you know it.
+    /// Settings with which the detector learns the interval. Prefer [`new`](Self::new) where you
+    /// know it.
     ///
-    /// The detector estimates the interval from the first 16 gaps. If the interval later changes lastingly by more than a factor
-    /// of three, the detector estimates it again and discards what it has learnt about lateness.
+    /// The detector estimates the interval from the first 16 gaps. If the interval later changes
+    /// lastingly by more than a factor of three, the detector estimates it again and discards what
+    /// it has learnt about lateness.
     ///
     /// Until the interval is known, the detector uses the longest gap so far, but at least
-    /// [`first_interval`](Self::first_interval), or one second if that is not set. Before the second heartbeat, it suspects
-    /// nothing unless `first_interval` is set.
+    /// [`first_interval`](Self::first_interval), or one second if that is not set. Before the
+    /// second heartbeat, it suspects nothing unless `first_interval` is set.
     ///
     /// If the first heartbeats may have waited in a queue, set `first_interval` or use
-    /// [`heartbeat_sent`](crate::PhiDetector::heartbeat_sent). Otherwise the detector may mistake the rate at which the queue
-    /// drained for the sender's rate, until sixteen more heartbeats have arrived.
+    /// [`heartbeat_sent`](crate::PhiDetector::heartbeat_sent). Otherwise the detector may mistake
+    /// the rate at which the queue drained for the sender's rate, until sixteen more heartbeats
+    /// have arrived.
     ///
     /// Heartbeats must be numbered consecutively.
     ///
@@ -72,24 +79,32 @@ impl Config {
     /// # Ok::<(), phi_detector::ConfigError>(())
     /// ```
     pub const fn learning() -> Self {
-        Self { interval: None, first_interval: None, fast_memory: FAST_MEMORY, slow_memory: SLOW_MEMORY }
+        Self {
+            interval: None,
+            first_interval: None,
+            fast_memory: FAST_MEMORY,
+            slow_memory: SLOW_MEMORY,
+        }
     }
 
-    /// Sets how far apart the first heartbeats may be without suspicion. Default: the interval. Range: 1 µs to 365 days, and at
-    /// most 170 intervals. A learnt interval is never shorter than a 170th of this value.
+    /// Sets how far apart the first heartbeats may be without suspicion. Default: the interval.
+    /// Range: 1 µs to 365 days, and at most 170 intervals. A learnt interval is never shorter than
+    /// a 170th of this value.
     ///
-    /// While nothing has been learnt, the suspicion level stays at zero for one interval plus three times this long,
-    /// and then grows slowly. The influence of this setting fades over the first few hundred heartbeats.
+    /// While nothing has been learnt, the suspicion level stays at zero for one interval plus three
+    /// times this long, and then grows slowly. The influence of this setting fades over the first
+    /// few hundred heartbeats.
     #[must_use]
     pub const fn first_interval(mut self, first_interval: Duration) -> Self {
         self.first_interval = Some(first_interval);
         self
     }
 
-    /// Sets how many heartbeats the fast table remembers. Default 400; 100 to 10,000, and at most a tenth of
-    /// [`slow_memory`](Self::slow_memory).
+    /// Sets how many heartbeats the fast table remembers. Default 400; 100 to 10,000, and at most a
+    /// tenth of [`slow_memory`](Self::slow_memory).
     ///
-    /// A shorter memory adapts sooner when the link changes. A longer one gives a steadier estimate while it does not.
+    /// A shorter memory adapts sooner when the link changes. A longer one gives a steadier estimate
+    /// while it does not.
     #[must_use]
     pub const fn fast_memory(mut self, heartbeats: u32) -> Self {
         self.fast_memory = heartbeats;
@@ -98,14 +113,16 @@ impl Config {
 
     /// Sets how many heartbeats the slow table remembers. Default 100,000; 10,000 to 1,000,000.
     ///
-    /// The detector can only extrapolate the probability of events that are rarer than one in this many heartbeats.
+    /// The detector can only extrapolate the probability of events that are rarer than one in this
+    /// many heartbeats.
     #[must_use]
     pub const fn slow_memory(mut self, heartbeats: u32) -> Self {
         self.slow_memory = heartbeats;
         self
     }
 
-    /// How long beyond the interval a peer may be silent before a detector without data suspects it.
+    /// How long beyond the interval a peer may be silent before a detector without data suspects
+    /// it.
     pub(crate) fn grace(&self, interval: Duration) -> Duration {
         Self::grace_of(self.first_interval, interval)
     }
@@ -119,7 +136,8 @@ impl Config {
     }
 
     pub(crate) fn check(&self) -> Result<(), ConfigError> {
-        for (field, value) in [("interval", self.interval), ("first_interval", self.first_interval)] {
+        for (field, value) in [("interval", self.interval), ("first_interval", self.first_interval)]
+        {
             if let Some(value) = value {
                 ConfigError::check_duration(field, value, INTERVAL_MIN, INTERVAL_MAX)?;
             }

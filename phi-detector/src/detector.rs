@@ -16,21 +16,25 @@ use core::time::Duration;
 
 /// A phi accrual failure detector with a calibrated suspicion level.
 ///
-/// The level is φ = -log10 P(a live peer is silent this long). With a threshold Φ, one heartbeat in 10^Φ therefore arrives after
-/// the peer was already suspected: at one heartbeat a second, a threshold of 4.94 means one false suspicion a day. The detector
-/// measures the actual rate ([`calibration`](Self::calibration)), and corrects itself until the two agree.
+/// The level is φ = -log10 P(a live peer is silent this long). With a threshold Φ, one heartbeat in
+/// 10^Φ therefore arrives after the peer was already suspected: at one heartbeat a second, a
+/// threshold of 4.94 means one false suspicion a day. The detector measures the actual rate
+/// ([`calibration`](Self::calibration)), and corrects itself until the two agree.
 ///
-/// The detector estimates the distribution of a heartbeat's *lateness*, the silence beyond one interval, without assuming its
-/// shape. It uses two logarithmic histograms (life tables), one with a short memory and one with a long one, and a Pareto tail
-/// beyond their data. A lost heartbeat counts as lateness of the next one. Online feedback keeps the level calibrated on any
-/// network. `docs/detector.md` in the repository has the mathematics, the bound on mistakes and the measurements.
+/// The detector estimates the distribution of a heartbeat's *lateness*, the silence beyond one
+/// interval, without assuming its shape. It uses two logarithmic histograms (life tables), one with
+/// a short memory and one with a long one, and a Pareto tail beyond their data. A lost heartbeat
+/// counts as lateness of the next one. Online feedback keeps the level calibrated on any network.
+/// `docs/detector.md` in the repository has the mathematics, the bound on mistakes and the
+/// measurements.
 ///
-/// A detector takes 640 bytes, never allocates and never reads a clock. `heartbeat` and `phi` take constant time, and
-/// `deadline` takes at most 74 evaluations of φ.
+/// A detector takes 640 bytes, never allocates and never reads a clock. `heartbeat` and `phi` take
+/// constant time, and `deadline` takes at most 74 evaluations of φ.
 ///
-/// All times are `Duration`s since any fixed origin on a monotonic clock, the same for every call. If that clock is set back or
-/// wraps, the detector counts the step ([`backwards`](Self::backwards)) and measures silence from the next heartbeat on. Times
-/// saturate at 2^64 nanoseconds, or 584 years.
+/// All times are `Duration`s since any fixed origin on a monotonic clock, the same for every call.
+/// If that clock is set back or wraps, the detector counts the step
+/// ([`backwards`](Self::backwards)) and measures silence from the next heartbeat on. Times saturate
+/// at 2^64 nanoseconds, or 584 years.
 ///
 /// ```
 /// use core::time::Duration;
@@ -61,11 +65,13 @@ pub struct PhiDetector {
     estimator: Estimator,
     calibration: Calibration,
     learner: Option<IntervalLearner>,
-    /// The configured first interval, or zero. It is needed when a newly learnt interval resets the estimator.
+    /// The configured first interval, or zero. It is needed when a newly learnt interval resets the
+    /// estimator.
     first_interval_ns: u64,
 }
 
-/// The shortest provisional interval if `first_interval` is not set, since the first heartbeats may arrive in a burst from a queue.
+/// The shortest provisional interval if `first_interval` is not set, since the first heartbeats may
+/// arrive in a burst from a queue.
 const PROVISIONAL_MIN: Duration = Duration::from_secs(1);
 
 impl PhiDetector {
@@ -78,9 +84,11 @@ impl PhiDetector {
         Self::start(config, config.interval, LifeTable::new())
     }
 
-    /// Creates a detector whose prior is what other detectors have learnt. Its own data soon outweighs the prior.
+    /// Creates a detector whose prior is what other detectors have learnt. Its own data soon
+    /// outweighs the prior.
     ///
-    /// The prior has the weight of 200 heartbeats, or of as many as it was learnt from if those were fewer.
+    /// The prior has the weight of 200 heartbeats, or of as many as it was learnt from if those
+    /// were fewer.
     ///
     /// # Errors
     ///
@@ -95,7 +103,8 @@ impl PhiDetector {
     /// for seq in 0..1_000 {
     ///     known.heartbeat(seq, second * seq as u32);
     /// }
-    /// let (mut cold, mut warm) = (PhiDetector::new(config)?, PhiDetector::with_prior(config, &known.learnt())?);
+    /// let (mut cold, mut warm) =
+    ///     (PhiDetector::new(config)?, PhiDetector::with_prior(config, &known.learnt())?);
     /// cold.heartbeat(0, second);
     /// warm.heartbeat(0, second);
     /// assert!(warm.deadline(3.0) < cold.deadline(3.0));
@@ -105,10 +114,12 @@ impl PhiDetector {
         Self::start(config, config.interval, prior.slow.at_most(PRIOR_HEARTBEATS_MAX))
     }
 
-    /// Creates a detector from another one's state, perhaps from an earlier process. Only the last heartbeat is forgotten.
+    /// Creates a detector from another one's state, perhaps from an earlier process. Only the last
+    /// heartbeat is forgotten.
     ///
-    /// Also use it whenever the peer restarts. A detector from [`new`](Self::new) has long timeouts until it has received a few
-    /// hundred heartbeats, so it never detects the crash of a peer that keeps restarting sooner than that.
+    /// Also use it whenever the peer restarts. A detector from [`new`](Self::new) has long timeouts
+    /// until it has received a few hundred heartbeats, so it never detects the crash of a peer that
+    /// keeps restarting sooner than that.
     ///
     /// ```
     /// use core::time::Duration;
@@ -118,7 +129,8 @@ impl PhiDetector {
     /// let mut detector = PhiDetector::new(config)?;
     /// let mut now = Duration::ZERO;
     /// for _restart in 0..100 {
-    ///     detector = PhiDetector::restore(config, &detector.learnt())?; // it numbers its heartbeats from 0 again
+    ///     // it numbers its heartbeats from 0 again
+    ///     detector = PhiDetector::restore(config, &detector.learnt())?;
     ///     for seq in 0..5 {
     ///         now += second;
     ///         detector.heartbeat(seq, now);
@@ -130,8 +142,9 @@ impl PhiDetector {
     ///
     /// # Errors
     ///
-    /// [`ConfigError`] names the field of `config` that is out of its range. The interval is also out of range if it
-    /// differs by more than a factor of two from that of `learnt`, because what was learnt does not apply to it.
+    /// [`ConfigError`] names the field of `config` that is out of its range. The interval is also
+    /// out of range if it differs by more than a factor of two from that of `learnt`, because what
+    /// was learnt does not apply to it.
     pub fn restore(config: Config, learnt: &Learnt) -> Result<Self, ConfigError> {
         config.check()?;
         let Some(learnt_interval) = learnt.interval else {
@@ -153,10 +166,15 @@ impl PhiDetector {
         Ok(restored)
     }
 
-    fn start(config: Config, interval: Option<Duration>, slow: LifeTable) -> Result<Self, ConfigError> {
+    fn start(
+        config: Config,
+        interval: Option<Duration>,
+        slow: LifeTable,
+    ) -> Result<Self, ConfigError> {
         config.check()?;
         let learner = interval.is_none().then(IntervalLearner::default);
-        // With no estimate of the interval, nothing is suspected until the second heartbeat provides one.
+        // With no estimate of the interval, nothing is suspected until the second heartbeat
+        // provides one.
         let interval = interval.or(config.first_interval).unwrap_or(Duration::MAX);
         let scale = Scale::new(interval);
         let cold_bin = scale.bin_beyond(config.grace(interval));
@@ -179,23 +197,27 @@ impl PhiDetector {
 
     /// Records that the heartbeat numbered `seq` arrived at `now`.
     ///
-    /// A heartbeat whose number is not above the highest so far is a duplicate or was reordered. It changes nothing, and the
-    /// result is [`Arrival::Stale`]. A peer that has restarted and numbers its heartbeats from the beginning needs a new
-    /// detector: [`restore`](Self::restore) it from what the old one has learnt.
+    /// A heartbeat whose number is not above the highest so far is a duplicate or was reordered. It
+    /// changes nothing, and the result is [`Arrival::Stale`]. A peer that has restarted and numbers
+    /// its heartbeats from the beginning needs a new detector: [`restore`](Self::restore) it from
+    /// what the old one has learnt.
     ///
-    /// Numbers must be consecutive, because a detector that learns the interval counts missing numbers as lost heartbeats. If
-    /// your heartbeats have no numbers, count the arrivals.
+    /// Numbers must be consecutive, because a detector that learns the interval counts missing
+    /// numbers as lost heartbeats. If your heartbeats have no numbers, count the arrivals.
     pub fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
         self.arrive(seq, None, now)
     }
 
-    /// Records that the heartbeat numbered `seq` was sent at `sent`, on the sender's clock, and arrived at `now`.
+    /// Records that the heartbeat numbered `seq` was sent at `sent`, on the sender's clock, and
+    /// arrived at `now`.
     ///
-    /// Unlike with [`heartbeat`](Self::heartbeat), a detector that learns the interval uses the send times, which have no network jitter.
+    /// Unlike with [`heartbeat`](Self::heartbeat), a detector that learns the interval uses the
+    /// send times, which have no network jitter.
     ///
-    /// The two clocks need not agree, because `sent` is only compared with other send times. A sender with a broken clock can at
-    /// worst distort the learnt interval for a while: the detector uses arrival times while that clock stands still or runs
-    /// backwards, and always once the interval has been confirmed.
+    /// The two clocks need not agree, because `sent` is only compared with other send times. A
+    /// sender with a broken clock can at worst distort the learnt interval for a while: the
+    /// detector uses arrival times while that clock stands still or runs backwards, and always once
+    /// the interval has been confirmed.
     pub fn heartbeat_sent(&mut self, seq: u64, sent: Duration, now: Duration) -> Arrival {
         self.arrive(seq, Some(to_ns(sent)), now)
     }
@@ -220,9 +242,15 @@ impl PhiDetector {
         Arrival::Fresh
     }
 
-    /// Learns the interval from a gap of `steps` heartbeat numbers. Returns whether the interval was known already.
+    /// Learns the interval from a gap of `steps` heartbeat numbers. Returns whether the interval
+    /// was known already.
     #[cold]
-    fn learn_interval(&mut self, sent_ns: Option<u64>, observed_ns: Option<u64>, steps: u64) -> bool {
+    fn learn_interval(
+        &mut self,
+        sent_ns: Option<u64>,
+        observed_ns: Option<u64>,
+        steps: u64,
+    ) -> bool {
         let Some(learner) = &mut self.learner else {
             return true;
         };
@@ -233,7 +261,8 @@ impl PhiDetector {
         let first_interval = from_ns(self.first_interval_ns);
         if let Some(interval) = learner.record(elapsed_ns, steps) {
             let interval = interval.max(first_interval / FIRST_INTERVALS_MAX);
-            // A sender that is too fast for `first_interval` may change its speed without changing the scale.
+            // A sender that is too fast for `first_interval` may change its speed without changing
+            // the scale.
             if !was_settled || Scale::new(interval) != self.scale {
                 self.restart(interval, was_settled);
                 return false;
@@ -247,8 +276,9 @@ impl PhiDetector {
         was_settled
     }
 
-    /// Resets the estimator for a new interval, to which lateness measured with the old one does not apply. `forget` also clears the slow
-    /// table and the calibration counts. Without it, the slow table is kept, since it holds only a prior that suits any interval.
+    /// Resets the estimator for a new interval, to which lateness measured with the old one does
+    /// not apply. `forget` also clears the slow table and the calibration counts. Without it, the
+    /// slow table is kept, since it holds only a prior that suits any interval.
     fn restart(&mut self, interval: Duration, forget: bool) {
         self.scale = Scale::new(interval);
         let first_interval = (self.first_interval_ns > 0).then(|| from_ns(self.first_interval_ns));
@@ -260,9 +290,11 @@ impl PhiDetector {
         self.estimator = self.estimator.reset(cold_bin, slow);
     }
 
-    /// The suspicion level at `now`: -log10 of the probability that a live peer is silent this long.
+    /// The suspicion level at `now`: -log10 of the probability that a live peer is silent this
+    /// long.
     ///
-    /// It is finite, non-negative, and never decreases between heartbeats. It is 0.0 before the first, and for one interval after each.
+    /// It is finite, non-negative, and never decreases between heartbeats. It is 0.0 before the
+    /// first, and for one interval after each.
     #[inline]
     pub fn phi(&self, now: Duration) -> f64 {
         self.arrivals.silence_ns(now).map_or(0.0, |silence_ns| self.phi_after(silence_ns))
@@ -274,18 +306,22 @@ impl PhiDetector {
         self.estimator.phi(self.scale.position(silence_ns.saturating_sub(self.stalled_ns)))
     }
 
-    /// The earliest time at which the level reaches `threshold`, unless a heartbeat arrives first. Sleep until then instead of polling.
+    /// The earliest time at which the level reaches `threshold`, unless a heartbeat arrives first.
+    /// Sleep until then instead of polling.
     ///
-    /// The deadline is exact: at the deadline, `phi` is at least `threshold`; one nanosecond earlier, it is not. For a
-    /// threshold of zero or less, the deadline is the newest arrival.
+    /// The deadline is exact: at the deadline, `phi` is at least `threshold`; one nanosecond
+    /// earlier, it is not. For a threshold of zero or less, the deadline is the newest arrival.
     ///
-    /// It is [`Duration::MAX`] if nothing has arrived yet, if `threshold` is NaN, or if it would lie beyond the 584 years of
-    /// 64-bit nanoseconds. Raising the threshold by one makes false suspicions ten times rarer, but beyond the detector's data it
-    /// makes detection several times slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
+    /// It is [`Duration::MAX`] if nothing has arrived yet, if `threshold` is NaN, or if it would
+    /// lie beyond the 584 years of 64-bit nanoseconds. Raising the threshold by one makes false
+    /// suspicions ten times rarer, but beyond the detector's data it makes detection several times
+    /// slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
     /// and 100 is never reached (`docs/detector.md` has a table).
     pub fn deadline(&self, threshold: f64) -> Duration {
         let guess_ns = if threshold > 0.0 { self.silence_at(threshold) } else { 0.0 };
-        search::deadline(&self.arrivals, guess_ns, |silence_ns| self.phi_after(silence_ns) >= threshold)
+        search::deadline(&self.arrivals, guess_ns, |silence_ns| {
+            self.phi_after(silence_ns) >= threshold
+        })
     }
 
     /// The silence at which the level reaches `phi`, to within rounding.
@@ -303,13 +339,16 @@ impl PhiDetector {
         self.stalled_ns
     }
 
-    /// Reports a local pause: since the newest heartbeat, the observer was stopped, or its clock jumped, for `length`.
+    /// Reports a local pause: since the newest heartbeat, the observer was stopped, or its clock
+    /// jumped, for `length`.
     ///
-    /// The detector subtracts `length` from the current silence, and does not learn from the heartbeat that ends it. Calls add up.
+    /// The detector subtracts `length` from the current silence, and does not learn from the
+    /// heartbeat that ends it. Calls add up.
     ///
-    /// Call this for every peer when the observer resumes, *before* you pass in the queued heartbeats, because the first of those
-    /// ends the silence that the pause caused. A later call would shorten the peer's next silence instead. (If you use the
-    /// kernel's receive timestamps as `now`, a peer with queued heartbeats needs no such allowance, and gets none.)
+    /// Call this for every peer when the observer resumes, *before* you pass in the queued
+    /// heartbeats, because the first of those ends the silence that the pause caused. A later call
+    /// would shorten the peer's next silence instead. (If you use the kernel's receive timestamps
+    /// as `now`, a peer with queued heartbeats needs no such allowance, and gets none.)
     ///
     /// ```
     /// use core::time::Duration;
@@ -338,8 +377,8 @@ impl PhiDetector {
 
     /// What the detector has learnt so far, for saving or pooling.
     ///
-    /// Call this occasionally, not after every heartbeat. The detector applies its decay only at every sixteenth heartbeat, so a
-    /// copy taken in between lacks the pending decay.
+    /// Call this occasionally, not after every heartbeat. The detector applies its decay only at
+    /// every sixteenth heartbeat, so a copy taken in between lacks the pending decay.
     pub fn learnt(&self) -> Learnt {
         Learnt {
             interval: self.interval(),
@@ -350,7 +389,8 @@ impl PhiDetector {
         }
     }
 
-    /// The heartbeat interval, as configured or as learnt. `None` while the detector is still learning it.
+    /// The heartbeat interval, as configured or as learnt. `None` while the detector is still
+    /// learning it.
     pub fn interval(&self) -> Option<Duration> {
         let known = self.learner.is_none_or(|learner| learner.is_settled());
         known.then(|| from_ns(self.scale.interval_ns()))
@@ -358,9 +398,10 @@ impl PhiDetector {
 
     /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     ///
-    /// The detector counts the gap before each of them as zero, and measures the following silence from its arrival time. A count
-    /// above zero means that the caller's clock is not monotonic. A peer that falls silent just before the clock is set back is
-    /// suspected later by the size of the step, because only a heartbeat reveals the step.
+    /// The detector counts the gap before each of them as zero, and measures the following silence
+    /// from its arrival time. A count above zero means that the caller's clock is not monotonic. A
+    /// peer that falls silent just before the clock is set back is suspected later by the size of
+    /// the step, because only a heartbeat reveals the step.
     pub const fn backwards(&self) -> u64 {
         self.arrivals.backwards()
     }

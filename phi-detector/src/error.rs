@@ -50,13 +50,29 @@ impl ConfigError {
         min: Duration,
         max: Duration,
     ) -> Result<(), Self> {
-        if (min..=max).contains(&value) { Ok(()) } else { Err(Self::Duration { field, value, min, max }) }
+        if (min..=max).contains(&value) {
+            Ok(())
+        } else {
+            Err(Self::Duration { field, value, min, max })
+        }
     }
 
     /// Accepts a `value` within `min..=max`. NaN is never accepted.
-    #[cfg_attr(not(feature = "alloc"), allow(dead_code, reason = "only the monitor has a number to check"))]
-    pub(crate) fn check_number(field: &'static str, value: f64, min: f64, max: f64) -> Result<(), Self> {
-        if (min..=max).contains(&value) { Ok(()) } else { Err(Self::Number { field, value, min, max }) }
+    #[cfg_attr(
+        not(feature = "alloc"),
+        allow(dead_code, reason = "only the monitor has a number to check")
+    )]
+    pub(crate) fn check_number(
+        field: &'static str,
+        value: f64,
+        min: f64,
+        max: f64,
+    ) -> Result<(), Self> {
+        if (min..=max).contains(&value) {
+            Ok(())
+        } else {
+            Err(Self::Number { field, value, min, max })
+        }
     }
 }
 
@@ -106,7 +122,11 @@ mod tests {
         for (value, accepted) in
             [(0.9, false), (1.0, true), (2.0, true), (2.1, false), (f64::INFINITY, false)]
         {
-            assert_eq!(ConfigError::check_number("x", value, 1.0, 2.0).is_ok(), accepted, "{value}");
+            assert_eq!(
+                ConfigError::check_number("x", value, 1.0, 2.0).is_ok(),
+                accepted,
+                "{value}"
+            );
         }
     }
 }

@@ -6,21 +6,26 @@ use crate::window::Window;
 use crate::{AccrualDetector, Arrival, math, search, time};
 use core::time::Duration;
 
-/// A detector that assumes exponentially distributed inter-arrival times: φ = elapsed/(mean · ln 10).
+/// A detector that assumes exponentially distributed inter-arrival times: φ = elapsed/(mean · ln
+/// 10).
 ///
-/// It uses only the mean of the last `WINDOW` inter-arrival times, like Apache Cassandra and several systems that follow it. The same
-/// threshold means different things in these systems, so do not copy it from one to another:
+/// It uses only the mean of the last `WINDOW` inter-arrival times, like Apache Cassandra and
+/// several systems that follow it. The same threshold means different things in these systems, so
+/// do not copy it from one to another:
 ///
-/// - Here, φ is in decades, -log10 P. A φ of 8 means 10⁻⁸ under this distribution, or 18.4 mean intervals.
-/// - Where elapsed/mean itself is called φ, it is in nats, -ln P. A φ of 8 there means e⁻⁸, or 1/2981, and is reached
-///   after 8 mean intervals. Here, that is a φ of 3.47. Where elapsed/mean is compared with a threshold times ln 10, as
-///   in Cassandra, the threshold is in decades again.
+/// - Here, φ is in decades, -log10 P. A φ of 8 means 10⁻⁸ under this distribution, or 18.4 mean
+///   intervals.
+/// - Where elapsed/mean itself is called φ, it is in nats, -ln P. A φ of 8 there means e⁻⁸, or
+///   1/2981, and is reached after 8 mean intervals. Here, that is a φ of 3.47. Where elapsed/mean
+///   is compared with a threshold times ln 10, as in Cassandra, the threshold is in decades again.
 ///
-/// Use this detector for comparison or migration. Periodic heartbeats are far more regular than this distribution, and stalls are
-/// far longer, so the detector is slow on a healthy link and suspects too early on a bad one. It does not distinguish a lost
-/// heartbeat from a late one: the long gap is one sample.
+/// Use this detector for comparison or migration. Periodic heartbeats are far more regular than
+/// this distribution, and stalls are far longer, so the detector is slow on a healthy link and
+/// suspects too early on a bad one. It does not distinguish a lost heartbeat from a late one: the
+/// long gap is one sample.
 ///
-/// The detector takes 8 bytes per sample and no other memory. The cost of a heartbeat does not depend on the window.
+/// The detector takes 8 bytes per sample and no other memory. The cost of a heartbeat does not
+/// depend on the window.
 ///
 /// ```
 /// use core::time::Duration;
@@ -56,7 +61,8 @@ impl Exponential {
 }
 
 impl<const WINDOW: usize> Exponential<WINDOW> {
-    /// Creates a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not compile.
+    /// Creates a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not
+    /// compile.
     ///
     /// # Errors
     ///
@@ -94,8 +100,8 @@ impl<const WINDOW: usize> Exponential<WINDOW> {
 
     /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     ///
-    /// The detector counts the gap before each of them as zero, and measures the following silence from its arrival time. A count
-    /// above zero means that the caller's clock is not monotonic.
+    /// The detector counts the gap before each of them as zero, and measures the following silence
+    /// from its arrival time. A count above zero means that the caller's clock is not monotonic.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -115,7 +121,8 @@ impl<const WINDOW: usize> Exponential<WINDOW> {
     }
 
     fn estimate(&mut self) {
-        // A mean below the resolution of the clock counts as 1 ns. It occurs after a queue was drained in one instant.
+        // A mean below the resolution of the clock counts as 1 ns. It occurs after a queue was
+        // drained in one instant.
         self.decade_ns = self.window.mean_ns().max(1.0) * math::LN_10;
     }
 }
@@ -139,7 +146,9 @@ impl<const WINDOW: usize> AccrualDetector for Exponential<WINDOW> {
 
     fn deadline(&self, threshold: f64) -> Duration {
         let guess_ns = threshold * self.decade_ns;
-        search::deadline(&self.arrivals, guess_ns, |silence_ns| self.phi_after(silence_ns) >= threshold)
+        search::deadline(&self.arrivals, guess_ns, |silence_ns| {
+            self.phi_after(silence_ns) >= threshold
+        })
     }
 }
 
@@ -158,7 +167,8 @@ pub struct ExponentialConfig {
 }
 
 impl ExponentialConfig {
-    /// Sets the expected heartbeat interval, which is the first sample of the window: 1 µs to 365 days.
+    /// Sets the expected heartbeat interval, which is the first sample of the window: 1 µs to 365
+    /// days.
     pub const fn new(first_interval: Duration) -> Self {
         Self { first_interval }
     }

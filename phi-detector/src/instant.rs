@@ -3,10 +3,11 @@
 use core::time::Duration;
 use std::time::Instant;
 
-/// Converts an [`Instant`] to the `Duration` since a fixed origin that the detectors take, and back.
+/// Converts an [`Instant`] to the `Duration` since a fixed origin that the detectors take, and
+/// back.
 ///
-/// The detectors never read a clock. A program that uses the real clock creates one `InstantClock`, which fixes the origin, and
-/// gives a copy to all code that shares a detector.
+/// The detectors never read a clock. A program that uses the real clock creates one `InstantClock`,
+/// which fixes the origin, and gives a copy to all code that shares a detector.
 ///
 /// ```
 /// use phi_detector::{Config, InstantClock, PhiDetector};
@@ -54,13 +55,14 @@ impl InstantClock {
 
     /// The time at `instant`, or zero if `instant` is before the origin.
     ///
-    /// Use this if the instant was taken earlier, for example when a heartbeat was read from its socket.
+    /// Use this if the instant was taken earlier, for example when a heartbeat was read from its
+    /// socket.
     pub fn at(&self, instant: Instant) -> Duration {
         instant.saturating_duration_since(self.origin)
     }
 
-    /// The instant at which the time will be `time`, or `None` if there is no such `Instant`, as for the
-    /// [`Duration::MAX`] of a deadline that never comes.
+    /// The instant at which the time will be `time`, or `None` if there is no such `Instant`, as
+    /// for the [`Duration::MAX`] of a deadline that never comes.
     ///
     /// ```
     /// # use phi_detector::InstantClock;

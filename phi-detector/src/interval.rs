@@ -8,27 +8,33 @@ use core::time::Duration;
 pub(crate) const INTERVAL_MIN: Duration = Duration::from_micros(1);
 pub(crate) const INTERVAL_MAX: Duration = Duration::from_secs(365 * 86_400);
 
-/// The number of gaps in the first block, which gives the first estimate, and in the blocks that confirm it.
+/// The number of gaps in the first block, which gives the first estimate, and in the blocks that
+/// confirm it.
 const FIRST_BLOCK_GAPS: u32 = 16;
 
-/// The number of heartbeats in each later block, which checks for a change. A block also lasts at least half its expected time,
-/// so a queue of any length that drains in one instant falls into a single block.
+/// The number of heartbeats in each later block, which checks for a change. A block also lasts at
+/// least half its expected time, so a queue of any length that drains in one instant falls into a
+/// single block.
 const BLOCK_HEARTBEATS: u32 = 64;
 
-/// The most sequence numbers that one gap counts for. A sender may skip numbers, so a larger step is no evidence.
+/// The most sequence numbers that one gap counts for. A sender may skip numbers, so a larger step
+/// is no evidence.
 const STEPS_MAX: u64 = 16;
 
-/// The interval counts as changed if it is longer or shorter by this factor. The tables absorb smaller changes.
+/// The interval counts as changed if it is longer or shorter by this factor. The tables absorb
+/// smaller changes.
 const CHANGE_FACTOR: u64 = 3;
 
 /// How many blocks in a row must be too long, or too short.
 const BLOCKS_TO_CHANGE: i8 = 3;
 
-/// Learns the interval from the first gaps, and notices when it has changed by more than a factor of three.
+/// Learns the interval from the first gaps, and notices when it has changed by more than a factor
+/// of three.
 ///
-/// It uses the mean of a block of heartbeats, because on bursty links most gaps are nearly zero. In the first block it leaves out
-/// the longest gap, because one stall may be longer than all other gaps together. A burst looks like a fast sender until it ends,
-/// so the first estimate is *tentative*: one short block that disagrees replaces it.
+/// It uses the mean of a block of heartbeats, because on bursty links most gaps are nearly zero. In
+/// the first block it leaves out the longest gap, because one stall may be longer than all other
+/// gaps together. A burst looks like a fast sender until it ends, so the first estimate is
+/// *tentative*: one short block that disagrees replaces it.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct IntervalLearner {
     /// The estimated interval, or zero before the first estimate.
@@ -44,7 +50,8 @@ pub(crate) struct IntervalLearner {
     deviating_blocks: i8,
 }
 
-/// A block of gaps: their number, the sequence numbers and the time that they span, and the longest of them.
+/// A block of gaps: their number, the sequence numbers and the time that they span, and the longest
+/// of them.
 #[derive(Debug, Clone, Copy, Default)]
 struct Block {
     elapsed_ns: u64,
@@ -87,11 +94,13 @@ impl IntervalLearner {
         self.estimate_ns != 0
     }
 
-    /// The time between the last two heartbeats. It is taken from the sender's clock if both carried a send time and that clock
-    /// ran forward, and is otherwise `observed_ns`, the time between their arrivals.
+    /// The time between the last two heartbeats. It is taken from the sender's clock if both
+    /// carried a send time and that clock ran forward, and is otherwise `observed_ns`, the time
+    /// between their arrivals.
     ///
-    /// Once the interval is confirmed, only arrivals count. The network can delay heartbeats but cannot change their rate for
-    /// three blocks, so this detects a sender's clock that runs at the wrong rate.
+    /// Once the interval is confirmed, only arrivals count. The network can delay heartbeats but
+    /// cannot change their rate for three blocks, so this detects a sender's clock that runs at the
+    /// wrong rate.
     pub(crate) fn gap_ns(&mut self, sent_ns: Option<u64>, observed_ns: Option<u64>) -> Option<u64> {
         let sent = sent_ns.and_then(|sent_ns| NonZeroU64::new(sent_ns.saturating_add(1)));
         let before = core::mem::replace(&mut self.sent_ns, sent);
@@ -110,15 +119,18 @@ impl IntervalLearner {
         }
     }
 
-    /// The interval to use before there is an estimate: the longest gap, so that an initial burst does not cause a suspicion.
+    /// The interval to use before there is an estimate: the longest gap, so that an initial burst
+    /// does not cause a suspicion.
     pub(crate) fn provisional(&self) -> Duration {
         Duration::from_nanos(self.block.longest_ns).clamp(INTERVAL_MIN, INTERVAL_MAX)
     }
 
-    /// Records that `steps` sequence numbers, at least one, took `elapsed_ns`. Returns the estimate if it is new or has changed.
+    /// Records that `steps` sequence numbers, at least one, took `elapsed_ns`. Returns the estimate
+    /// if it is new or has changed.
     pub(crate) fn record(&mut self, elapsed_ns: u64, steps: u64) -> Option<Duration> {
         self.block.add(elapsed_ns, steps);
-        let estimate_ns = if self.is_settled() { self.changed_estimate() } else { self.first_estimate() }?;
+        let estimate_ns =
+            if self.is_settled() { self.changed_estimate() } else { self.first_estimate() }?;
         let settled = Duration::from_nanos(estimate_ns).clamp(INTERVAL_MIN, INTERVAL_MAX);
         (self.estimate_ns, self.deviating_blocks) = (to_ns(settled), 0);
         Some(settled)
@@ -127,7 +139,8 @@ impl IntervalLearner {
     fn first_estimate(&mut self) -> Option<u64> {
         let mean_ns = self.block.mean_of_others_ns();
         // A mean below the shortest interval comes from a burst: wait for more heartbeats.
-        let enough = u32::from(self.block.gaps) >= FIRST_BLOCK_GAPS && mean_ns >= to_ns(INTERVAL_MIN);
+        let enough =
+            u32::from(self.block.gaps) >= FIRST_BLOCK_GAPS && mean_ns >= to_ns(INTERVAL_MIN);
         enough.then(|| {
             self.block = Block::default();
             mean_ns
@@ -135,8 +148,11 @@ impl IntervalLearner {
     }
 
     fn changed_estimate(&mut self) -> Option<u64> {
-        let (steps_min, blocks_min) =
-            if self.confirmed { (BLOCK_HEARTBEATS, BLOCKS_TO_CHANGE) } else { (FIRST_BLOCK_GAPS, 1) };
+        let (steps_min, blocks_min) = if self.confirmed {
+            (BLOCK_HEARTBEATS, BLOCKS_TO_CHANGE)
+        } else {
+            (FIRST_BLOCK_GAPS, 1)
+        };
         let time_min_ns = self.estimate_ns.saturating_mul(u64::from(steps_min / 2));
         if self.block.steps < steps_min || self.block.elapsed_ns < time_min_ns {
             return None;
@@ -160,7 +176,10 @@ mod tests {
 
     const MS: u64 = 1_000_000;
 
-    fn play(learner: &mut IntervalLearner, gaps_ms: impl IntoIterator<Item = u64>) -> Option<Duration> {
+    fn play(
+        learner: &mut IntervalLearner,
+        gaps_ms: impl IntoIterator<Item = u64>,
+    ) -> Option<Duration> {
         gaps_ms.into_iter().filter_map(|gap_ms| learner.record(gap_ms * MS, 1)).last()
     }
 
@@ -204,8 +223,9 @@ mod tests {
     #[test]
     fn skipped_sequence_numbers_do_not_shorten_the_interval() {
         let mut learner = IntervalLearner::default();
-        let settled =
-            (0..16).filter_map(|i| learner.record(1_000 * MS, if i == 3 { 1 << 40 } else { 1 })).last();
+        let settled = (0..16)
+            .filter_map(|i| learner.record(1_000 * MS, if i == 3 { 1 << 40 } else { 1 }))
+            .last();
         assert!(settled.unwrap() >= Duration::from_millis(333), "{settled:?}");
     }
 
@@ -216,7 +236,11 @@ mod tests {
             assert_eq!(play(&mut learner, [1_000; 128]), None, "two blocks are not three");
             assert_eq!(play(&mut learner, [100; 64]), None);
             assert_eq!(play(&mut learner, [1_000; 128]), None);
-            assert_eq!(play(&mut learner, [10; 320]), None, "a short block resets the count of long blocks");
+            assert_eq!(
+                play(&mut learner, [10; 320]),
+                None,
+                "a short block resets the count of long blocks"
+            );
             assert_eq!(play(&mut learner, [100; 128]), None);
         }
     }
@@ -224,7 +248,8 @@ mod tests {
     #[test]
     fn lost_heartbeats_do_not_lengthen_it() {
         let mut learner = IntervalLearner::default();
-        let settled = (0..16).filter_map(|i| learner.record((1 + i % 3) * 100 * MS, 1 + i % 3)).last();
+        let settled =
+            (0..16).filter_map(|i| learner.record((1 + i % 3) * 100 * MS, 1 + i % 3)).last();
         assert_eq!(settled, Some(Duration::from_millis(100)));
     }
 

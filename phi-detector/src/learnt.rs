@@ -5,11 +5,13 @@ use crate::calibrated::life_table::LifeTable;
 use crate::calibration::Calibration;
 use core::time::Duration;
 
-/// What a [`PhiDetector`](crate::PhiDetector) has learnt about its peer: the distribution of lateness, without the last arrival.
+/// What a [`PhiDetector`](crate::PhiDetector) has learnt about its peer: the distribution of
+/// lateness, without the last arrival.
 ///
 /// With the feature `serde` you can save it, so that a restarted observer avoids a cold start
-/// ([`PhiDetector::restore`](crate::PhiDetector::restore)). Pooled over many peers, it is the best prior for a new peer on the
-/// same network ([`PhiDetector::with_prior`](crate::PhiDetector::with_prior)).
+/// ([`PhiDetector::restore`](crate::PhiDetector::restore)). Pooled over many peers, it is the best
+/// prior for a new peer on the same network
+/// ([`PhiDetector::with_prior`](crate::PhiDetector::with_prior)).
 ///
 /// ```
 /// use core::time::Duration;
@@ -41,7 +43,8 @@ pub struct Learnt {
 }
 
 impl Learnt {
-    /// The heartbeat interval against which lateness was measured. `None` if it was still unknown, so that nothing was learnt.
+    /// The heartbeat interval against which lateness was measured. `None` if it was still unknown,
+    /// so that nothing was learnt.
     pub const fn interval(&self) -> Option<Duration> {
         self.interval
     }
@@ -51,10 +54,12 @@ impl Learnt {
         self.calibration
     }
 
-    /// Adds what was learnt about another peer. All heartbeats have the same weight, whichever peer sent them.
+    /// Adds what was learnt about another peer. All heartbeats have the same weight, whichever peer
+    /// sent them.
     ///
-    /// Lateness is relative to the interval, so peers with different intervals can be pooled. Only the long-term table is merged:
-    /// the interval, the correction and the short-term table remain those of `self`.
+    /// Lateness is relative to the interval, so peers with different intervals can be pooled. Only
+    /// the long-term table is merged: the interval, the correction and the short-term table remain
+    /// those of `self`.
     pub fn pool(&mut self, other: &Self) {
         self.slow = self.slow.with(&other.slow);
     }
@@ -120,18 +125,20 @@ mod saved {
                 Self::Version { found, read } => {
                     write!(
                         f,
-                        "learnt state of version {found}, this library reads {read}: start a new detector"
+                        "learnt state of version {found}, this library reads {read}: start a new \
+                         detector"
                     )
                 }
                 Self::Interval => f.write_str(
-                    "learnt state with an interval below 1 µs or above a year: it is damaged, discard it",
+                    "learnt state with an interval below 1 µs or above a year: it is damaged, \
+                     discard it",
                 ),
                 Self::Count => {
                     f.write_str("learnt state with a count out of range: it is damaged, discard it")
                 }
-                Self::Offset => {
-                    f.write_str("learnt state with a correction out of range: it is damaged, discard it")
-                }
+                Self::Offset => f.write_str(
+                    "learnt state with a correction out of range: it is damaged, discard it",
+                ),
             }
         }
     }

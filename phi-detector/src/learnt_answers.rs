@@ -6,13 +6,15 @@ use crate::calibration::Calibration;
 use crate::error::ConfigError;
 use core::time::Duration;
 
-/// What a [`ProbingDetector`](crate::ProbingDetector) has learnt about how quickly a live peer replies to a probe.
+/// What a [`ProbingDetector`](crate::ProbingDetector) has learnt about how quickly a live peer
+/// replies to a probe.
 ///
-/// Save it with the [`Learnt`](crate::Learnt) of the same detector, which covers heartbeats. The feature `serde` makes it serialisable.
+/// Save it with the [`Learnt`](crate::Learnt) of the same detector, which covers heartbeats. The
+/// feature `serde` makes it serialisable.
 ///
 /// ```
 /// use core::time::Duration;
-/// use phi_detector::{ProbingDetector, Config};
+/// use phi_detector::{Config, ProbingDetector};
 ///
 /// let (second, first_answer) = (Duration::from_secs(1), Duration::from_millis(50));
 /// let mut detector = ProbingDetector::new(Config::new(second), first_answer)?;
@@ -21,7 +23,8 @@ use core::time::Duration;
 /// detector.answered(second * 3 + first_answer / 10);
 ///
 /// let (heartbeats, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
-/// let restored = ProbingDetector::restore(Config::new(second), first_answer, &heartbeats, &answers)?;
+/// let restored =
+///     ProbingDetector::restore(Config::new(second), first_answer, &heartbeats, &answers)?;
 /// assert_eq!(restored.learnt_answers(), answers);
 /// # Ok::<(), phi_detector::ConfigError>(())
 /// ```
@@ -44,15 +47,17 @@ impl LearntAnswers {
         self.first_answer
     }
 
-    /// The calibration counts of the combined level at the time when this was taken from the detector.
+    /// The calibration counts of the combined level at the time when this was taken from the
+    /// detector.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
 
-    /// Adds what was learnt about another peer's replies. All replies have the same weight, whichever peer sent them. The
-    /// corrections and the short-term table remain those of `self`.
+    /// Adds what was learnt about another peer's replies. All replies have the same weight,
+    /// whichever peer sent them. The corrections and the short-term table remain those of `self`.
     ///
-    /// Times are relative to [`first_answer`](Self::first_answer), so pool only what was learnt on about the same scale.
+    /// Times are relative to [`first_answer`](Self::first_answer), so pool only what was learnt on
+    /// about the same scale.
     pub fn pool(&mut self, other: &Self) {
         self.slow = self.slow.with(&other.slow);
     }

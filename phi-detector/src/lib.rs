@@ -1,9 +1,10 @@
 //! A phi accrual failure detector whose suspicion level is a calibrated probability.
 //!
-//! [`PhiDetector`] turns the arrival times of one peer's heartbeats into a suspicion level φ = -log10 P(a live peer is silent
-//! this long). At a threshold of 4, about one heartbeat in 10,000 causes a false suspicion, on any network: the detector counts
-//! its mistakes and corrects itself. The number of mistakes that it can make meanwhile has a bound that needs no assumption about
-//! the network (`docs/detector.md`).
+//! [`PhiDetector`] turns the arrival times of one peer's heartbeats into a suspicion level φ =
+//! -log10 P(a live peer is silent this long). At a threshold of 4, about one heartbeat in 10,000
+//! causes a false suspicion, on any network: the detector counts its mistakes and corrects itself.
+//! The number of mistakes that it can make meanwhile has a bound that needs no assumption about the
+//! network (`docs/detector.md`).
 //!
 //! ```
 //! use core::time::Duration;
@@ -21,13 +22,16 @@
 //! ```
 //!
 //! - [`Monitor`] watches many peers with a single timer.
-//! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner, with fewer heartbeats.
+//! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner,
+//!   with fewer heartbeats.
 //! - [`Learnt`] is a detector's learnt state, which you can save, restore and pool across peers.
-//! - [`Normal`] and [`Exponential`] are the classic estimators, behind the same trait [`AccrualDetector`].
+//! - [`Normal`] and [`Exponential`] are the classic estimators, behind the same trait
+//!   [`AccrualDetector`].
 //!
 //! # Features
 //!
-//! - `std` (default): [`InstantClock`], which turns `Instant`s into the `Duration`s used here. Implies `alloc`.
+//! - `std` (default): [`InstantClock`], which turns `Instant`s into the `Duration`s used here.
+//!   Implies `alloc`.
 //! - `alloc`: [`Monitor`], and detectors in a `Box`.
 //! - `serde`: [`Learnt`] can be serialised.
 //!

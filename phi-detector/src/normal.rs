@@ -6,19 +6,22 @@ use crate::window::Window;
 use crate::{AccrualDetector, Arrival, math, search, time};
 use core::time::Duration;
 
-/// The φ detector as published: it assumes that the last `WINDOW` inter-arrival times are normally distributed.
+/// The φ detector as published: it assumes that the last `WINDOW` inter-arrival times are normally
+/// distributed.
 ///
-/// This is section 4 of Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector* (SRDS 2004). With the
-/// mean μ and the standard deviation σ of the window, φ = -log10 Q((elapsed - μ)/σ), where `Q` is the upper tail of the
-/// normal distribution. The tail is exact, to a relative error of 1e-12. The logistic approximation in wide use is 12 %
-/// too high at z = 5, 63 % too high at z = 10, and infinite from about z = 21.6 on.
+/// This is section 4 of Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*
+/// (SRDS 2004). With the mean μ and the standard deviation σ of the window, φ = -log10 Q((elapsed -
+/// μ)/σ), where `Q` is the upper tail of the normal distribution. The tail is exact, to a relative
+/// error of 1e-12. The logistic approximation in wide use is 12 % too high at z = 5, 63 % too high
+/// at z = 10, and infinite from about z = 21.6 on.
 ///
-/// Use this detector for comparison or migration. Real networks lose packets and stall, and a normal tail models neither, so a
-/// threshold of 8 causes far more than one mistake in 10⁸ heartbeats. (The paper itself measured about one in 400, over one week
-/// with 0.4 % loss.) As in the paper, the long gap of a lost heartbeat is one sample.
+/// Use this detector for comparison or migration. Real networks lose packets and stall, and a
+/// normal tail models neither, so a threshold of 8 causes far more than one mistake in 10⁸
+/// heartbeats. (The paper itself measured about one in 400, over one week with 0.4 % loss.) As in
+/// the paper, the long gap of a lost heartbeat is one sample.
 ///
-/// The detector takes 8 bytes per sample, or 8 KB for the paper's window of 1,000, and no other memory. It keeps exact running
-/// sums, so the cost of a heartbeat does not depend on the window.
+/// The detector takes 8 bytes per sample, or 8 KB for the paper's window of 1,000, and no other
+/// memory. It keeps exact running sums, so the cost of a heartbeat does not depend on the window.
 ///
 /// ```
 /// use core::time::Duration;
@@ -62,7 +65,8 @@ impl Normal {
 }
 
 impl<const WINDOW: usize> Normal<WINDOW> {
-    /// Creates a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not compile.
+    /// Creates a detector with a window of `WINDOW` samples: 2 to 65,536. Any other size does not
+    /// compile.
     ///
     /// # Errors
     ///
@@ -107,7 +111,8 @@ impl<const WINDOW: usize> Normal<WINDOW> {
         time::from_ns(self.window.mean_ns() as u64)
     }
 
-    /// The standard deviation of the inter-arrival times in the window, before `min_std_dev` is applied.
+    /// The standard deviation of the inter-arrival times in the window, before `min_std_dev` is
+    /// applied.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -122,8 +127,8 @@ impl<const WINDOW: usize> Normal<WINDOW> {
 
     /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     ///
-    /// The detector counts the gap before each of them as zero, and measures the following silence from its arrival time. A count
-    /// above zero means that the caller's clock is not monotonic.
+    /// The detector counts the gap before each of them as zero, and measures the following silence
+    /// from its arrival time. A count above zero means that the caller's clock is not monotonic.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -138,7 +143,8 @@ impl<const WINDOW: usize> Normal<WINDOW> {
         self.arrivals.backwards()
     }
 
-    /// The level after `silence_ns` nanoseconds. Each operation is monotone in `silence_ns`, so the whole is.
+    /// The level after `silence_ns` nanoseconds. Each operation is monotone in `silence_ns`, so the
+    /// whole is.
     fn phi_after(&self, silence_ns: u64) -> f64 {
         math::normal_phi((silence_ns as f64 - self.center_ns) / self.std_dev_ns)
     }
@@ -168,11 +174,14 @@ impl<const WINDOW: usize> AccrualDetector for Normal<WINDOW> {
 
     fn deadline(&self, threshold: f64) -> Duration {
         let guess_ns = self.center_ns + self.std_dev_ns * math::normal_quantile(threshold);
-        search::deadline(&self.arrivals, guess_ns, |silence_ns| self.phi_after(silence_ns) >= threshold)
+        search::deadline(&self.arrivals, guess_ns, |silence_ns| {
+            self.phi_after(silence_ns) >= threshold
+        })
     }
 }
 
-/// The settings of a [`Normal`]: its initial estimate, and the margins that it adds to the statistics.
+/// The settings of a [`Normal`]: its initial estimate, and the margins that it adds to the
+/// statistics.
 ///
 /// All fields are validated when you create the detector. Only `first_interval` is required:
 ///
@@ -197,26 +206,34 @@ impl NormalConfig {
     /// The maximum of every field.
     const SPAN_MAX: Duration = Duration::from_secs(365 * 86_400);
 
-    /// Sets the interval at which heartbeats are expected until some have been seen: 1 µs to 365 days.
+    /// Sets the interval at which heartbeats are expected until some have been seen: 1 µs to 365
+    /// days.
     ///
-    /// The paper does not say how to start. As in Akka, the window begins with two samples, one a quarter of
-    /// `first_interval` below it and one a quarter above it. They leave the window like any other sample.
+    /// The paper does not say how to start. As in Akka, the window begins with two samples, one a
+    /// quarter of `first_interval` below it and one a quarter above it. They leave the window like
+    /// any other sample.
     pub const fn new(first_interval: Duration) -> Self {
         let tenth_ns = time::to_ns(first_interval) / 10;
-        Self { first_interval, min_std_dev: time::from_ns(tenth_ns), acceptable_pause: Duration::ZERO }
+        Self {
+            first_interval,
+            min_std_dev: time::from_ns(tenth_ns),
+            acceptable_pause: Duration::ZERO,
+        }
     }
 
-    /// Sets the smallest standard deviation that the detector assumes. Default a tenth of `first_interval`, as in Akka
-    /// (100 ms for 1 s); 1 ns to 365 days.
+    /// Sets the smallest standard deviation that the detector assumes. Default a tenth of
+    /// `first_interval`, as in Akka (100 ms for 1 s); 1 ns to 365 days.
     ///
-    /// The paper has no minimum. Without one, the first slightly late heartbeat after a very regular period causes a suspicion.
+    /// The paper has no minimum. Without one, the first slightly late heartbeat after a very
+    /// regular period causes a suspicion.
     #[must_use]
     pub const fn min_std_dev(mut self, min_std_dev: Duration) -> Self {
         self.min_std_dev = min_std_dev;
         self
     }
 
-    /// Sets how much longer than usual a silence may be without suspicion: up to 365 days. Default zero, as in the paper.
+    /// Sets how much longer than usual a silence may be without suspicion: up to 365 days. Default
+    /// zero, as in the paper.
     ///
     /// This is added to the mean.
     #[must_use]

@@ -1,4 +1,5 @@
-//! A detector that combines the lateness of heartbeats with the time for which a probe has gone unanswered.
+//! A detector that combines the lateness of heartbeats with the time for which a probe has gone
+//! unanswered.
 
 use crate::calibrated::correction::Correction;
 use crate::calibration::Calibration;
@@ -14,29 +15,33 @@ use core::time::Duration;
 
 /// A [`PhiDetector`] for observers that can also probe a peer.
 ///
-/// A late heartbeat may have been lost, so a passive detector has to wait for the next one. A probe gives evidence sooner,
-/// because a live peer replies within a few round trips. The level is the sum of two terms, by the chain rule:
+/// A late heartbeat may have been lost, so a passive detector has to wait for the next one. A probe
+/// gives evidence sooner, because a live peer replies within a few round trips. The level is the
+/// sum of two terms, by the chain rule:
 ///
 /// ```text
 /// φ = -log10 P(a heartbeat this late | alive) - log10 P(no response for this long | alive, this late, and probed)
 /// ```
 ///
-/// The detector learns the second term like the first, from how long late but live peers took to respond with a reply or a
-/// heartbeat. The term therefore reflects how often probes are lost, how you retry them, and how often a process is only paused.
-/// A correction lowers the sum wherever it is exceeded more often than predicted, and by a reserve of up to 0.2 in case the link
-/// gets worse.
+/// The detector learns the second term like the first, from how long late but live peers took to
+/// respond with a reply or a heartbeat. The term therefore reflects how often probes are lost, how
+/// you retry them, and how often a process is only paused. A correction lowers the sum wherever it
+/// is exceeded more often than predicted, and by a reserve of up to 0.2 in case the link gets
+/// worse.
 ///
-/// Heartbeats can be several times less frequent for the same detection time, and only a late heartbeat costs a probe.
+/// Heartbeats can be several times less frequent for the same detection time, and only a late
+/// heartbeat costs a probe.
 ///
-/// Call [`asked`](Self::asked) when you send a probe, ideally at the [`deadline`](Self::deadline) for a level of about 1, so that
-/// at most one heartbeat in ten causes a probe. Retry every few round trips, over other paths if you can. Call
-/// [`answered`](Self::answered) for the first reply to each probe.
+/// Call [`asked`](Self::asked) when you send a probe, ideally at the [`deadline`](Self::deadline)
+/// for a level of about 1, so that at most one heartbeat in ten causes a probe. Retry every few
+/// round trips, over other paths if you can. Call [`answered`](Self::answered) for the first reply
+/// to each probe.
 ///
 /// It takes 1.3 kB, and never allocates. Times are as for [`PhiDetector`].
 ///
 /// ```
 /// use core::time::Duration;
-/// use phi_detector::{ProbingDetector, Config};
+/// use phi_detector::{Config, ProbingDetector};
 ///
 /// let (second, ms) = (Duration::from_secs(1), Duration::from_millis(1));
 /// let mut detector = ProbingDetector::new(Config::new(second), 50 * ms)?;
@@ -68,8 +73,9 @@ pub struct ProbingDetector {
     reply: Option<Reply>,
     /// The first probe since the newest heartbeat or reply.
     probe: Option<Probe>,
-    /// Only ever lowers the level. Each term has its own correction, which raises it while the link is stable. If this one did
-    /// too, a stable period would count twice and cause extra false suspicions when it ends.
+    /// Only ever lowers the level. Each term has its own correction, which raises it while the link
+    /// is stable. If this one did too, a stable period would count twice and cause extra false
+    /// suspicions when it ends.
     correction: Correction,
     /// Heartbeats since the correction was last updated.
     since_update: u8,
@@ -92,18 +98,22 @@ const CALIBRATED_FROM: f64 = 1.0;
 impl ProbingDetector {
     /// Creates a detector that has received no heartbeat yet.
     ///
-    /// `first_answer` is how long a reply may take without suspicion until the detector has data: allow a few round trips plus
-    /// the time that a busy process needs to reply. Range: 1 µs to 365 days. It also sets the scale on which replies are timed,
-    /// from a 64th of it to 512 times it.
+    /// `first_answer` is how long a reply may take without suspicion until the detector has data:
+    /// allow a few round trips plus the time that a busy process needs to reply. Range: 1 µs to 365
+    /// days. It also sets the scale on which replies are timed, from a 64th of it to 512 times it.
     ///
     /// # Errors
     ///
     /// [`ConfigError`] names the field of `config`, or `first_answer`, that is out of its range.
     pub fn new(config: Config, first_answer: Duration) -> Result<Self, ConfigError> {
-        Ok(Self::from_parts(PhiDetector::new(config)?, ResponseTimes::new(config.memories(), first_answer)?))
+        Ok(Self::from_parts(
+            PhiDetector::new(config)?,
+            ResponseTimes::new(config.memories(), first_answer)?,
+        ))
     }
 
-    /// Creates a detector whose prior is what other detectors have learnt. See [`PhiDetector::with_prior`].
+    /// Creates a detector whose prior is what other detectors have learnt. See
+    /// [`PhiDetector::with_prior`].
     ///
     /// # Errors
     ///
@@ -118,12 +128,14 @@ impl ProbingDetector {
         Ok(Self::from_parts(PhiDetector::with_prior(config, heartbeats)?, responses))
     }
 
-    /// Creates a detector from the saved state of another one, perhaps of an earlier process. See [`PhiDetector::restore`].
+    /// Creates a detector from the saved state of another one, perhaps of an earlier process. See
+    /// [`PhiDetector::restore`].
     ///
     /// # Errors
     ///
-    /// [`ConfigError`] names the field of `config`, or `first_answer`, that is out of its range. Either is also out of range if
-    /// it differs by more than a factor of two from that with which `heartbeats` or `answers` was learnt.
+    /// [`ConfigError`] names the field of `config`, or `first_answer`, that is out of its range.
+    /// Either is also out of range if it differs by more than a factor of two from that with which
+    /// `heartbeats` or `answers` was learnt.
     pub fn restore(
         config: Config,
         first_answer: Duration,
@@ -133,7 +145,8 @@ impl ProbingDetector {
         let responses = ResponseTimes::restore(config.memories(), first_answer, answers)?;
         let mut restored = Self::from_parts(PhiDetector::restore(config, heartbeats)?, responses);
         (restored.correction, restored.calibration) = (answers.whole, answers.calibration);
-        // The saved form allows knots below their levels, so lift them. The next update of the correction adds the reserve.
+        // The saved form allows knots below their levels, so lift them. The next update of the
+        // correction adds the reserve.
         restored.correction.keep_reserve(0);
         Ok(restored)
     }
@@ -155,12 +168,17 @@ impl ProbingDetector {
         self.arrive(now, |heartbeats| heartbeats.heartbeat(seq, now))
     }
 
-    /// Records a heartbeat that carries its send time on the sender's clock. See [`PhiDetector::heartbeat_sent`].
+    /// Records a heartbeat that carries its send time on the sender's clock. See
+    /// [`PhiDetector::heartbeat_sent`].
     pub fn heartbeat_sent(&mut self, seq: u64, sent: Duration, now: Duration) -> Arrival {
         self.arrive(now, |heartbeats| heartbeats.heartbeat_sent(seq, sent, now))
     }
 
-    fn arrive(&mut self, now: Duration, record: impl FnOnce(&mut PhiDetector) -> Arrival) -> Arrival {
+    fn arrive(
+        &mut self,
+        now: Duration,
+        record: impl FnOnce(&mut PhiDetector) -> Arrival,
+    ) -> Arrival {
         let arrival_level = self.level_at_arrival(now);
         let interval = self.heartbeats.interval();
         if record(&mut self.heartbeats) == Arrival::Stale {
@@ -186,7 +204,8 @@ impl ProbingDetector {
 
     /// Records that a probe was sent to the peer at `now`.
     ///
-    /// Only the first probe of a silence counts, and the level continues from its value then. Probes before any heartbeat are ignored.
+    /// Only the first probe of a silence counts, and the level continues from its value then.
+    /// Probes before any heartbeat are ignored.
     pub fn asked(&mut self, now: Duration) {
         if let Some(newest_ns) = self.newest_ns()
             && self.probe.is_none()
@@ -197,10 +216,12 @@ impl ProbingDetector {
         }
     }
 
-    /// Records that a probe was sent at `now` because another observer suspects the peer, whose heartbeat may not be late here.
+    /// Records that a probe was sent at `now` because another observer suspects the peer, whose
+    /// heartbeat may not be late here.
     ///
-    /// `level` is the weight of that suspicion: the level continues from there, unless it is already higher. The detector
-    /// corrects itself if the weight is too high. Half of your threshold is a good choice.
+    /// `level` is the weight of that suspicion: the level continues from there, unless it is
+    /// already higher. The detector corrects itself if the weight is too high. Half of your
+    /// threshold is a good choice.
     pub fn asked_on_suspicion(&mut self, now: Duration, level: f64) {
         if let Some(newest_ns) = self.newest_ns() {
             let at_ns = to_ns(now).max(newest_ns);
@@ -213,7 +234,8 @@ impl ProbingDetector {
         }
     }
 
-    /// Records that a reply to a probe arrived at `now`. The peer is alive, and its silence is measured from `now`.
+    /// Records that a reply to a probe arrived at `now`. The peer is alive, and its silence is
+    /// measured from `now`.
     ///
     /// Report only the first reply to each probe, because a later duplicate is no new evidence.
     pub fn answered(&mut self, now: Duration) {
@@ -238,8 +260,8 @@ impl ProbingDetector {
         }
     }
 
-    /// The uncorrected level at which a heartbeat or reply arrives at `now`. `None` if there is nothing to learn from it, because
-    /// it is the first arrival or the observer was paused.
+    /// The uncorrected level at which a heartbeat or reply arrives at `now`. `None` if there is
+    /// nothing to learn from it, because it is the first arrival or the observer was paused.
     fn level_at_arrival(&self, now: Duration) -> Option<f64> {
         let newest_ns = self.newest_ns()?;
         let never_paused = self.heartbeats.stalled_ns() == self.stalled_before_ns();
@@ -257,7 +279,8 @@ impl ProbingDetector {
 
     /// The level of this much silence since the newest heartbeat or reply, ignoring probes.
     ///
-    /// This is conservative after a reply, because the next heartbeat is then due in less than an interval.
+    /// This is conservative after a reply, because the next heartbeat is then due in less than an
+    /// interval.
     fn passive_level(&self, silence_ns: u64) -> f64 {
         self.heartbeats.phi_after(silence_ns.saturating_add(self.stalled_before_ns()))
     }
@@ -273,14 +296,16 @@ impl ProbingDetector {
         late.max(probe.level + self.answers.phi(probe.waited_ns(now_ns)))
     }
 
-    /// The suspicion level at `now`. It is finite, never negative, and does not decrease until a heartbeat or reply arrives.
+    /// The suspicion level at `now`. It is finite, never negative, and does not decrease until a
+    /// heartbeat or reply arrives.
     pub fn phi(&self, now: Duration) -> f64 {
         let silence_ns = |newest_ns| to_ns(now).saturating_sub(newest_ns);
-        self.newest_ns().map_or(0.0, |newest_ns| self.correction.apply(self.level(silence_ns(newest_ns))))
+        self.newest_ns()
+            .map_or(0.0, |newest_ns| self.correction.apply(self.level(silence_ns(newest_ns))))
     }
 
-    /// The earliest time at which the level is at least `threshold`, unless something arrives or a first probe is sent before
-    /// then. Exact to the nanosecond, like [`PhiDetector::deadline`].
+    /// The earliest time at which the level is at least `threshold`, unless something arrives or a
+    /// first probe is sent before then. Exact to the nanosecond, like [`PhiDetector::deadline`].
     pub fn deadline(&self, threshold: f64) -> Duration {
         let Some(newest_ns) = self.newest_ns() else { return Duration::MAX };
         let level = self.correction.invert(threshold);
@@ -303,7 +328,8 @@ impl ProbingDetector {
         }
     }
 
-    /// How often heartbeats and replies arrived above each level, and how often the level predicts for that many heartbeats.
+    /// How often heartbeats and replies arrived above each level, and how often the level predicts
+    /// for that many heartbeats.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
@@ -313,8 +339,8 @@ impl ProbingDetector {
         &self.heartbeats
     }
 
-    /// What the detector has learnt about replies, for saving or pooling. What it has learnt about heartbeats is in
-    /// [`heartbeats`](Self::heartbeats)`().`[`learnt`](PhiDetector::learnt)`()`.
+    /// What the detector has learnt about replies, for saving or pooling. What it has learnt about
+    /// heartbeats is in [`heartbeats`](Self::heartbeats)`().`[`learnt`](PhiDetector::learnt)`()`.
     pub fn learnt_answers(&self) -> LearntAnswers {
         self.answers.learnt(self.correction, self.calibration)
     }

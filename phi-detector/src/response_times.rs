@@ -56,7 +56,8 @@ impl ResponseTimes {
         learnt: &LearntAnswers,
     ) -> Result<Self, ConfigError> {
         learnt.check(first)?;
-        let tables = (learnt.fast.at_most(memories.fast as f32), learnt.slow.at_most(memories.slow as f32));
+        let tables =
+            (learnt.fast.at_most(memories.fast as f32), learnt.slow.at_most(memories.slow as f32));
         Self::start(memories, first, tables, learnt.correction)
     }
 
@@ -87,12 +88,14 @@ impl ResponseTimes {
         self.estimator.learn(self.scale.position(self.as_silence_ns(waited_ns)));
     }
 
-    /// Adds one unit, because the scale expects a heartbeat to be due after one unit, while a reply is due immediately.
+    /// Adds one unit, because the scale expects a heartbeat to be due after one unit, while a reply
+    /// is due immediately.
     fn as_silence_ns(&self, waited_ns: u64) -> u64 {
         waited_ns.saturating_add(self.scale.interval_ns())
     }
 
-    /// The learnt response times, with the correction and the calibration counts of the combined level.
+    /// The learnt response times, with the correction and the calibration counts of the combined
+    /// level.
     pub(crate) fn learnt(&self, whole: Correction, calibration: Calibration) -> LearntAnswers {
         LearntAnswers {
             first_answer: Duration::from_nanos(self.scale.interval_ns()),

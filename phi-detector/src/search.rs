@@ -1,19 +1,26 @@
 //! The exact nanosecond at which a level crosses a threshold.
 //!
-//! A deadline computed in floating point has a rounding error, so a caller that sleeps until then could find the level just below
-//! its threshold. The closed form therefore only supplies a guess. The integer search here determines the result, by evaluating
-//! the same function that the caller will.
+//! A deadline computed in floating point has a rounding error, so a caller that sleeps until then
+//! could find the level just below its threshold. The closed form therefore only supplies a guess.
+//! The integer search here determines the result, by evaluating the same function that the caller
+//! will.
 
 use crate::arrivals::Arrivals;
 use crate::time::from_ns;
 use core::time::Duration;
 
-/// The deadline of a detector whose newest heartbeat is in `arrivals`. `reached` says whether the level has reached the
-/// threshold after a number of nanoseconds of silence. `guess_ns` is the silence that the closed form gives.
+/// The deadline of a detector whose newest heartbeat is in `arrivals`. `reached` says whether the
+/// level has reached the threshold after a number of nanoseconds of silence. `guess_ns` is the
+/// silence that the closed form gives.
 ///
-/// [`Duration::MAX`] if nothing has arrived, or if the threshold is not reached at the last nanosecond of 64 bits. A
-/// guess of NaN counts as zero. It comes from a threshold of NaN, which is never reached, so the answer is the same.
-pub(crate) fn deadline(arrivals: &Arrivals, guess_ns: f64, reached: impl Fn(u64) -> bool) -> Duration {
+/// [`Duration::MAX`] if nothing has arrived, or if the threshold is not reached at the last
+/// nanosecond of 64 bits. A guess of NaN counts as zero. It comes from a threshold of NaN, which is
+/// never reached, so the answer is the same.
+pub(crate) fn deadline(
+    arrivals: &Arrivals,
+    guess_ns: f64,
+    reached: impl Fn(u64) -> bool,
+) -> Duration {
     let Some(newest_ns) = arrivals.newest_ns() else {
         return Duration::MAX;
     };
@@ -28,9 +35,9 @@ const WIDEN: u64 = 256;
 
 /// The least `x` in `0..=max` at which `reached(x)` holds, or `None` if it holds nowhere.
 ///
-/// `reached` must not turn from true to false as `x` grows. A bad guess costs time, but never changes the answer. A
-/// guess that is right to a nanosecond takes three calls. The worst takes 74: the guess itself, 9 to gallop over 64
-/// bits in steps that widen by 8 bits, and 64 to bisect.
+/// `reached` must not turn from true to false as `x` grows. A bad guess costs time, but never
+/// changes the answer. A guess that is right to a nanosecond takes three calls. The worst takes 74:
+/// the guess itself, 9 to gallop over 64 bits in steps that widen by 8 bits, and 64 to bisect.
 pub(crate) fn first_reached(max: u64, guess: u64, reached: impl Fn(u64) -> bool) -> Option<u64> {
     let guess = guess.min(max);
     // A guess from an `f64` has only 53 exact bits, so the first step is as wide as its error.
@@ -85,7 +92,8 @@ mod tests {
 
     const CALLS_MAX: u32 = 74;
 
-    /// Searches for `crossing` from `guess`; returns what was found and the number of calls it took.
+    /// Searches for `crossing` from `guess`; returns what was found and the number of calls it
+    /// took.
     fn search(max: u64, guess: u64, crossing: u64) -> (Option<u64>, u32) {
         let calls = Cell::new(0);
         let found = first_reached(max, guess, |x| {
@@ -103,7 +111,11 @@ mod tests {
             for guess in corners {
                 for crossing in corners {
                     let (found, calls) = search(max, guess, crossing);
-                    assert_eq!(found, (crossing <= max).then_some(crossing), "{max} {guess} {crossing}");
+                    assert_eq!(
+                        found,
+                        (crossing <= max).then_some(crossing),
+                        "{max} {guess} {crossing}"
+                    );
                     assert!(calls <= CALLS_MAX, "{calls} calls for {max} {guess} {crossing}");
                 }
             }
@@ -113,7 +125,8 @@ mod tests {
     #[test]
     fn a_good_guess_is_cheap() {
         for error in [-1_i64, 0, 1] {
-            let (found, calls) = search(u64::MAX, 1_000_000_u64.saturating_add_signed(error), 1_000_000);
+            let (found, calls) =
+                search(u64::MAX, 1_000_000_u64.saturating_add_signed(error), 1_000_000);
             assert_eq!(found, Some(1_000_000));
             assert!(calls <= 3, "{calls} calls at an error of {error} ns");
         }

@@ -1,7 +1,7 @@
 //! The crate's only conversion between `Duration` and the integer nanoseconds it computes with.
 //!
-//! Inside the crate, a time is a `u64` count of nanoseconds since the caller's origin, which covers 584 years in one register
-//! without rounding. A larger `Duration` saturates, and never wraps.
+//! Inside the crate, a time is a `u64` count of nanoseconds since the caller's origin, which covers
+//! 584 years in one register without rounding. A larger `Duration` saturates, and never wraps.
 
 use core::time::Duration;
 

@@ -3,15 +3,17 @@
 use crate::math;
 use core::fmt;
 
-/// The longest inter-arrival time that the window can hold: 2⁵⁶ - 1 ns, some 834 days. Longer ones count as this.
+/// The longest inter-arrival time that the window can hold: 2⁵⁶ - 1 ns, some 834 days. Longer ones
+/// count as this.
 ///
 /// So the sum of squares of the largest window, 2¹⁶ samples, stays just below 2¹²⁸.
 pub(crate) const SAMPLE_MAX_NS: u64 = (1 << 56) - 1;
 
 /// A ring of the last `N` samples, in nanoseconds, with running sums.
 ///
-/// The sums are integers, so removing a sample exactly undoes adding it, and the statistics depend only on the current window. A
-/// floating-point running sum would drift, and the textbook difference of squares would lose its digits to cancellation.
+/// The sums are integers, so removing a sample exactly undoes adding it, and the statistics depend
+/// only on the current window. A floating-point running sum would drift, and the textbook
+/// difference of squares would lose its digits to cancellation.
 #[derive(Clone)]
 pub(crate) struct Window<const N: usize> {
     samples_ns: [u64; N],
@@ -23,7 +25,8 @@ pub(crate) struct Window<const N: usize> {
 }
 
 impl<const N: usize> Window<N> {
-    const SIZE_IN_RANGE: () = assert!(2 <= N && N <= 1 << 16, "a window holds between 2 and 65,536 samples");
+    const SIZE_IN_RANGE: () =
+        assert!(2 <= N && N <= 1 << 16, "a window holds between 2 and 65,536 samples");
 
     pub(crate) fn new() -> Self {
         let () = Self::SIZE_IN_RANGE;
@@ -47,18 +50,20 @@ impl<const N: usize> Window<N> {
         self.next = if self.next + 1 == N { 0 } else { self.next + 1 };
     }
 
-    /// The mean in nanoseconds, at most one unit in the last place from the correctly rounded one; zero if there is no sample.
+    /// The mean in nanoseconds, at most one unit in the last place from the correctly rounded one;
+    /// zero if there is no sample.
     pub(crate) fn mean_ns(&self) -> f64 {
         if self.len == 0 { 0.0 } else { self.sum as f64 / self.len as f64 }
     }
 
-    /// The population standard deviation in nanoseconds (divided by n, not n - 1), or zero if there is no sample.
+    /// The population standard deviation in nanoseconds (divided by n, not n - 1), or zero if there
+    /// is no sample.
     pub(crate) fn std_dev_ns(&self) -> f64 {
         if self.len == 0 {
             return 0.0;
         }
-        // With sum = n·m + r, about the integer m: Σ(x - m)² = Σx² - m·(sum + r). It is never negative, so
-        // neither the product nor the difference can leave the u128.
+        // With sum = n·m + r, about the integer m: Σ(x - m)² = Σx² - m·(sum + r). It is never
+        // negative, so neither the product nor the difference can leave the u128.
         let n = self.len as u128;
         let (m, r) = (self.sum / n, self.sum % n);
         let about_m = self.sum_of_squares - m * (self.sum + r);
@@ -86,7 +91,8 @@ mod tests {
     use std::collections::VecDeque;
     use std::prelude::v1::*;
 
-    /// Computes the statistics in two passes over the samples, which avoids the cancellation of the textbook formula.
+    /// Computes the statistics in two passes over the samples, which avoids the cancellation of the
+    /// textbook formula.
     fn two_passes(samples: &VecDeque<u64>) -> (f64, f64) {
         let n = samples.len() as f64;
         let mean = samples.iter().map(|&x| u128::from(x)).sum::<u128>() as f64 / n;
@@ -97,7 +103,9 @@ mod tests {
     proptest! {
         #[test]
         fn the_statistics_are_those_of_the_last_samples(
-            samples in prop::collection::vec(prop_oneof![0..100_u64, 1_000_000_000..1_001_000_000_u64], 1..40),
+            samples in prop::collection::vec(
+                prop_oneof![0..100_u64, 1_000_000_000..1_001_000_000_u64], 1..40
+            ),
         ) {
             let mut window = Window::<7>::new();
             let mut kept = VecDeque::new();
@@ -116,7 +124,9 @@ mod tests {
 
         /// A window equals a new one with the same contents, whatever samples it held earlier.
         #[test]
-        fn nothing_drifts(past in prop::collection::vec(any::<u64>(), 0..200), last in any::<[u64; 5]>()) {
+        fn nothing_drifts(
+            past in prop::collection::vec(any::<u64>(), 0..200), last in any::<[u64; 5]>()
+        ) {
             let (mut old, mut new) = (Window::<5>::new(), Window::<5>::new());
             past.into_iter().for_each(|sample| old.push(sample));
             for sample in last {
@@ -129,7 +139,8 @@ mod tests {
 
     #[test]
     fn a_tiny_deviation_of_long_intervals_is_exact() {
-        // In f64, Σx² and n·mean² agree in all of their 53 bits here, and the difference of squares is noise.
+        // In f64, Σx² and n·mean² agree in all of their 53 bits here, and the difference of squares
+        // is noise.
         let mut window = Window::<2>::new();
         let day_ns = 86_400_000_000_000;
         window.push(day_ns - 3);

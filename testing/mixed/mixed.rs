@@ -1,7 +1,8 @@
-//! Nodes of the releases among those of today, in the random schedules of the simulator. Each start of a process chooses a version anew.
+//! Nodes of the releases among those of today, in the random schedules of the simulator. Each start
+//! of a process chooses a version anew.
 //!
-//! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST`, `SIM_SEEDS`, `SIM_THREADS` and the other
-//! variables are those of `testing/sim/tests/simulation`.
+//! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST`, `SIM_SEEDS`,
+//! `SIM_THREADS` and the other variables are those of `testing/sim/tests/simulation`.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -27,11 +28,17 @@ fn random_schedules(versions: &'static [Version]) {
     };
     let outcome = mix::with(versions, || run_seeds(batch));
     println!("{} seeds with {versions:?}", outcome.seeds);
-    assert!(outcome.failures.is_empty(), "{} seeds failed: {}", outcome.failures.len(), outcome.failures[0]);
+    assert!(
+        outcome.failures.is_empty(),
+        "{} seeds failed: {}",
+        outcome.failures.len(),
+        outcome.failures[0]
+    );
     assert!(outcome.seeds > 0, "no seed is as wanted");
 }
 
-/// An older release keeps the cluster version low and turns newer features off, so each release also runs without those before it.
+/// An older release keeps the cluster version low and turns newer features off, so each release
+/// also runs without those before it.
 #[test]
 fn seeds_with_the_last_release() {
     random_schedules(&[Today, V0_3]);
@@ -62,28 +69,37 @@ fn level(world: &World, host: usize) -> u8 {
     world.view(host).map_or(0, |view| view.cluster_version().get())
 }
 
-/// A node of 0.1.0 that does not vote does not keep the operator from raising the level. It stays a member, trusted by all, without views.
+/// A node of 0.1.0 that does not vote does not keep the operator from raising the level. It stays a
+/// member, trusted by all, without views.
 #[test]
 fn old_nodes_stay_members_when_the_level_is_raised() {
     let mut left_over = 0;
     for seed in 1..9 {
-        let world =
-            play(&[Today, V0_1], &Scenario::calm(seed, 5, 100).voters(1).with(60, 61, Fault::Raise(0)));
+        let world = play(
+            &[Today, V0_1],
+            &Scenario::calm(seed, 5, 100).voters(1).with(60, 61, Fault::Raise(0)),
+        );
         let old = |host: usize| count(&world, host..host + 1, V0_1) == 1;
         let raised = !old(0);
         left_over += (1..5).filter(|host| raised && old(*host)).count();
         for host in 0..5 {
-            assert_eq!(level(&world, host), 2 * u8::from(raised && !old(host)), "n{host} of seed {seed}");
+            assert_eq!(
+                level(&world, host),
+                2 * u8::from(raised && !old(host)),
+                "n{host} of seed {seed}"
+            );
         }
     }
     assert!(left_over > 2, "{left_over}");
 }
 
-/// The run itself checks that all know and trust each other in the end, and that they have one view.
+/// The run itself checks that all know and trust each other in the end, and that they have one
+/// view.
 #[test]
 fn each_release_meets_today_and_decides() {
     for (versions, raised) in [(&[Today, V0_1], 0), (&[Today, V0_2], 1), (&[Today, V0_3], 2)] {
-        let world = play(versions, &Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
+        let world =
+            play(versions, &Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
         let (voters, others) = (count(&world, 0..5, versions[1]), count(&world, 5..9, versions[1]));
         assert!((1..5).contains(&voters), "{voters} of 5 voters run {:?}", versions[1]);
         assert!((1..4).contains(&others), "{others} of 4 others run {:?}", versions[1]);
@@ -94,7 +110,8 @@ fn each_release_meets_today_and_decides() {
     }
 }
 
-/// A node of a release would bring a forgotten member back by hearsay, so forgetting waits for it, but only while it runs.
+/// A node of a release would bring a forgotten member back by hearsay, so forgetting waits for it,
+/// but only while it runs.
 #[test]
 fn without_voters_members_are_forgotten_once_no_old_node_runs() {
     const OLD: usize = 3;
@@ -108,7 +125,8 @@ fn without_voters_members_are_forgotten_once_no_old_node_runs() {
             world.drain(host);
         };
         let listing = |world: &World, member: usize| -> Vec<usize> {
-            let lists = |host: &usize| world.hosts[*host].node.as_ref()?.member(&world.hosts[member].id);
+            let lists =
+                |host: &usize| world.hosts[*host].node.as_ref()?.member(&world.hosts[member].id);
             (0..6).filter(|host| *host != OLD && lists(host).is_some()).collect()
         };
         (0..NEWCOMER).for_each(|host| start(&mut world, host));
@@ -138,7 +156,8 @@ fn without_voters_members_are_forgotten_once_no_old_node_runs() {
     }
 }
 
-/// One voter that knows exit notices frees the lease, whichever release the other voters and the next holder run.
+/// One voter that knows exit notices frees the lease, whichever release the other voters and the
+/// next holder run.
 #[test]
 fn exit_notices_free_leases_beside_a_release_without_them() {
     let mut early = 0;
@@ -150,7 +169,8 @@ fn exit_notices_free_leases_beside_a_release_without_them() {
             let mut run = gossip_sim::run::Run::new(&scenario, false, &|_| {});
             let mut advance = |intervals| {
                 run.end = intervals * run.world.interval();
-                while run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what)) {}
+                while run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what)) {
+                }
                 run.world.clone()
             };
             let (before, after) = (advance(59), advance(67));
@@ -174,13 +194,15 @@ fn exit_notices_free_leases_beside_a_release_without_them() {
     assert!(early > 0, "no seed has voters of both versions");
 }
 
-/// Each new pod starts before an old one stops, as in a Deployment. The holder's lease ends only when its own pod leaves.
+/// Each new pod starts before an old one stops, as in a Deployment. The holder's lease ends only
+/// when its own pod leaves.
 #[test]
 fn a_rolling_update_with_a_store_keeps_a_leader_in_both_directions() {
     const PODS: usize = 3;
     for (from, to) in [(&[V0_3], &[Today]), (&[Today], &[V0_3])] {
         for seed in 1..4 {
-            let mut pods = Pods::new(gossip::Config::builder("sim").build().expect("valid"), 2 * PODS, seed);
+            let mut pods =
+                Pods::new(gossip::Config::builder("sim").build().expect("valid"), 2 * PODS, seed);
             for host in 0..PODS {
                 mix::with(from, || pods.start(host));
                 pods.run_for(3 * SECOND);
@@ -189,9 +211,13 @@ fn a_rolling_update_with_a_store_keeps_a_leader_in_both_directions() {
                 mix::with(to, || pods.start(PODS + old));
                 pods.run_for(3 * SECOND);
                 pods.leave(old);
-                let passed_on =
-                    pods.run_until(2 * SECOND, |pods| pods.holder().is_some_and(|holder| holder != old));
-                assert!(passed_on.is_some(), "{from:?} to {to:?}, seed {seed}: no leader after n{old}");
+                let passed_on = pods.run_until(2 * SECOND, |pods| {
+                    pods.holder().is_some_and(|holder| holder != old)
+                });
+                assert!(
+                    passed_on.is_some(),
+                    "{from:?} to {to:?}, seed {seed}: no leader after n{old}"
+                );
                 pods.run_for(5 * SECOND);
             }
             assert_eq!(count(&pods.world, PODS..2 * PODS, to[0]), PODS);

@@ -1,7 +1,8 @@
-//! With the feature `programs`, collects the examples and the manual's code of each release from Git, as modules of `programs.rs`.
+//! With the feature `programs`, collects the examples and the manual's code of each release from
+//! Git, as modules of `programs.rs`.
 //!
-//! They form one crate, so that today's libraries are checked once for all releases. Only paths change: each example, and each
-//! library that is no product, becomes a module.
+//! They form one crate, so that today's libraries are checked once for all releases. Only paths
+//! change: each example, and each library that is no product, becomes a module.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -34,7 +35,9 @@ fn main() -> Result<()> {
     }
     let (here, out) = (env::current_dir()?, PathBuf::from(env::var("OUT_DIR")?));
     if !Command::new(here.join("../../.ci/released")).status()?.success() {
-        return Err("the releases cannot be extracted: see above, or leave out the feature `programs`".into());
+        return Err("the releases cannot be extracted: see above, or leave out the feature \
+                    `programs`"
+            .into());
     }
     let mut code = String::new();
     for line in fs::read_to_string("releases.txt")?.lines().filter(|line| !line.starts_with('#')) {
@@ -50,12 +53,15 @@ fn main() -> Result<()> {
     Ok(fs::write(out.join("releases.rs"), code)?)
 }
 
-/// Copies the examples and their helpers to `out`, and returns their declarations as children of `module`.
+/// Copies the examples and their helpers to `out`, and returns their declarations as children of
+/// `module`.
 fn examples(source: &Path, module: &str, out: &Path) -> Result<String> {
     let (mut libraries, mut programs) = (Vec::new(), Vec::new());
     for manifest in files(source)?.iter().filter(|path| path.ends_with("Cargo.toml")) {
         let text = fs::read_to_string(manifest)?;
-        let Some(name) = value(&text, "name").filter(|name| HELPERS.contains(name)) else { continue };
+        let Some(name) = value(&text, "name").filter(|name| HELPERS.contains(name)) else {
+            continue;
+        };
         let package = manifest.with_file_name("");
         let new = |name: &str, root: &str| Crate {
             name: name.replace('-', "_"),
@@ -64,7 +70,8 @@ fn examples(source: &Path, module: &str, out: &Path) -> Result<String> {
         };
         libraries.push(new(name, "src/lib.rs"));
         for example in text.split("[[example]]").skip(1) {
-            let (name, root) = value(example, "name").zip(value(example, "path")).ok_or("no name or path")?;
+            let (name, root) =
+                value(example, "name").zip(value(example, "path")).ok_or("no name or path")?;
             if name != UNRELATED {
                 programs.push(new(name, root));
             }
@@ -118,14 +125,21 @@ fn with_prefixes(code: &str, prefix: impl Fn(&str) -> Option<String>) -> String 
 fn manual(source: &Path) -> Result<String> {
     let mut code = String::new();
     for page in files(source)?.iter().filter(|path| path.extension().is_some_and(|it| it == "md")) {
-        let name = page.strip_prefix(source)?.to_string_lossy().replace(|c: char| !c.is_alphanumeric(), "_");
+        let name = page
+            .strip_prefix(source)?
+            .to_string_lossy()
+            .replace(|c: char| !c.is_alphanumeric(), "_");
         let text = fs::read_to_string(page)?;
         let mut lines = text.lines().enumerate();
-        while let Some((at, _)) = lines.find(|(_, line)| matches!(*line, "```rust" | "```rust,no_run")) {
+        while let Some((at, _)) =
+            lines.find(|(_, line)| matches!(*line, "```rust" | "```rust,no_run"))
+        {
             let mut block = String::new();
             for (_, line) in lines.by_ref().take_while(|(_, line)| *line != "```") {
-                let hidden =
-                    line.trim_start().strip_prefix('#').filter(|it| it.is_empty() || it.starts_with(' '));
+                let hidden = line
+                    .trim_start()
+                    .strip_prefix('#')
+                    .filter(|it| it.is_empty() || it.starts_with(' '));
                 writeln!(block, "{}", hidden.unwrap_or(line))?;
             }
             if !block.contains("fn main(") {

@@ -1,5 +1,5 @@
-//! Uses the detectors and the fencing gate without std. If any dependency brought in std, there would be two panic handlers, and
-//! this would not compile.
+//! Uses the detectors and the fencing gate without std. If any dependency brought in std, there
+//! would be two panic handlers, and this would not compile.
 
 #![no_std]
 
@@ -13,8 +13,8 @@ fn panic(_: &core::panic::PanicInfo<'_>) -> ! {
     loop {}
 }
 
-// Without a fixed name, this function and everything it calls would be dropped from the library. The attribute is unsafe because
-// names could clash, but there is no other program here.
+// Without a fixed name, this function and everything it calls would be dropped from the library.
+// The attribute is unsafe because names could clash, but there is no other program here.
 #[unsafe(no_mangle)]
 pub extern "C" fn use_the_core(seq: u64, now_ns: u64) -> f64 {
     let now = Duration::from_nanos(now_ns);
@@ -40,7 +40,9 @@ fn drive(detector: &mut impl AccrualDetector, seq: u64, now: Duration) -> f64 {
 #[unsafe(no_mangle)]
 pub extern "C" fn use_the_gate(genesis: u64, token: u64) -> f64 {
     match FencingGate::new(genesis, "lease") {
-        Ok(mut gate) => gate.admit(genesis, "lease", Token::new(token)).map_or_else(|e| say(&e), |()| 0.0),
+        Ok(mut gate) => {
+            gate.admit(genesis, "lease", Token::new(token)).map_or_else(|e| say(&e), |()| 0.0)
+        }
         Err(error) => say(&error),
     }
 }
@@ -69,7 +71,8 @@ mod with_alloc {
 
     struct NoMemory;
 
-    // SAFETY: returning null is always allowed and means that there is no memory. So there is never anything to free.
+    // SAFETY: returning null is always allowed and means that there is no memory. So there is never
+    // anything to free.
     unsafe impl GlobalAlloc for NoMemory {
         unsafe fn alloc(&self, _: Layout) -> *mut u8 {
             core::ptr::null_mut()
@@ -85,7 +88,8 @@ mod with_alloc {
     #[unsafe(no_mangle)]
     pub extern "C" fn use_the_monitor(seq: u64, now_ns: u64) -> u64 {
         let now = Duration::from_nanos(now_ns);
-        let detector = Exponential::<100>::with_window(ExponentialConfig::new(Duration::from_secs(1)));
+        let detector =
+            Exponential::<100>::with_window(ExponentialConfig::new(Duration::from_secs(1)));
         let (Ok(mut monitor), Ok(detector)) = (Monitor::new(8.0), detector) else {
             return 0;
         };

@@ -1,8 +1,9 @@
 //! A reproduction of chitchat's sampling window, to measure its speed.
 //!
-//! chitchat 0.13 keeps the type private, so it cannot be called. This is a new implementation that does the same arithmetic on
-//! the same data types as `failure_detector.rs`: a boxed slice of 1,000 intervals as seconds in `f64`, their running sum, a mean
-//! that includes five extra intervals of 5 s, intervals above 10 s left out, and φ = elapsed / mean. What surrounds the window in
+//! chitchat 0.13 keeps the type private, so it cannot be called. This is a new implementation that
+//! does the same arithmetic on the same data types as `failure_detector.rs`: a boxed slice of 1,000
+//! intervals as seconds in `f64`, their running sum, a mean that includes five extra intervals of
+//! 5 s, intervals above 10 s left out, and φ = elapsed / mean. What surrounds the window in
 //! chitchat (a hash map of peers, sets of live and dead ones) is left out, which favours chitchat.
 
 use std::time::{Duration, Instant};
@@ -82,7 +83,8 @@ impl<M: Moment> SamplingWindow<M> {
     fn mean_s(&self) -> Option<f64> {
         let samples = if self.full { self.seconds.len() } else { self.next };
         (samples > 0).then(|| {
-            (self.sum + self.prior_weight * self.prior_mean_s) / (samples as f64 + self.prior_weight)
+            (self.sum + self.prior_weight * self.prior_mean_s)
+                / (samples as f64 + self.prior_weight)
         })
     }
 

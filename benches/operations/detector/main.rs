@@ -2,10 +2,12 @@
 //!
 //!     cargo bench --bench detector
 //!
-//! For comparison, each run also measures the published crates `phi-detector` 0.4 and `phi-accrual-failure-detector` 0.1, and a
-//! reproduction of chitchat's sampling window, which is private and cannot be called. The latter is measured twice: with the time
-//! passed in, as in our detector, and with the clock that it really reads. All use the same arrivals. Every figure includes the
-//! loop over the arrivals, which is also measured by itself. Machines differ, so compare only figures of one run.
+//! For comparison, each run also measures the published crates `phi-detector` 0.4 and
+//! `phi-accrual-failure-detector` 0.1, and a reproduction of chitchat's sampling window, which is
+//! private and cannot be called. The latter is measured twice: with the time passed in, as in our
+//! detector, and with the clock that it really reads. All use the same arrivals. Every figure
+//! includes the loop over the arrivals, which is also measured by itself. Machines differ, so
+//! compare only figures of one run.
 
 mod chitchat;
 mod memory;
@@ -19,7 +21,9 @@ use phi_detector::{Config, Exponential, Normal, PhiDetector};
 use sequences::{INTERVAL, Sequence, Silences};
 use std::hint::black_box;
 use std::time::{Duration, Instant};
-use subject::{Chitchat, ChitchatOwnClock, Nothing, PublishedPhiAccrual, PublishedPhiDetector, Subject};
+use subject::{
+    Chitchat, ChitchatOwnClock, Nothing, PublishedPhiAccrual, PublishedPhiDetector, Subject,
+};
 
 /// The levels whose deadlines are computed in turn.
 const THRESHOLDS: [f64; 8] = [3.0, 1.0, 5.0, 8.0, 2.0, 0.5, 4.0, 6.5];
@@ -39,11 +43,20 @@ fn main() {
         each(&mut criterion, "phi within a gap", sequence, &EVERYBODY.map(|time| time.phi_polled));
     }
     for sequence in &sequences {
-        each(&mut criterion, "phi after 0.1 to 30 intervals", sequence, &EVERYBODY.map(|time| time.phi_any));
+        each(
+            &mut criterion,
+            "phi after 0.1 to 30 intervals",
+            sequence,
+            &EVERYBODY.map(|time| time.phi_any),
+        );
     }
     for sequence in &sequences {
-        let those_that_can =
-            [deadline::<PhiDetector>, deadline::<Exponential>, deadline::<Normal>, deadline::<Chitchat>];
+        let those_that_can = [
+            deadline::<PhiDetector>,
+            deadline::<Exponential>,
+            deadline::<Normal>,
+            deadline::<Chitchat>,
+        ];
         each(&mut criterion, "deadline", sequence, &those_that_can);
     }
     clock(&mut criterion);
@@ -121,7 +134,8 @@ fn deadline<S: Subject>(group: &mut Group<'_>, sequence: &Sequence) {
     });
 }
 
-/// Measures what reading the clock costs here, which explains the difference between chitchat's two rows.
+/// Measures what reading the clock costs here, which explains the difference between chitchat's two
+/// rows.
 fn clock(criterion: &mut Criterion) {
     criterion.bench_function("Instant::now()", |bencher| bencher.iter(Instant::now));
 }
@@ -131,11 +145,15 @@ fn start_and_restore(criterion: &mut Criterion, sequence: &Sequence) {
     let config = Config::new(INTERVAL);
     let (detector, _) = PhiDetector::warmed(sequence);
     let learnt = detector.learnt();
-    group.bench_function("PhiDetector::new", |bencher| bencher.iter(|| PhiDetector::new(black_box(config))));
+    group.bench_function("PhiDetector::new", |bencher| {
+        bencher.iter(|| PhiDetector::new(black_box(config)));
+    });
     group.bench_function("PhiDetector::restore", |bencher| {
         bencher.iter(|| PhiDetector::restore(black_box(config), black_box(&learnt)));
     });
-    group.bench_function("PhiDetector::learnt", |bencher| bencher.iter(|| black_box(&detector).learnt()));
+    group.bench_function("PhiDetector::learnt", |bencher| {
+        bencher.iter(|| black_box(&detector).learnt());
+    });
     group.finish();
 }
 

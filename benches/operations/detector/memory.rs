@@ -1,4 +1,5 @@
-//! Measures the bytes per peer, on the stack and on the heap, and the allocations of a running detector.
+//! Measures the bytes per peer, on the stack and on the heap, and the allocations of a running
+//! detector.
 
 use crate::sequences::Sequence;
 use crate::subject::{Chitchat, PublishedPhiAccrual, PublishedPhiDetector, Subject};
@@ -42,8 +43,8 @@ fn row<S: Subject>(sequence: &Sequence) {
     print_row(S::NAME, size_of::<S>() as f64, heap as f64, further.count_total);
 }
 
-/// Measures a monitor of many peers. Its tables hold the detectors. They grow by doubling, so they have room for more peers than
-/// there are.
+/// Measures a monitor of many peers. Its tables hold the detectors. They grow by doubling, so they
+/// have room for more peers than there are.
 fn monitor() {
     let mut held = None;
     let heap = measure(|| held = Some(watch::Watch::warmed())).bytes_current;

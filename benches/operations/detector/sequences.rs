@@ -8,7 +8,8 @@ use std::time::Duration;
 /// The heartbeat interval that all subjects are configured with.
 pub(crate) const INTERVAL: Duration = Duration::from_millis(100);
 
-/// The number of heartbeats in one cycle: too many for a branch predictor to learn, few enough for a level-2 cache.
+/// The number of heartbeats in one cycle: too many for a branch predictor to learn, few enough for
+/// a level-2 cache.
 const SENT: u64 = 16_384;
 
 /// The gap between two fresh heartbeats.
@@ -23,7 +24,8 @@ struct Gap {
 pub(crate) struct Sequence {
     pub(crate) name: &'static str,
     gaps: Vec<Gap>,
-    /// Silences at which to compute the level: a random moment in each gap, as for a caller who polls.
+    /// Silences at which to compute the level: a random moment in each gap, as for a caller who
+    /// polls.
     pub(crate) polled: Vec<Duration>,
     /// Silences from a tenth of an interval to thirty, evenly distributed on a logarithmic scale.
     pub(crate) any: Vec<Duration>,
@@ -38,9 +40,11 @@ impl Sequence {
         [
             Self::new("regular", |_| Some(0.0)),
             Self::new("jitter 5 %", |rng| jitter.map(|jitter| jitter.inverse_cdf(rng.random()))),
-            // Nearly one in a hundred delays is longer than an interval, and one in ten thousand longer than fifty.
+            // Nearly one in a hundred delays is longer than an interval, and one in ten thousand
+            // longer than fifty.
             Self::new("heavy tail, 1 % lost", |rng| {
-                let delay = pauses.map(|pauses| pauses.inverse_cdf(rng.random()).min(300.0 * interval_ns));
+                let delay =
+                    pauses.map(|pauses| pauses.inverse_cdf(rng.random()).min(300.0 * interval_ns));
                 delay.filter(|_| rng.random::<f64>() >= 0.01)
             }),
         ]
@@ -51,7 +55,10 @@ impl Sequence {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(1);
         let mut arrivals: Vec<(Duration, u64)> = (0..SENT)
             .filter_map(|seq| {
-                Some((INTERVAL * seq as u32 + Duration::from_nanos(delay_ns(&mut rng)? as u64), seq))
+                Some((
+                    INTERVAL * seq as u32 + Duration::from_nanos(delay_ns(&mut rng)? as u64),
+                    seq,
+                ))
             })
             .collect();
         arrivals.sort_unstable();

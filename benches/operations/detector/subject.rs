@@ -1,10 +1,12 @@
-//! A common interface for everything that is measured: our detectors, the published crates, and chitchat's window.
+//! A common interface for everything that is measured: our detectors, the published crates, and
+//! chitchat's window.
 
 use crate::chitchat::SamplingWindow;
 use crate::sequences::{INTERVAL, Sequence};
 use phi_accrual_failure_detector::{Clock, Detector, FailureDetector, UnsyncDetector, UnsyncState};
 use phi_detector::{
-    AccrualDetector, Config, ConfigError, Exponential, ExponentialConfig, Normal, NormalConfig, PhiDetector,
+    AccrualDetector, Config, ConfigError, Exponential, ExponentialConfig, Normal, NormalConfig,
+    PhiDetector,
 };
 use published_phi_detector::PingWindow;
 use std::cell::Cell;
@@ -21,7 +23,8 @@ pub(crate) trait Subject: Sized {
     /// When the level reaches `threshold`; `None` if the subject cannot say.
     fn deadline(&self, threshold: f64) -> Option<Duration>;
 
-    /// Returns a detector that has seen 20,000 heartbeats, and the iteration at the point where the arrivals go on.
+    /// Returns a detector that has seen 20,000 heartbeats, and the iteration at the point where the
+    /// arrivals go on.
     fn warmed(sequence: &Sequence) -> (Self, crate::sequences::Feed<'_>) {
         let (mut subject, mut feed) = (Self::new(), sequence.feed());
         for _ in 0..20_000 {
@@ -119,8 +122,8 @@ impl Subject for Chitchat {
     }
 }
 
-/// The same as chitchat really runs it, with a clock that it reads in each call. So it does not see the times of the sequence,
-/// but the work is the same.
+/// The same as chitchat really runs it, with a clock that it reads in each call. So it does not see
+/// the times of the sequence, but the work is the same.
 pub(crate) struct ChitchatOwnClock(SamplingWindow<Instant>);
 
 impl Subject for ChitchatOwnClock {
@@ -146,7 +149,8 @@ impl Subject for ChitchatOwnClock {
     }
 }
 
-/// The published crate `phi-detector` 0.4. It has no clock and does not store the last arrival, so its user does.
+/// The published crate `phi-detector` 0.4. It has no clock and does not store the last arrival, so
+/// its user does.
 pub(crate) struct PublishedPhiDetector {
     window: PingWindow,
     last: Duration,
@@ -191,8 +195,8 @@ impl Clock for Handed {
     }
 }
 
-/// The published crate `phi-accrual-failure-detector` 0.1, with settings scaled to the interval. By default it reads
-/// `Instant::now()`; here the time of the sequence replaces its clock.
+/// The published crate `phi-accrual-failure-detector` 0.1, with settings scaled to the interval. By
+/// default it reads `Instant::now()`; here the time of the sequence replaces its clock.
 pub(crate) struct PublishedPhiAccrual {
     detector: FailureDetector<UnsyncState<Handed>>,
     clock: Handed,

@@ -11,8 +11,8 @@ pub(crate) const PEERS: u32 = 10_000;
 /// The level at which a peer is suspected.
 const THRESHOLD: f64 = 5.0;
 
-/// The step from one peer to the next. It is coprime to their number, so that all are visited, in an order that caches and
-/// prefetchers cannot predict.
+/// The step from one peer to the next. It is coprime to their number, so that all are visited, in
+/// an order that caches and prefetchers cannot predict.
 const STRIDE: u32 = 7_919;
 
 pub(crate) struct Watch {
@@ -44,14 +44,16 @@ impl Watch {
         self.peer = (self.peer + STRIDE) % PEERS;
         self.beats += 1;
         let round = self.beats / u64::from(PEERS) + 1;
-        // Delay each heartbeat by a pseudo-random multiple of 10 µs. The monitor's time never goes back.
+        // Delay each heartbeat by a pseudo-random multiple of 10 µs. The monitor's time never goes
+        // back.
         let jitter = INTERVAL / PEERS * (u32::wrapping_mul(self.beats as u32, 2_654_435_761) >> 23);
         let now = INTERVAL / PEERS * (self.beats as u32) + jitter;
         self.now = self.now.max(now);
         self.monitor.heartbeat(&self.peer, round, now);
     }
 
-    /// Does what a program's main loop does: a heartbeat, then everything that is due, then the time until the next deadline.
+    /// Does what a program's main loop does: a heartbeat, then everything that is due, then the
+    /// time until the next deadline.
     #[inline]
     pub(crate) fn heartbeat_and_drain(&mut self) {
         self.heartbeat();

@@ -1,11 +1,12 @@
-//! Measures what the gossip core costs, without sockets and clocks: time per heartbeat, datagram and tick. Also what a program pays to
-//! ask a running node for the time, and for the owner of a key.
+//! Measures what the gossip core costs, without sockets and clocks: time per heartbeat, datagram
+//! and tick. Also what a program pays to ask a running node for the time, and for the owner of a
+//! key.
 //!
 //!     cargo bench --bench gossip
 //!
-//! Machines differ, so compare only figures of one run. The last line compares a tick among 10,000 members with one among 100.
-//! Both should cost the same, as the node sends to the same number of neighbours. The exit status is 1 if the first costs much
-//! more.
+//! Machines differ, so compare only figures of one run. The last line compares a tick among 10,000
+//! members with one among 100. Both should cost the same, as the node sends to the same number of
+//! neighbours. The exit status is 1 if the first costs much more.
 
 mod clock;
 mod neighbourhood;
@@ -56,8 +57,8 @@ fn handle(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Measures the heartbeats of a whole interval together, so that reading the clock hardly counts. The ticks in between are not
-/// measured.
+/// Measures the heartbeats of a whole interval together, so that reading the clock hardly counts.
+/// The ticks in between are not measured.
 fn handle_many(near: &mut Neighbourhood, count: u64) -> Duration {
     let (mut handled, mut elapsed) = (0, Duration::ZERO);
     while handled < count {
@@ -80,12 +81,15 @@ fn wire(criterion: &mut Criterion) {
     let (mut buf, mut items) = ([0; DATAGRAM_MAX], Vec::new());
     group.throughput(Throughput::Bytes(bytes.len() as u64));
     group.bench_function("encode a heartbeat", |bencher| {
-        bencher.iter(|| Encoder::new(&config, &mut buf, black_box(from), to, black_box(&head)).finish());
+        bencher.iter(|| {
+            Encoder::new(&config, &mut buf, black_box(from), to, black_box(&head)).finish()
+        });
     });
     group.bench_function("decode a heartbeat", |bencher| {
         bencher.iter(|| decode(&config, black_box(&bytes), &mut items).is_ok());
     });
-    let records: Vec<Item> = (0..DATAGRAM_MAX as u16).map(|number| Item::Record(record(number))).collect();
+    let records: Vec<Item> =
+        (0..DATAGRAM_MAX as u16).map(|number| Item::Record(record(number))).collect();
     let fill = |buf: &mut [u8; DATAGRAM_MAX]| {
         let mut encoder = Encoder::new(&config, buf, from, to, &Head::Delta);
         records.iter().take_while(|record| encoder.push(record)).count();
@@ -94,7 +98,9 @@ fn wire(criterion: &mut Criterion) {
     let len = fill(&mut buf);
     let full = buf[..len].to_vec();
     group.throughput(Throughput::Bytes(len as u64));
-    group.bench_function("encode a datagram full of records", |bencher| bencher.iter(|| fill(&mut buf)));
+    group.bench_function("encode a datagram full of records", |bencher| {
+        bencher.iter(|| fill(&mut buf));
+    });
     group.bench_function("decode a datagram full of records", |bencher| {
         bencher.iter(|| decode(&config, black_box(&full), &mut items).is_ok());
     });
@@ -154,8 +160,8 @@ fn timed_tick(near: &mut Neighbourhood) -> Duration {
     elapsed
 }
 
-/// Measures both sizes in turn, so that both see the machine in the same state. Compares medians, so that interruptions do not
-/// count.
+/// Measures both sizes in turn, so that both see the machine in the same state. Compares medians,
+/// so that interruptions do not count.
 fn compare_ticks() -> ExitCode {
     let (few, many) = (SIZES[1], SIZES[3]);
     let mut sides = [few, many].map(|members| (Neighbourhood::warmed(members), Vec::new()));
@@ -169,10 +175,14 @@ fn compare_ticks() -> ExitCode {
         times[times.len() / 2]
     });
     let ratio = many_median.as_secs_f64() / few_median.as_secs_f64();
-    println!("a tick among {many} members: {many_median:?}, among {few}: {few_median:?}; ratio {ratio:.2}");
+    println!(
+        "a tick among {many} members: {many_median:?}, among {few}: {few_median:?}; ratio \
+         {ratio:.2}"
+    );
     if ratio > RATIO_MAX {
         eprintln!(
-            "error: a tick must not cost more than {RATIO_MAX} times as much among {many} members as among {few}"
+            "error: a tick must not cost more than {RATIO_MAX} times as much among {many} members \
+             as among {few}"
         );
         return ExitCode::FAILURE;
     }

@@ -38,7 +38,8 @@ impl Neighbourhood {
             let datagrams = settled.heartbeats();
             settled.handle(&datagrams);
         }
-        // Make sure that the right thing is measured: the node trusts its neighbours and sends them heartbeats.
+        // Make sure that the right thing is measured: the node trusts its neighbours and sends them
+        // heartbeats.
         let trusted = settled.node.members().filter(|m| m.opinion == Some(Opinion::Trust)).count();
         assert!(
             trusted == settled.neighbours.len() && sent >= 1_000 * trusted,
@@ -48,7 +49,8 @@ impl Neighbourhood {
     }
 
     fn new(members: u16) -> Self {
-        let config = Config::builder("bench").interval(INTERVAL).build().unwrap_or_else(|e| panic!("{e}"));
+        let config =
+            Config::builder("bench").interval(INTERVAL).build().unwrap_or_else(|e| panic!("{e}"));
         let own = record(0);
         let now = Duration::ZERO;
         let setup = Setup {
@@ -64,12 +66,23 @@ impl Neighbourhood {
         node.introduce(Now::from(now), (1..members).map(record));
         // The node has an opinion of exactly those members that it observes.
         let observed = node.members().filter(|member| member.opinion.is_some());
-        let neighbours = observed.map(|m| (m.record.addr, m.record.identity.instance_id())).collect();
+        let neighbours =
+            observed.map(|m| (m.record.addr, m.record.identity.instance_id())).collect();
         let buf = Box::new([0; DATAGRAM_MAX]);
-        Self { node, config, own: own.identity.instance_id(), neighbours, now, seq: 0, own_seq: 0, buf }
+        Self {
+            node,
+            config,
+            own: own.identity.instance_id(),
+            neighbours,
+            now,
+            seq: 0,
+            own_seq: 0,
+            buf,
+        }
     }
 
-    /// Runs the node's timers until each neighbour has had its turn, and writes what it sends. Returns the number of datagrams.
+    /// Runs the node's timers until each neighbour has had its turn, and writes what it sends.
+    /// Returns the number of datagrams.
     pub(crate) fn tick(&mut self) -> usize {
         let mut sent = 0;
         while let Some(due) = self.node.poll_timeout().filter(|_| sent < self.neighbours.len()) {
@@ -87,7 +100,10 @@ impl Neighbourhood {
         self.now += INTERVAL / 4;
         let head = Head::Heartbeat(heartbeat((self.seq, self.own_seq), self.now));
         let to = self.own.tag();
-        self.neighbours.iter().map(|&(addr, from)| (addr, encoded(&self.config, from, to, &head))).collect()
+        self.neighbours
+            .iter()
+            .map(|&(addr, from)| (addr, encoded(&self.config, from, to, &head)))
+            .collect()
     }
 
     pub(crate) fn handle(&mut self, datagrams: &[Datagram]) {

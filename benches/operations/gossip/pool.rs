@@ -33,8 +33,12 @@ pub(crate) fn place(criterion: &mut Criterion) -> Result<(), MetadataError> {
     let mut group = criterion.benchmark_group("pool/100 members");
     group.throughput(Throughput::Elements(1));
     group.bench_function("owner", |bencher| bencher.iter(|| equal.owner(key())));
-    group.bench_function("owner, 100 different weights", |bencher| bencher.iter(|| weighted.owner(key())));
-    group.bench_function("3 replicas, weighted", |bencher| bencher.iter(|| weighted.replicas(key()).nth(2)));
+    group.bench_function("owner, 100 different weights", |bencher| {
+        bencher.iter(|| weighted.owner(key()));
+    });
+    group.bench_function("3 replicas, weighted", |bencher| {
+        bencher.iter(|| weighted.replicas(key()).nth(2));
+    });
     group.bench_function("3 replicas in 3 zones, weighted", |bencher| {
         bencher.iter(|| weighted.replicas_across_zones(key()).nth(2));
     });

@@ -44,13 +44,18 @@ impl Container {
         let probe = |field: &str| -> Result<Option<Probe>> {
             let Some(get) = spec[field].get("httpGet") else { return Ok(None) };
             let port = list(&spec["ports"]).find(|port| port["name"] == get["port"]);
-            let port =
-                port.and_then(|port| port["containerPort"].as_u64()).context("a probe names no port")?;
+            let port = port
+                .and_then(|port| port["containerPort"].as_u64())
+                .context("a probe names no port")?;
             Ok(Some(Probe { port: port.try_into()?, path: text(&get["path"])? }))
         };
         Ok(Self {
             name: text(&spec["name"])?,
-            command: if spec["command"].is_null() { vec!["gossipd".to_owned()] } else { texts("command")? },
+            command: if spec["command"].is_null() {
+                vec!["gossipd".to_owned()]
+            } else {
+                texts("command")?
+            },
             args: texts("args")?,
             env: list(&spec["env"]).cloned().collect(),
             startup_probe: probe("startupProbe")?,
@@ -58,7 +63,8 @@ impl Container {
         })
     }
 
-    /// The variables, with fields and `$(NAME)` filled in. Each pod is alone on its Kubernetes node.
+    /// The variables, with fields and `$(NAME)` filled in. Each pod is alone on its Kubernetes
+    /// node.
     pub(crate) fn variables(&self, fields: &Fields<'_>) -> Result<Vec<(String, String)>> {
         let mut variables: Vec<(String, String)> = Vec::new();
         for variable in &self.env {

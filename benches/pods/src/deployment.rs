@@ -1,4 +1,5 @@
-//! The manifest in a namespace of its own, and what the Deployment controller would do with its pods.
+//! The manifest in a namespace of its own, and what the Deployment controller would do with its
+//! pods.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -36,30 +37,41 @@ pub(crate) struct Deployment {
 }
 
 impl Deployment {
-    /// Creates a namespace at the restricted Pod Security level, and follows the manifest's instructions there. Starts no pod.
+    /// Creates a namespace at the restricted Pod Security level, and follows the manifest's
+    /// instructions there. Starts no pod.
     pub(crate) fn apply(plane: &ControlPlane) -> Result<Self> {
         static NEXT: AtomicU32 = AtomicU32::new(1);
         let (namespace, dir) =
             (format!("shop-{}", NEXT.fetch_add(1, Ordering::Relaxed)), tempfile::tempdir()?);
         let kubectl = |command: &str, input: &str| {
             plane.api.kubectl(
-                &["--namespace", &namespace].into_iter().chain(command.split(' ')).collect::<Vec<_>>(),
+                &["--namespace", &namespace]
+                    .into_iter()
+                    .chain(command.split(' '))
+                    .collect::<Vec<_>>(),
                 input,
             )
         };
         let labels = json!({"pod-security.kubernetes.io/warn": "restricted"});
-        let object = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace, "labels": labels}});
+        let object = json!({
+            "apiVersion": "v1",
+            "kind": "Namespace",
+            "metadata": {"name": namespace, "labels": labels}
+        });
         kubectl("create --validate=false --filename -", &object.to_string())?;
         let ring = output(Command::new("gossipd").args(["keys", "new"]), "")?;
-        let secret =
-            kubectl("create secret generic gossip-keys --from-file ring=/dev/stdin --output name", &ring)?;
+        let secret = kubectl(
+            "create secret generic gossip-keys --from-file ring=/dev/stdin --output name",
+            &ring,
+        )?;
         kubectl("create --filename -", LEASE)?;
         let applied: Value = serde_json::from_str(&kubectl(
             "apply --warnings-as-errors --output json --filename -",
             MANIFEST,
         )?)?;
-        let deployment =
-            list(&applied["items"]).find(|item| item["kind"] == "Deployment").context("no Deployment")?;
+        let deployment = list(&applied["items"])
+            .find(|item| item["kind"] == "Deployment")
+            .context("no Deployment")?;
         let spec = &deployment["spec"]["template"]["spec"];
         let containers: Vec<&Value> =
             list(&spec["initContainers"]).chain(list(&spec["containers"])).collect();
@@ -68,12 +80,19 @@ impl Deployment {
         for mount in containers.iter().flat_map(|container| list(&container["volumeMounts"])) {
             // `/var/run` is a link to `/run`.
             let path = text(&mount["mountPath"])?;
-            let folder = volumes.join(Path::new(path.trim_start_matches("/var")).strip_prefix("/run")?);
+            let folder =
+                volumes.join(Path::new(path.trim_start_matches("/var")).strip_prefix("/run")?);
             fs::create_dir_all(&folder)?;
-            let volume =
-                list(&spec["volumes"]).find(|volume| volume["name"] == mount["name"]).context("no volume")?;
+            let volume = list(&spec["volumes"])
+                .find(|volume| volume["name"] == mount["name"])
+                .context("no volume")?;
             if volume.get("projected").is_some() {
-                plane.api.mount_account(&namespace, &text(&spec["serviceAccountName"])?, &[], &folder)?;
+                plane.api.mount_account(
+                    &namespace,
+                    &text(&spec["serviceAccountName"])?,
+                    &[],
+                    &folder,
+                )?;
             }
             if let Some(source) = volume.get("secret") {
                 ensure!(
@@ -98,7 +117,15 @@ impl Deployment {
             ),
         };
         let gate = Gate::listen(&dir.path().join("gate"))?;
-        Ok(Self { pods: Vec::new(), template, zones: vec!["a", "b", "c"], namespace, gate, started: 0, dir })
+        Ok(Self {
+            pods: Vec::new(),
+            template,
+            zones: vec!["a", "b", "c"],
+            namespace,
+            gate,
+            started: 0,
+            dir,
+        })
     }
 
     /// Makes the writer the program that new pods run under the lease.
@@ -115,9 +142,11 @@ impl Deployment {
         self.template.containers[0].args.extend([option, value].map(str::to_owned));
     }
 
-    /// Starts a pod with a new name and address in the zone with the fewest pods, not counting the first `leaving` ones.
+    /// Starts a pod with a new name and address in the zone with the fewest pods, not counting the
+    /// first `leaving` ones.
     fn add_pod(&mut self, leaving: usize) -> Result<()> {
-        let population = |zone: &&str| self.pods[leaving..].iter().filter(|pod| pod.zone == *zone).count();
+        let population =
+            |zone: &&str| self.pods[leaving..].iter().filter(|pod| pod.zone == *zone).count();
         let zone = self.zones.iter().copied().min_by_key(population).context("no zone")?;
         self.started += 1;
         // As in Kubernetes, the order of the names says nothing about the pods' age.
@@ -137,7 +166,8 @@ impl Deployment {
         self.pods.drain(..).try_for_each(Pod::wait_until_stopped)
     }
 
-    /// Replaces all pods, with a surge of one. As in Kubernetes, the next pod starts while the previous one is still stopping.
+    /// Replaces all pods, with a surge of one. As in Kubernetes, the next pod starts while the
+    /// previous one is still stopping.
     pub(crate) fn roll(&mut self) -> Result<()> {
         let old = self.pods.len();
         for index in 0..old {
@@ -148,7 +178,8 @@ impl Deployment {
         self.pods.drain(..old).try_for_each(Pod::wait_until_stopped)
     }
 
-    /// Silences the hosts of the chosen pods, and takes the pods out of the Deployment. Their processes run until they are dropped.
+    /// Silences the hosts of the chosen pods, and takes the pods out of the Deployment. Their
+    /// processes run until they are dropped.
     pub(crate) fn cut_off(&mut self, chosen: impl Fn(&Pod) -> bool) -> Result<Vec<Pod>> {
         let pods: Vec<Pod> = self.pods.extract_if(.., |pod| chosen(pod)).collect();
         pods.iter().try_for_each(|pod| pod.host.silence())?;
@@ -172,7 +203,8 @@ impl Deployment {
         self.gate.check().and(holder).with_context(|| self.logs())
     }
 
-    /// Waits until all pods agree on healthy voters, as many as the pods allow, and returns their names.
+    /// Waits until all pods agree on healthy voters, as many as the pods allow, and returns their
+    /// names.
     pub(crate) fn voters(&self) -> Result<Vec<String>> {
         let wanted = match self.pods.len() {
             ..3 => 1,
@@ -197,14 +229,17 @@ impl Deployment {
             ensure!(all.len() == 1, "the pods see {all:?}");
             Ok(all.remove(0))
         };
-        wait_until(&format!("{wanted} voters are healthy"), TIMEOUT, agreed).with_context(|| self.logs())
+        wait_until(&format!("{wanted} voters are healthy"), TIMEOUT, agreed)
+            .with_context(|| self.logs())
     }
 
     /// The last lines that the pods have printed, for an error message.
     pub(crate) fn logs(&self) -> String {
         let mut logs = String::new();
-        for (pod, container) in
-            self.pods.iter().flat_map(|pod| self.template.containers.iter().map(move |of| (pod, of)))
+        for (pod, container) in self
+            .pods
+            .iter()
+            .flat_map(|pod| self.template.containers.iter().map(move |of| (pod, of)))
         {
             let log = pod.log(&container.name);
             let lines: Vec<_> = log.lines().collect();

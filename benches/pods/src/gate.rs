@@ -1,7 +1,8 @@
 //! A resource behind a fencing gate, and the program that writes to it under a lease.
 //!
-//! Writers reach it through a Unix socket, so a pod that is cut off from the network can still write. A holder that outlives its
-//! lease, or a token that goes back, therefore shows as a refused write.
+//! Writers reach it through a Unix socket, so a pod that is cut off from the network can still
+//! write. A holder that outlives its lease, or a token that goes back, therefore shows as a refused
+//! write.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::net::{UnixListener, UnixStream};
@@ -61,7 +62,9 @@ impl Gate {
             let (mut state, now) = (self.state(), Instant::now());
             let (pod, token) = match line.split_whitespace().collect::<Vec<_>>()[..] {
                 [pod] => (pod, None),
-                [pod, genesis, token] => (pod, Some((u64::from_str_radix(genesis, 16)?, token.parse()?))),
+                [pod, genesis, token] => {
+                    (pod, Some((u64::from_str_radix(genesis, 16)?, token.parse()?)))
+                }
                 _ => bail!("{line:?} is no write"),
             };
             if let Some((genesis, token)) = token {
@@ -124,7 +127,8 @@ pub(crate) fn write(gate: &Path) -> Result<()> {
         .map(|name| env::var(name).unwrap_or_default())
         .join(" ")
         + "\n";
-    // Unlike `gossipd lease hold`, the other systems leave their command running when they are killed.
+    // Unlike `gossipd lease hold`, the other systems leave their command running when they are
+    // killed.
     if env::var_os("GOSSIP_TOKEN").is_none() {
         fleet::die_with_parent()?;
     }

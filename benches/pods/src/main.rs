@@ -1,7 +1,9 @@
-//! Runs the pods of `gossipd/deploy/kubernetes.yaml` in network namespaces, against a real API server and etcd.
+//! Runs the pods of `gossipd/deploy/kubernetes.yaml` in network namespaces, against a real API
+//! server and etcd.
 //!
-//! This program stands in for the Deployment controller, the scheduler and the kubelet. Containers are plain processes, with the
-//! command, variables and volumes that the API server returns for the manifest.
+//! This program stands in for the Deployment controller, the scheduler and the kubelet. Containers
+//! are plain processes, with the command, variables and volumes that the API server returns for the
+//! manifest.
 
 #[cfg(target_os = "linux")]
 mod cli;

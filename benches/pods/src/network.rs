@@ -8,7 +8,8 @@ use anyhow::Result;
 use servers::output;
 
 /// The addresses of the control planes.
-pub(crate) const SERVERS: [Ipv4Addr; 2] = [Ipv4Addr::new(10, 77, 0, 1), Ipv4Addr::new(10, 77, 0, 2)];
+pub(crate) const SERVERS: [Ipv4Addr; 2] =
+    [Ipv4Addr::new(10, 77, 0, 1), Ipv4Addr::new(10, 77, 0, 2)];
 
 fn ip(commands: &str) -> Result<()> {
     output(Command::new("ip").args(["-batch", "-"]), commands).map(drop)
@@ -19,7 +20,8 @@ pub(crate) fn create_bridge() -> Result<()> {
     // `ip netns` keeps its files there.
     output(Command::new("mount").args(["-n", "-t", "tmpfs", "tmpfs", "/run"]), "")?;
     let [first, second] = SERVERS;
-    // Without an address of its own, a bridge takes that of a port, and changes it when the port goes.
+    // Without an address of its own, a bridge takes that of a port, and changes it when the port
+    // goes.
     let commands = format!(
         "link set lo up
          link add name br0 address 02:00:00:00:00:01 type bridge
@@ -58,7 +60,9 @@ impl Host {
              link set eth0 up\n"
         );
         output(
-            Command::new("nsenter").arg(format!("--net=/run/netns/{name}")).args(["ip", "-batch", "-"]),
+            Command::new("nsenter")
+                .arg(format!("--net=/run/netns/{name}"))
+                .args(["ip", "-batch", "-"]),
             &inside,
         )?;
         Ok(Self { name, ip: addr })

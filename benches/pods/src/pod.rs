@@ -61,7 +61,10 @@ struct Launch {
 impl Pod {
     pub(crate) fn start(name: String, zone: &'static str, template: &Template) -> Result<Self> {
         let (host, dir) = (Host::new()?, tempfile::tempdir()?);
-        output(Command::new("cp").arg("-a").arg(&template.volumes).arg(dir.path().join("run")), "")?;
+        output(
+            Command::new("cp").arg("-a").arg(&template.volumes).arg(dir.path().join("run")),
+            "",
+        )?;
         let fields = Fields { name: &name, ip: host.ip.to_string(), zone };
         let launch = |container: &Container| {
             let mut variables = template.variables.clone();
@@ -76,12 +79,22 @@ impl Pod {
         let kubelet = thread::spawn(move || supervise(&launches, ip, &stopped, grace));
         let readiness_probes =
             template.containers.iter().filter_map(|of| of.readiness_probe.clone()).collect();
-        Ok(Self { name, zone, readiness_probes, stop: Some(stop), kubelet: Some(kubelet), host, dir })
+        Ok(Self {
+            name,
+            zone,
+            readiness_probes,
+            stop: Some(stop),
+            kubelet: Some(kubelet),
+            host,
+            dir,
+        })
     }
 
     pub(crate) fn wait_until_ready(&self) -> Result<()> {
-        let probes = || self.readiness_probes.iter().try_for_each(|request| probe(self.host.ip, request));
-        wait_until(&format!("{} is ready", self.name), TIMEOUT, probes).with_context(|| self.log("gossipd"))
+        let probes =
+            || self.readiness_probes.iter().try_for_each(|request| probe(self.host.ip, request));
+        wait_until(&format!("{} is ready", self.name), TIMEOUT, probes)
+            .with_context(|| self.log("gossipd"))
     }
 
     /// The answer of the pod's agent to a `GET`.
@@ -104,8 +117,12 @@ impl Pod {
 
     /// Fails if a container outlives the termination grace period.
     pub(crate) fn wait_until_stopped(mut self) -> Result<()> {
-        let ended =
-            self.kubelet.take().context("stopped twice")?.join().map_err(|_| anyhow!("a thread panicked"))?;
+        let ended = self
+            .kubelet
+            .take()
+            .context("stopped twice")?
+            .join()
+            .map_err(|_| anyhow!("a thread panicked"))?;
         ended.with_context(|| format!("{}:\n{}", self.name, self.log("gossipd")))
     }
 }
@@ -119,8 +136,10 @@ impl Drop for Pod {
 
 impl Launch {
     fn start(&self) -> Result<Process> {
-        let log =
-            File::options().create(true).append(true).open(log_file(&self.dir, &self.container.name))?;
+        let log = File::options()
+            .create(true)
+            .append(true)
+            .open(log_file(&self.dir, &self.container.name))?;
         let mut command = Command::new("nsenter");
         command.args([&self.nsenter_option, "unshare", "--mount", "sh", "-c"]);
         command.arg(r#"mount -n --bind "$0" /run && exec "$@" >&2"#).arg(self.dir.join("run"));
@@ -134,7 +153,12 @@ impl Launch {
     }
 }
 
-fn supervise(launches: &[Launch], ip: Ipv4Addr, stop: &Receiver<()>, grace: Duration) -> Result<()> {
+fn supervise(
+    launches: &[Launch],
+    ip: Ipv4Addr,
+    stop: &Receiver<()>,
+    grace: Duration,
+) -> Result<()> {
     let mut processes = Vec::new();
     for launch in launches {
         processes.push(launch.start()?);

@@ -14,7 +14,8 @@ pub(crate) fn run(replicas: usize) -> Result<()> {
     let mut plane = ControlPlane::start(SERVERS[0])?;
     let mut deployment = Deployment::apply(&plane)?;
     println!(
-        "The API server has accepted the Secret and the manifest, at the restricted Pod Security level."
+        "The API server has accepted the Secret and the manifest, at the restricted Pod Security \
+         level."
     );
 
     println!("\n{replicas} pods start, exactly as the manifest has them.");
@@ -44,9 +45,15 @@ pub(crate) fn run(replicas: usize) -> Result<()> {
     ensure!(deployment.holder()? == holder, "the lease has ended:{}", deployment.logs());
     println!("  it was away for {:.1?}, and {} has kept the lease", start.elapsed(), holder.pod);
 
-    let zone = deployment.pods.iter().find(|pod| pod.name == holder.pod).context("the holder is gone")?.zone;
+    let zone = deployment
+        .pods
+        .iter()
+        .find(|pod| pod.name == holder.pod)
+        .context("the holder is gone")?
+        .zone;
     println!(
-        "\nZone {zone}, which has the holder, loses its network. Its pods still run, and can reach the gate."
+        "\nZone {zone}, which has the holder, loses its network. Its pods still run, and can \
+         reach the gate."
     );
     let start = Instant::now();
     let lost = deployment.cut_off(|pod| pod.zone == zone)?;

@@ -1,8 +1,9 @@
 //! A second, readable implementation of this project's estimator, whose parts can be switched off.
 //!
-//! It has two purposes. With all parts enabled, it must agree with the optimised `phi_detector::PhiDetector`, and a test compares
-//! the two. With one part changed, the same evaluation shows that part's effect. This includes parts that are *not* in the
-//! detector because they brought no gain.
+//! It has two purposes. With all parts enabled, it must agree with the optimised
+//! `phi_detector::PhiDetector`, and a test compares the two. With one part changed, the same
+//! evaluation shows that part's effect. This includes parts that are *not* in the detector because
+//! they brought no gain.
 //!
 //! Everything is `f64`, and the curve is recomputed and the tables decay at every heartbeat.
 
@@ -11,7 +12,8 @@ use std::cell::OnceCell;
 use crate::accuracy::detector::{Detector, Heartbeat, Link, Spec};
 use crate::accuracy::ours;
 
-/// Lower edges of all bins but the first, in intervals: half octaves from 1/64 to 8, octaves to 512.
+/// Lower edges of all bins but the first, in intervals: half octaves from 1/64 to 8, octaves
+/// to 512.
 const EDGES: usize = 25;
 const BINS: usize = EDGES + 1;
 const FIRST_OCTAVE: usize = 18;
@@ -24,8 +26,8 @@ const KNOTS: usize = 12;
 const KNOT_UP_MAX: f64 = 1.5;
 const KNOT_DOWN_MAX: f64 = 0.5;
 const KNOT_GAP_MIN: f64 = 0.1;
-/// With `truncated`, lateness beyond this many intervals is not learnt, as in systems that discard samples that look like
-/// failures.
+/// With `truncated`, lateness beyond this many intervals is not learnt, as in systems that discard
+/// samples that look like failures.
 const TRUNCATED_AT: f64 = 10.0;
 /// Heartbeats over which the mean delay of the slow location is taken.
 const SLOW_LOCATION: f64 = 1_000.0;
@@ -61,7 +63,13 @@ const WHOLE: Parts = Parts {
 
 macro_rules! ablation {
     ($name:literal, $label:literal, $source:literal, $($part:ident: $value:expr),*) => {
-        ours::spec($name, $label, $source, |link, _| Box::new(Model::new(link, Parts { $($part: $value,)* ..WHOLE })))
+        ours::spec(
+            $name,
+            $label,
+            $source,
+            |link,
+            _| Box::new(Model::new(link, Parts { $($part: $value,)* ..WHOLE }))
+        )
     };
 }
 
@@ -70,12 +78,24 @@ pub const SPECS: [Spec; 9] = [
     ablation!("model", "model, whole", "the estimator of phi-detector in f64",),
     ablation!("no-correction", "without correction", "knots at rest", correction: false),
     ablation!("no-fast", "without the fast table", "memory 100,000 only", fast_memory: None),
-    ablation!("no-slow", "without the slow table", "memory 2,000 only", fast_memory: None, slow_memory: 2_000.0),
+    ablation!(
+        "no-slow",
+        "without the slow table",
+        "memory 2,000 only",
+        fast_memory: None,
+        slow_memory: 2_000.0
+    ),
     ablation!("no-tail", "without a fitted tail", "index fixed at 1", index: (1.0, 1.0)),
     ablation!("even-climb", "with an even climb", "φ in proportion within a bin", even_climb: true),
-    ablation!("truncated", "with truncation", "later than 10 intervals is left out", truncated: true),
-    ablation!("slow-location", "with a slow location", "mean delay of 1,000 (NFD-E)", slow_location: true),
-    ablation!("loss-mixture", "with a loss mixture", "two-state chain of losses", loss_mixture: true),
+    ablation!(
+        "truncated", "with truncation", "later than 10 intervals is left out", truncated: true
+    ),
+    ablation!(
+        "slow-location", "with a slow location", "mean delay of 1,000 (NFD-E)", slow_location: true
+    ),
+    ablation!(
+        "loss-mixture", "with a loss mixture", "two-state chain of losses", loss_mixture: true
+    ),
 ];
 
 #[derive(Debug, Clone)]
@@ -218,7 +238,8 @@ impl Model {
         }
         let lost = heartbeat.seq - before.seq - 1;
         self.losses.record(lost);
-        let sample = if self.parts.loss_mixture { (lateness - lost as f64).max(0.0) } else { lateness };
+        let sample =
+            if self.parts.loss_mixture { (lateness - lost as f64).max(0.0) } else { lateness };
         if !(self.parts.truncated && sample > TRUNCATED_AT) {
             let (bin, _) = place(sample);
             self.fast.add(bin);
@@ -277,11 +298,12 @@ impl Model {
         edge(EDGES) * octaves.floor().exp2() * (1.0 + octaves.fract())
     }
 
-    /// Like `lateness_of`, for the loss mixture, which has no closed form: read off a grid of a few dozen points, computed once
-    /// per heartbeat, with straight lines between them.
+    /// Like `lateness_of`, for the loss mixture, which has no closed form: read off a grid of a few
+    /// dozen points, computed once per heartbeat, with straight lines between them.
     fn lateness_on_grid(&self, phi: f64) -> f64 {
         let grid = self.grid.get_or_init(|| {
-            let lateness = |point: usize| if point == 0 { 0.0 } else { (point as f64 / 4.0 - 6.25).exp2() };
+            let lateness =
+                |point: usize| if point == 0 { 0.0 } else { (point as f64 / 4.0 - 6.25).exp2() };
             std::array::from_fn(|point| (lateness(point), self.uncorrected(lateness(point))))
         });
         let above = grid.partition_point(|&(_, at)| at < phi);
@@ -302,7 +324,8 @@ impl Model {
             return;
         }
         let offset_ns = received_ns - heartbeat.seq as f64 * self.interval_ns;
-        let mean_ns = self.offset_ns.map_or(offset_ns, |mean| mean + (offset_ns - mean) / SLOW_LOCATION);
+        let mean_ns =
+            self.offset_ns.map_or(offset_ns, |mean| mean + (offset_ns - mean) / SLOW_LOCATION);
         self.offset_ns = Some(mean_ns);
         self.expected_ns = mean_ns + (heartbeat.seq + 1) as f64 * self.interval_ns;
     }
@@ -319,8 +342,11 @@ impl Detector for Model {
 
     fn deadline(&self, phi: f64) -> f64 {
         let phi = self.uncorrected_of(phi);
-        let lateness =
-            if self.parts.loss_mixture { self.lateness_on_grid(phi) } else { self.lateness_of(phi) };
+        let lateness = if self.parts.loss_mixture {
+            self.lateness_on_grid(phi)
+        } else {
+            self.lateness_of(phi)
+        };
         self.expected_ns + lateness * self.interval_ns
     }
 
@@ -367,7 +393,9 @@ mod tests {
         let mut seq = 0;
         (0..n).map(move |_| {
             let mut uniform = || {
-                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                state = state
+                    .wrapping_mul(6_364_136_223_846_793_005)
+                    .wrapping_add(1_442_695_040_888_963_407);
                 (state >> 11) as f64 / (1_u64 << 53) as f64
             };
             let lost = if uniform() < 0.01 { 1 + (uniform() * 3.0) as u64 } else { 0 };
@@ -380,7 +408,8 @@ mod tests {
     #[test]
     fn the_complete_model_agrees_with_the_optimised_detector() {
         let mut model = Model::new(&LINK, WHOLE);
-        let mut fast = ours::Accrual(PhiDetector::new(Config::new(Duration::from_secs(1))).unwrap());
+        let mut fast =
+            ours::Accrual(PhiDetector::new(Config::new(Duration::from_secs(1))).unwrap());
         let mut furthest = 0.0_f64;
         for (i, heartbeat) in arrivals(30_000).enumerate() {
             model.arrive(&heartbeat);
@@ -412,9 +441,17 @@ mod tests {
                 }
                 let tolerance = if on_grid { 0.3 } else { 1e-4 };
                 let score = detector.score(deadline + 1e4);
-                assert!(score >= phi - tolerance, "{}: {score} at the deadline of {phi}", spec.name);
+                assert!(
+                    score >= phi - tolerance,
+                    "{}: {score} at the deadline of {phi}",
+                    spec.name
+                );
                 let before = detector.score(deadline - 1e6);
-                assert!(before <= phi + tolerance, "{}: {before} before the deadline of {phi}", spec.name);
+                assert!(
+                    before <= phi + tolerance,
+                    "{}: {before} before the deadline of {phi}",
+                    spec.name
+                );
             }
         }
     }
@@ -425,7 +462,8 @@ mod tests {
             let mut detector = (spec.build)(&LINK, 0.0);
             let last = arrivals(3_000).inspect(|heartbeat| detector.arrive(heartbeat)).last();
             let last_ns = last.map_or(0.0, |heartbeat| heartbeat.received_ns as f64);
-            [1.013, 1.2, 2.1, 5.3, 30.0, 3e3].map(|silence| detector.score(last_ns + silence * 1e9).to_bits())
+            [1.013, 1.2, 2.1, 5.3, 30.0, 3e3]
+                .map(|silence| detector.score(last_ns + silence * 1e9).to_bits())
         };
         let whole = final_scores(&SPECS[0]);
         for spec in &SPECS[1..] {

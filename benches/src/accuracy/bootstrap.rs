@@ -1,8 +1,8 @@
 //! Confidence intervals for rates of events that come in clusters.
 //!
-//! The trace is cut into blocks of equal duration, and whole blocks are drawn with replacement (Carlstein 1986; see
-//! Lahiri, *Resampling Methods for Dependent Data*, 2003, section 2.5), so that a cluster within a block counts as one
-//! piece of evidence and not as many.
+//! The trace is cut into blocks of equal duration, and whole blocks are drawn with replacement
+//! (Carlstein 1986; see Lahiri, *Resampling Methods for Dependent Data*, 2003, section 2.5), so
+//! that a cluster within a block counts as one piece of evidence and not as many.
 
 use std::borrow::Cow;
 
@@ -26,7 +26,8 @@ pub struct Interval {
     pub high: f64,
 }
 
-/// The draws of all resamples. Rates with equally many blocks share them, as they would draw the same anyway.
+/// The draws of all resamples. Rates with equally many blocks share them, as they would draw the
+/// same anyway.
 #[derive(Debug, Clone)]
 pub struct Draws {
     seed: u64,
@@ -37,7 +38,10 @@ pub struct Draws {
 impl Draws {
     /// Draws blocks for the usual traces. The seed determines the draw.
     pub fn new(seed: u64) -> Self {
-        Self { seed, usual: [BLOCKS_PER_HALF, 2 * BLOCKS_PER_HALF].map(|blocks| draw(blocks, seed)) }
+        Self {
+            seed,
+            usual: [BLOCKS_PER_HALF, 2 * BLOCKS_PER_HALF].map(|blocks| draw(blocks, seed)),
+        }
     }
 
     /// The confidence interval of events per trial, from the counts of each block.
@@ -118,7 +122,8 @@ mod tests {
 
     #[test]
     fn spread_is_that_of_the_binomial_when_blocks_are_independent() {
-        // 64 blocks of 100 trials with 5 ± 2 events each: standard error of the rate ≈ 2/sqrt(64)/100.
+        // 64 blocks of 100 trials with 5 ± 2 events each: standard error of the rate ≈
+        // 2/sqrt(64)/100.
         let events: Vec<u32> = (0..64).map(|i| if i % 2 == 0 { 3 } else { 7 }).collect();
         let interval = Draws::new(3).rate(&events, &[100; 64]);
         let error = (interval.high - interval.low) / 2.0 / 1.96;

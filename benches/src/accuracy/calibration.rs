@@ -1,4 +1,5 @@
-//! Checks the calibration of φ: how often φ exceeded k when a heartbeat arrived, compared with the predicted 10^-k.
+//! Checks the calibration of φ: how often φ exceeded k when a heartbeat arrived, compared with the
+//! predicted 10^-k.
 
 use crate::accuracy::bootstrap::{Draws, Interval};
 use crate::accuracy::replay::{BLOCKS_PER_HALF, Replay};
@@ -47,14 +48,16 @@ pub fn levels(gaps: u64, phi_max: f64) -> impl Iterator<Item = f64> {
 }
 
 impl Counts {
-    /// Counts from the [scores](crate::accuracy::sweep::scores) at each judged arrival. `levels_max` is the number of levels to count,
-    /// enough for the pooled traces too.
+    /// Counts from the [scores](crate::accuracy::sweep::scores) at each judged arrival.
+    /// `levels_max` is the number of levels to count, enough for the pooled traces too.
     pub fn of(replay: &Replay, scores: &[f64], levels_max: usize) -> Self {
         let mut exceeded_per_block = vec![vec![0; 2 * BLOCKS_PER_HALF]; levels_max];
         for (gap, score) in replay.gaps().zip(scores) {
             let block = replay.block(gap);
             let levels = (1..).map(|i| f64::from(i) * STEP);
-            for (counts, _) in exceeded_per_block.iter_mut().zip(levels).take_while(|(_, phi)| score > phi) {
+            for (counts, _) in
+                exceeded_per_block.iter_mut().zip(levels).take_while(|(_, phi)| score > phi)
+            {
                 counts[block] += 1;
             }
         }
@@ -95,8 +98,9 @@ mod tests {
     use crate::accuracy::trace::{Nature, Row, Trace};
 
     fn replay(gaps: u64) -> Replay {
-        let rows =
-            (0..=gaps).map(|seq| Row { seq, sent_ns: seq * 10, received_ns: Some(seq * 10) }).collect();
+        let rows = (0..=gaps)
+            .map(|seq| Row { seq, sent_ns: seq * 10, received_ns: Some(seq * 10) })
+            .collect();
         let trace = Trace { name: "even".into(), nature: Nature::Recorded, rows, nominal_ns: None };
         Replay::with_warm_up(&trace, 1, 2, 0, 1).unwrap()
     }

@@ -1,6 +1,7 @@
 //! The interface that all compared failure detectors implement, and their entries in the registry.
 //!
-//! Times are nanoseconds on the receiver's clock as `f64`, which is exact up to 2^53 ns. Traces end before that.
+//! Times are nanoseconds on the receiver's clock as `f64`, which is exact up to 2^53 ns. Traces end
+//! before that.
 
 /// A heartbeat as a detector sees it when it arrives.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -22,18 +23,20 @@ pub struct Link {
 
 /// A failure detector under replay. The knob is not part of it, so one replay serves all settings.
 pub trait Detector {
-    /// Learns from a heartbeat. Stale ones, not above the last sequence number, are never passed in.
+    /// Learns from a heartbeat. Stale ones, not above the last sequence number, are never passed
+    /// in.
     fn arrive(&mut self, heartbeat: &Heartbeat);
 
     /// The instant from which the peer is suspected unless another heartbeat comes first.
     ///
-    /// `level` is the knob's value converted by [`Knob::level`]. The deadline may lie before the last arrival (the peer is
-    /// suspected at once) and may be infinite (never).
+    /// `level` is the knob's value converted by [`Knob::level`]. The deadline may lie before the
+    /// last arrival (the peer is suspected at once) and may be infinite (never).
     fn deadline(&self, level: f64) -> f64;
 
     /// The level of suspicion at `now_ns`, in the knob's own unit.
     ///
-    /// It does not fall between two heartbeats, and it exceeds a knob's value exactly when that value's deadline has passed.
+    /// It does not fall between two heartbeats, and it exceeds a knob's value exactly when that
+    /// value's deadline has passed.
     fn score(&self, now_ns: f64) -> f64;
 }
 
@@ -48,8 +51,8 @@ pub struct Knob {
     pub max: f64,
     /// The authors' default, or a common value if they give none.
     pub default: f64,
-    /// Converts the knob's value into a level. This is the part of the computation that depends on the knob alone, done once
-    /// instead of at every heartbeat.
+    /// Converts the knob's value into a level. This is the part of the computation that depends on
+    /// the knob alone, done once instead of at every heartbeat.
     pub level: fn(f64) -> f64,
 }
 
@@ -87,7 +90,8 @@ pub struct Spec {
     pub knob: Knob,
     /// Whether the knob claims to be a probability.
     pub claim: Claim,
-    /// Whether the knob influences what the detector learns. If so, each setting needs a replay of its own.
+    /// Whether the knob influences what the detector learns. If so, each setting needs a replay of
+    /// its own.
     pub feedback: bool,
     /// Whether this is one of this project's own detectors.
     pub ours: bool,

@@ -1,11 +1,13 @@
 //! Compares how accurate failure detectors are.
 //!
-//! The input is recorded or [synthetic] heartbeat [traces](trace). Each trace is [replayed](replay) to every detector of the
-//! [registry], whose knob is [swept](sweep) and [tuned](tune). This yields [quality of service](qos) with
-//! [block-bootstrap](bootstrap) intervals, and a check of [calibration]. A [study] puts it all together, and the [report] writes it
-//! as CSV, SVG and Markdown.
+//! The input is recorded or [synthetic] heartbeat [traces](trace). Each trace is [replayed](replay)
+//! to every detector of the [registry], whose knob is [swept](sweep) and [tuned](tune). This yields
+//! [quality of service](qos) with [block-bootstrap](bootstrap) intervals, and a check of
+//! [calibration]. A [study] puts it all together, and the [report] writes it as CSV, SVG and
+//! Markdown.
 //!
-//! Nothing here reads a clock or a random source: two runs with the same traces and the same seed write the same figures.
+//! Nothing here reads a clock or a random source: two runs with the same traces and the same seed
+//! write the same figures.
 
 pub mod ablation;
 pub mod asking;

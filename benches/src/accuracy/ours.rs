@@ -1,6 +1,7 @@
 //! This project's own detectors, used only through the public trait [`AccrualDetector`].
 //!
-//! To add a detector or an ablation, pass its constructor to [`spec`] in the [registry](crate::accuracy::registry).
+//! To add a detector or an ablation, pass its constructor to [`spec`] in the
+//! [registry](crate::accuracy::registry).
 
 use std::time::Duration;
 
@@ -8,8 +9,8 @@ use phi_detector::AccrualDetector;
 
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
-/// A registry entry for one of our detectors. The knob is φ. Charts emphasise the detector named `ours`, and the report's advice
-/// is for it.
+/// A registry entry for one of our detectors. The knob is φ. Charts emphasise the detector named
+/// `ours`, and the report's advice is for it.
 pub const fn spec(
     name: &'static str,
     label: &'static str,

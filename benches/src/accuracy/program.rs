@@ -24,20 +24,24 @@ const QUICK_ROWS: usize = 20_000;
 const FULL: (usize, usize) = (48, 5_000);
 const QUICK: (usize, usize) = (24, 2_000);
 
-/// Replays heartbeat traces to failure detectors, and reports how often each is wrong and how soon it notices a crash
+/// Replays heartbeat traces to failure detectors, and reports how often each is wrong and how soon
+/// it notices a crash
 ///
-/// Without --traces or --trace, uses nine recorded traces that are built in. Adds synthetic ones unless --trace is given.
+/// Without --traces or --trace, uses nine recorded traces that are built in. Adds synthetic ones
+/// unless --trace is given.
 ///
 /// Writes summary.md, four charts (SVG) and every figure (CSV) into --out.
 #[derive(Debug, Parser)]
 #[command(name = "accuracy", version)]
 pub struct Arguments {
-    /// Use every *.csv and *.csv.gz file in DIR instead of the traces that are built in; may be repeated
+    /// Use every *.csv and *.csv.gz file in DIR instead of the traces that are built in; may be
+    /// repeated
     #[arg(long, value_name = "DIR")]
     traces: Vec<PathBuf>,
 
-    /// Use this recording; may be repeated. It is a log of `ping -D`, a ping as `tcpdump -tt` prints it, or a table like those of
-    /// the `record` example, with columns for sequence number, send time and arrival time, and any separator. May be gzipped
+    /// Use this recording; may be repeated. It is a log of `ping -D`, a ping as `tcpdump -tt`
+    /// prints it, or a table like those of the `record` example, with columns for sequence number,
+    /// send time and arrival time, and any separator. May be gzipped
     #[arg(long, value_name = "FILE")]
     trace: Vec<PathBuf>,
 
@@ -49,7 +53,8 @@ pub struct Arguments {
     #[arg(long, value_name = "UNIT")]
     unit: Option<Unit>,
 
-    /// Run only these detectors, by name, separated by commas. An unknown name prints the list [default: all]
+    /// Run only these detectors, by name, separated by commas. An unknown name prints the list
+    /// [default: all]
     #[arg(long, value_name = "LIST", value_delimiter = ',')]
     detectors: Vec<String>,
 
@@ -57,23 +62,28 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR", default_value = "accuracy-report")]
     out: PathBuf,
 
-    /// The rate of false suspicions that you accept, per heartbeat, from 1e-9 to 0.5. The report recommends a threshold for it
+    /// The rate of false suspicions that you accept, per heartbeat, from 1e-9 to 0.5. The report
+    /// recommends a threshold for it
     #[arg(long, value_name = "RATE", default_value = "1e-3", value_parser = budget)]
     budget: f64,
 
-    /// Seed for all random draws: scenarios, crash moments, confidence intervals. The same seed gives the same report
+    /// Seed for all random draws: scenarios, crash moments, confidence intervals. The same seed
+    /// gives the same report
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
 
-    /// Finish faster with less precision: use only the first 20,000 heartbeats of each trace, and fewer settings
+    /// Finish faster with less precision: use only the first 20,000 heartbeats of each trace, and
+    /// fewer settings
     #[arg(long)]
     quick: bool,
 
-    /// Also run variants of this project's detector with one part changed, to show the effect of each part
+    /// Also run variants of this project's detector with one part changed, to show the effect of
+    /// each part
     #[arg(long)]
     ablations: bool,
 
-    /// Instead, compare monitoring strategies: fewer heartbeats, and a probe when one is late. Writes asking.md
+    /// Instead, compare monitoring strategies: fewer heartbeats, and a probe when one is late.
+    /// Writes asking.md
     #[arg(long, conflicts_with_all = ["ablations", "budget"])]
     asking: bool,
 }
@@ -93,7 +103,8 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
         .iter()
         .map(|trace| Replay::new(trace, crashes, arguments.seed))
         .collect::<Result<Vec<_>, _>>()?;
-    let effort = Effort { budget: arguments.budget, grid_points, draws: Draws::new(arguments.seed) };
+    let effort =
+        Effort { budget: arguments.budget, grid_points, draws: Draws::new(arguments.seed) };
     let bar = progress_bar(Study::steps(specs.len(), replays.len()));
     let study = Study::run(&specs, replays, effort, &|| bar.inc(1));
     bar.finish_and_clear();
@@ -105,14 +116,16 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
     };
     let files = report::write(&study, &context, &arguments.out)?;
     let summary = arguments.out.join("summary.md");
-    let text = std::fs::read_to_string(&summary).with_context(|| format!("{}", summary.display()))?;
+    let text =
+        std::fs::read_to_string(&summary).with_context(|| format!("{}", summary.display()))?;
     // Print only the headline and the advice. The rest is in the file.
     let end = text.find("\n## Calibration").unwrap_or(text.len());
     println!("{}\nWritten to {}: {}", &text[..end], arguments.out.display(), files.join(", "));
     Ok(())
 }
 
-/// Compares monitoring strategies at equal traffic and mistake rates, and writes and prints the tables.
+/// Compares monitoring strategies at equal traffic and mistake rates, and writes and prints the
+/// tables.
 fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyhow::Result<()> {
     let mut traces = traces(arguments)?;
     let all = traces.len();
@@ -120,7 +133,9 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
     let short = all - traces.len();
     let own = traces.len();
     if arguments.trace.is_empty() {
-        traces.extend([0.001, 0.01, 0.05].map(|loss| asking::local(loss, synthetic::ROWS, arguments.seed)));
+        traces.extend(
+            [0.001, 0.01, 0.05].map(|loss| asking::local(loss, synthetic::ROWS, arguments.seed)),
+        );
     }
     if traces.is_empty() {
         bail!("--asking needs recordings of at least {} heartbeats", asking::ROWS_MIN);
@@ -133,19 +148,23 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
         ("Synthetic scenarios", of(trace::Nature::Synthetic)),
     ];
     let mut text = format!(
-        "# Asking when a heartbeat is late\n\n`{}`\n\nTimes are from crash to suspicion, in intervals of the recording; datagrams and \
-         mistakes are counted for one such interval. Each threshold is the one that keeps the mistakes on its link.\n",
+        "# Asking when a heartbeat is late\n\n`{}`\n\nTimes are from crash to suspicion, in \
+         intervals of the recording; datagrams and mistakes are counted for one such interval. \
+         Each threshold is the one that keeps the mistakes on its link.\n",
         command_line("accuracy", std::env::args().skip(1))
     );
     if short > 0 {
-        text += &format!("Left out: {short} links with fewer than {} heartbeats.\n", asking::ROWS_MIN);
+        text +=
+            &format!("Left out: {short} links with fewer than {} heartbeats.\n", asking::ROWS_MIN);
     }
     for (title, links) in groups.iter().filter(|(_, links)| !links.is_empty()) {
-        let many = if links.len() == 1 { String::new() } else { format!(" ({} links)", links.len()) };
+        let many =
+            if links.len() == 1 { String::new() } else { format!(" ({} links)", links.len()) };
         text += &format!("\n{}", asking::table(&format!("{title}{many}"), &ways, links));
     }
     let file = arguments.out.join("asking.md");
-    std::fs::create_dir_all(&arguments.out).with_context(|| format!("{}", arguments.out.display()))?;
+    std::fs::create_dir_all(&arguments.out)
+        .with_context(|| format!("{}", arguments.out.display()))?;
     std::fs::write(&file, &text).with_context(|| format!("{}", file.display()))?;
     println!("{text}\nWritten to {}", file.display());
     Ok(())

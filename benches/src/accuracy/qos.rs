@@ -1,5 +1,6 @@
-//! Quality of service, after Chen, Toueg and Aguilera, *On the Quality of Service of Failure Detectors*, IEEE
-//! Transactions on Computers 51(5), 2002, section 2: mistake rate, mistake duration, query accuracy, detection time.
+//! Quality of service, after Chen, Toueg and Aguilera, *On the Quality of Service of Failure
+//! Detectors*, IEEE Transactions on Computers 51(5), 2002, section 2: mistake rate, mistake
+//! duration, query accuracy, detection time.
 //!
 //! A *mistake* is a gap whose deadline passed before the heartbeat that ends it arrived.
 
@@ -81,7 +82,8 @@ pub struct Qos {
     pub mistake_seconds: f64,
     /// P_A: the share of time during which the detector's answer is right.
     pub query_accuracy: f64,
-    /// The mean time from an arrival to its deadline, in intervals; a deadline in the past counts as zero.
+    /// The mean time from an arrival to its deadline, in intervals; a deadline in the past counts
+    /// as zero.
     pub timeout: f64,
     /// T_D: the detection time.
     pub detection: Detection,
@@ -160,8 +162,8 @@ impl Tally {
     pub fn qos(&self, replay: &Replay, segment: Segment, draws: &Draws) -> Qos {
         let range = segment.gaps(replay);
         let gaps = range.len() as u64;
-        let time_ns =
-            (replay.arrivals[range.end].received_ns - replay.arrivals[range.start].received_ns) as f64;
+        let time_ns = (replay.arrivals[range.end].received_ns
+            - replay.arrivals[range.start].received_ns) as f64;
         let half = self.sum(segment);
         let blocks = segment.blocks();
         let gaps_per_block = &replay.gaps_per_block()[blocks.clone()];
@@ -231,7 +233,8 @@ impl Detection {
 
 /// The geometric mean, or NaN without values.
 pub fn geometric_mean(values: impl IntoIterator<Item = f64>) -> f64 {
-    let (sum, count) = values.into_iter().fold((0.0, 0.0), |(sum, count), x| (sum + x.ln(), count + 1.0));
+    let (sum, count) =
+        values.into_iter().fold((0.0, 0.0), |(sum, count), x| (sum + x.ln(), count + 1.0));
     (sum / count).exp()
 }
 
@@ -243,7 +246,10 @@ mod tests {
     fn quantiles_of_a_known_sample() {
         let sample: Vec<f32> = (1..=200).map(|i| i as f32).collect();
         let detection = Detection::of(&sample);
-        assert_eq!(detection, Detection { mean: 100.5, p50: 100.0, p99: 198.0, max: 200.0, never: 0.5 });
+        assert_eq!(
+            detection,
+            Detection { mean: 100.5, p50: 100.0, p99: 198.0, max: 200.0, never: 0.5 }
+        );
         assert!(Detection::of(&[]).mean.is_nan());
     }
 

@@ -30,13 +30,14 @@ pub const DETECTORS: &[Spec] = &[
     }),
 ];
 
-/// The detectors that `--ablations` adds: the estimator with one part changed in each, and the detector that is not told the
-/// interval.
+/// The detectors that `--ablations` adds: the estimator with one part changed in each, and the
+/// detector that is not told the interval.
 pub const ABLATIONS: &[Spec] = &{
     let [a, b, c, d, e, f, g, h, i] = ablation::SPECS;
-    let learning = ours::spec("ours-learning", "ours, interval learnt", "Config::learning()", |_, _| {
-        calibrated(Config::learning())
-    });
+    let learning =
+        ours::spec("ours-learning", "ours, interval learnt", "Config::learning()", |_, _| {
+            calibrated(Config::learning())
+        });
     [a, b, c, d, e, f, g, h, i, learning]
 };
 
@@ -45,7 +46,8 @@ fn interval(link: &Link) -> Duration {
 }
 
 fn calibrated(config: Config) -> Box<dyn Detector> {
-    // The settings are the defaults, and a trace's interval, at most hours long, is within the allowed range.
+    // The settings are the defaults, and a trace's interval, at most hours long, is within the
+    // allowed range.
     #[allow(clippy::expect_used, reason = "the settings just above are valid")]
     let detector = PhiDetector::new(config).expect("defaults are valid");
     Box::new(ours::Accrual(detector))
@@ -57,7 +59,8 @@ mod tests {
 
     #[test]
     fn names_are_distinct_and_fit_a_command_line_and_a_csv_cell() {
-        let mut names: Vec<&str> = DETECTORS.iter().chain(ABLATIONS).map(|spec| spec.name).collect();
+        let mut names: Vec<&str> =
+            DETECTORS.iter().chain(ABLATIONS).map(|spec| spec.name).collect();
         assert!(
             names.iter().all(|name| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')),
             "{names:?}"
@@ -72,7 +75,11 @@ mod tests {
     fn every_sweep_covers_the_default() {
         for spec in DETECTORS.iter().chain(ABLATIONS) {
             let knob = spec.knob;
-            assert!(knob.min > 0.0 && (knob.min..=knob.max).contains(&knob.default), "{}", spec.name);
+            assert!(
+                knob.min > 0.0 && (knob.min..=knob.max).contains(&knob.default),
+                "{}",
+                spec.name
+            );
         }
     }
 }

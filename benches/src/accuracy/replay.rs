@@ -1,8 +1,8 @@
 //! A trace as the receiver sees it.
 //!
-//! Arrivals are sorted by arrival time (ties by sending order). A heartbeat that a newer one has overtaken is stale and left out.
-//! What remains are *gaps*, each from one fresh arrival to the next, and a sample of moments at which the peer might have
-//! crashed.
+//! Arrivals are sorted by arrival time (ties by sending order). A heartbeat that a newer one has
+//! overtaken is stale and left out. What remains are *gaps*, each from one fresh arrival to the
+//! next, and a sample of moments at which the peer might have crashed.
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
@@ -56,8 +56,8 @@ pub struct Replay {
 /// Too few heartbeats of the trace are fresh on arrival.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "{name}: only {fresh} of its heartbeats are fresh on arrival, {RECEIVED_MIN} are needed ({WARM_UP} of warm-up): \
-     record for longer, or check that seq counts up in send order"
+    "{name}: only {fresh} of its heartbeats are fresh on arrival, {RECEIVED_MIN} are needed \
+     ({WARM_UP} of warm-up): record for longer, or check that seq counts up in send order"
 )]
 pub struct TooFewFresh {
     /// The trace's name.
@@ -80,7 +80,8 @@ impl Replay {
     ///
     /// # Errors
     ///
-    /// [`TooFewFresh`] if fewer than `fresh_min` (at least two more than `warm_up`) arrivals are fresh.
+    /// [`TooFewFresh`] if fewer than `fresh_min` (at least two more than `warm_up`) arrivals are
+    /// fresh.
     pub fn with_warm_up(
         trace: &Trace,
         warm_up: usize,
@@ -145,7 +146,11 @@ fn fresh_arrivals(trace: &Trace) -> Vec<Heartbeat> {
         .rows
         .iter()
         .filter_map(|row| {
-            row.received_ns.map(|received_ns| Heartbeat { seq: row.seq, sent_ns: row.sent_ns, received_ns })
+            row.received_ns.map(|received_ns| Heartbeat {
+                seq: row.seq,
+                sent_ns: row.sent_ns,
+                received_ns,
+            })
         })
         .collect();
     received.sort_unstable_by_key(|heartbeat| (heartbeat.received_ns, heartbeat.seq));
@@ -166,7 +171,8 @@ fn blocks(arrivals: &[Heartbeat], first_gap: usize, middle_gap: usize) -> Vec<u8
         let start = arrivals[from].received_ns;
         let span = (arrivals[to].received_ns - start).max(1);
         for arrival in &arrivals[from..to] {
-            let share = u128::from(arrival.received_ns - start) * BLOCKS_PER_HALF as u128 / u128::from(span);
+            let share = u128::from(arrival.received_ns - start) * BLOCKS_PER_HALF as u128
+                / u128::from(span);
             blocks.push((base + (share as usize).min(BLOCKS_PER_HALF - 1)) as u8);
         }
     }
@@ -175,8 +181,9 @@ fn blocks(arrivals: &[Heartbeat], first_gap: usize, middle_gap: usize) -> Vec<u8
 
 /// Draws one crash at a random moment in each of `count` equal slices of the judged sending time.
 ///
-/// A heartbeat that was overtaken counts as not received, as in the replay itself, even if the one that overtook it was sent
-/// after the crash. Reordering is too rare in all traces for this to matter.
+/// A heartbeat that was overtaken counts as not received, as in the replay itself, even if the one
+/// that overtook it was sent after the crash. Reordering is too rare in all traces for this to
+/// matter.
 fn draw_crashes(
     trace: &Trace,
     arrivals: &[Heartbeat],
@@ -207,7 +214,11 @@ mod tests {
         let rows = rows
             .iter()
             .zip(0..)
-            .map(|((sent_ns, received_ns), seq)| Row { seq, sent_ns: *sent_ns, received_ns: *received_ns })
+            .map(|((sent_ns, received_ns), seq)| Row {
+                seq,
+                sent_ns: *sent_ns,
+                received_ns: *received_ns,
+            })
             .collect();
         Trace { name: "hand".into(), nature: Nature::Recorded, rows, nominal_ns: None }
     }

@@ -1,7 +1,8 @@
 //! The whole comparison: every detector on every trace, tuned and swept.
 //!
-//! Each detector passes over the traces twice. The first pass finds out which knobs meet which budgets, and how well φ is
-//! calibrated. The second measures quality of service at those knobs and over the grid.
+//! Each detector passes over the traces twice. The first pass finds out which knobs meet which
+//! budgets, and how well φ is calibrated. The second measures quality of service at those knobs and
+//! over the grid.
 
 use rayon::prelude::*;
 
@@ -109,9 +110,16 @@ pub struct Study {
 }
 
 impl Study {
-    /// Runs every detector on every trace; `progress` is called after each of the [`steps`](Self::steps).
-    pub fn run(specs: &[Spec], replays: Vec<Replay>, effort: Effort, progress: &(dyn Fn() + Sync)) -> Self {
-        let outcomes = specs.par_iter().map(|spec| outcome(spec, &replays, &effort, progress)).collect();
+    /// Runs every detector on every trace; `progress` is called after each of the
+    /// [`steps`](Self::steps).
+    pub fn run(
+        specs: &[Spec],
+        replays: Vec<Replay>,
+        effort: Effort,
+        progress: &(dyn Fn() + Sync),
+    ) -> Self {
+        let outcomes =
+            specs.par_iter().map(|spec| outcome(spec, &replays, &effort, progress)).collect();
         Self { replays, outcomes, effort }
     }
 
@@ -156,7 +164,12 @@ struct Learnt {
     grid: Option<Vec<Tally>>,
 }
 
-fn outcome(spec: &Spec, replays: &[Replay], effort: &Effort, progress: &(dyn Fn() + Sync)) -> Outcome {
+fn outcome(
+    spec: &Spec,
+    replays: &[Replay],
+    effort: &Effort,
+    progress: &(dyn Fn() + Sync),
+) -> Outcome {
     let gaps_total = replays.iter().map(|replay| replay.gaps().len() as u64).sum();
     let levels_max = calibration::levels(gaps_total, f64::INFINITY).count();
     let learn_on = |replay| {
@@ -179,7 +192,10 @@ fn outcome(spec: &Spec, replays: &[Replay], effort: &Effort, progress: &(dyn Fn(
         let of = |metric: fn(&Qos) -> f64| {
             geometric_mean(long(replays, one.nature).filter_map(|trace| {
                 let origin = Origin::OneForAll(one.budget);
-                points.iter().find(|p| p.trace == trace && p.origin == origin).map(|p| metric(&p.qos))
+                points
+                    .iter()
+                    .find(|p| p.trace == trace && p.origin == origin)
+                    .map(|p| metric(&p.qos))
             }))
         };
         (one.timeout, one.detection) = (of(|qos| qos.timeout), of(|qos| qos.detection.mean));
@@ -189,7 +205,12 @@ fn outcome(spec: &Spec, replays: &[Replay], effort: &Effort, progress: &(dyn Fn(
 }
 
 /// For each budget that at least one trace is long enough for, the knob that the worst trace needs.
-fn shared_knobs(replays: &[Replay], learnt: &[Learnt], nature: Nature, effort: &Effort) -> Vec<OneForAll> {
+fn shared_knobs(
+    replays: &[Replay],
+    learnt: &[Learnt],
+    nature: Nature,
+    effort: &Effort,
+) -> Vec<OneForAll> {
     let budgets = effort.budgets().into_iter().enumerate();
     budgets
         .filter(|(_, budget)| judged(replays, nature, *budget).next().is_some())
@@ -219,8 +240,11 @@ fn judged(replays: &[Replay], nature: Nature, budget: f64) -> impl Iterator<Item
 
 fn learn(spec: &Spec, replay: &Replay, effort: &Effort, levels_max: usize) -> Learnt {
     let claims = matches!(spec.claim, Claim::Phi { .. });
-    let scores =
-        if claims || !spec.feedback { sweep::scores(spec, replay, spec.knob.default) } else { Vec::new() };
+    let scores = if claims || !spec.feedback {
+        sweep::scores(spec, replay, spec.knob.default)
+    } else {
+        Vec::new()
+    };
     let counts = claims.then(|| Counts::of(replay, &scores, levels_max));
     let knobs = spec.knob.grid(effort.grid_points);
     let grid = spec.feedback.then(|| sweep::run(spec, replay, &knobs));
@@ -244,7 +268,8 @@ fn learn(spec: &Spec, replay: &Replay, effort: &Effort, levels_max: usize) -> Le
 /// The knobs that were tuned, in addition to the grid.
 fn chosen(replay: &Replay, learnt: &Learnt, one_for_all: &[OneForAll]) -> Vec<(Origin, f64)> {
     let tuned = learnt.tuned.iter().map(|(budget, knob)| (Origin::Tuned(*budget), *knob));
-    let halves = learnt.tuned_on_first.iter().map(|(budget, knob)| (Origin::TunedOnFirst(*budget), *knob));
+    let halves =
+        learnt.tuned_on_first.iter().map(|(budget, knob)| (Origin::TunedOnFirst(*budget), *knob));
     let shared = one_for_all
         .iter()
         .filter(|one| one.nature == replay.nature)
@@ -282,13 +307,24 @@ fn measure(
     points
 }
 
-fn calibration_of(spec: &Spec, replays: &[Replay], learnt: &[Learnt], draws: &Draws) -> Option<Calibration> {
+fn calibration_of(
+    spec: &Spec,
+    replays: &[Replay],
+    learnt: &[Learnt],
+    draws: &Draws,
+) -> Option<Calibration> {
     let Claim::Phi { phi_max } = spec.claim else { return None };
     let traces = learnt
         .iter()
-        .map(|learnt| learnt.counts.as_ref().map(|counts| counts.judge(phi_max, draws)).unwrap_or_default())
+        .map(|learnt| {
+            learnt.counts.as_ref().map(|counts| counts.judge(phi_max, draws)).unwrap_or_default()
+        })
         .collect();
-    let recorded = replays.iter().zip(learnt).filter(|(replay, _)| replay.nature == Nature::Recorded);
+    let recorded =
+        replays.iter().zip(learnt).filter(|(replay, _)| replay.nature == Nature::Recorded);
     let pool = Counts::pool(recorded.filter_map(|(_, learnt)| learnt.counts.as_ref()));
-    Some(Calibration { traces, pooled: pool.map(|pool| pool.judge(phi_max, draws)).unwrap_or_default() })
+    Some(Calibration {
+        traces,
+        pooled: pool.map(|pool| pool.judge(phi_max, draws)).unwrap_or_default(),
+    })
 }

@@ -11,7 +11,8 @@ pub fn run(spec: &Spec, replay: &Replay, knobs: &[f64]) -> Vec<Tally> {
     if !spec.feedback {
         return settings(&mut *(spec.build)(&replay.link, spec.knob.default), spec, replay, knobs);
     }
-    let one = |knob: &f64| settings(&mut *(spec.build)(&replay.link, *knob), spec, replay, &[*knob]);
+    let one =
+        |knob: &f64| settings(&mut *(spec.build)(&replay.link, *knob), spec, replay, &[*knob]);
     knobs.par_iter().flat_map_iter(one).collect()
 }
 
@@ -55,8 +56,8 @@ struct Setting {
 }
 
 impl Setting {
-    /// Records the new deadline after a heartbeat at `now`. If the deadline is not in the future, the peer is suspected
-    /// immediately, or an earlier suspicion continues.
+    /// Records the new deadline after a heartbeat at `now`. If the deadline is not in the future,
+    /// the peer is suspected immediately, or an earlier suspicion continues.
     fn arrived(&mut self, now: f64, deadline: f64) {
         if deadline > now {
             self.suspected_from_ns = deadline;
@@ -66,7 +67,12 @@ impl Setting {
     }
 }
 
-fn settings(detector: &mut dyn Detector, spec: &Spec, replay: &Replay, knobs: &[f64]) -> Vec<Tally> {
+fn settings(
+    detector: &mut dyn Detector,
+    spec: &Spec,
+    replay: &Replay,
+    knobs: &[f64],
+) -> Vec<Tally> {
     let mut settings: Vec<Setting> = knobs
         .iter()
         .map(|knob| Setting {
@@ -85,8 +91,11 @@ fn settings(detector: &mut dyn Detector, spec: &Spec, replay: &Replay, knobs: &[
         let arrival = &replay.arrivals[index];
         detector.arrive(arrival);
         let from_ns = arrival.received_ns as f64;
-        let gap =
-            Gap { from_ns, to_ns: replay.arrivals[index + 1].received_ns as f64, block: replay.block(index) };
+        let gap = Gap {
+            from_ns,
+            to_ns: replay.arrivals[index + 1].received_ns as f64,
+            block: replay.block(index),
+        };
         for setting in &mut settings {
             let deadline = detector.deadline(setting.level);
             setting.arrived(from_ns, deadline);
@@ -111,7 +120,8 @@ mod tests {
     use crate::accuracy::qos::Segment;
     use crate::accuracy::trace::{Nature, Row, Trace};
 
-    /// Heartbeats sent every 10 ns that arrive 1 ns later, except number 5, which is lost, and number 8, which is 6 ns late.
+    /// Heartbeats sent every 10 ns that arrive 1 ns later, except number 5, which is lost, and
+    /// number 8, which is 6 ns late.
     fn replay(crashes: usize) -> Replay {
         let rows = (0..11u64)
             .map(|seq| Row {
@@ -130,9 +140,14 @@ mod tests {
 
     #[test]
     fn mistakes_durations_and_accuracy_by_hand() {
-        // Gaps: 10 10 10 10 20 10 16 4 10, together 100. A timeout of 12 is exceeded by 20 (for 8) and 16 (for 4).
+        // Gaps: 10 10 10 10 20 10 16 4 10, together 100. A timeout of 12 is exceeded by 20 (for 8)
+        // and 16 (for 4).
         let replay = replay(0);
-        let qos = run(&baselines::fixed::SPEC, &replay, &[1.2])[0].qos(&replay, Segment::All, &Draws::new(1));
+        let qos = run(&baselines::fixed::SPEC, &replay, &[1.2])[0].qos(
+            &replay,
+            Segment::All,
+            &Draws::new(1),
+        );
         assert_eq!((qos.gaps, qos.mistakes), (9, 2));
         assert!((qos.per_second - 2.0 / 100e-9).abs() < 1e-3);
         assert!((qos.mistake_seconds - 6e-9).abs() < 1e-20);
@@ -150,7 +165,8 @@ mod tests {
     fn halves_add_up() {
         let replay = replay(0);
         let tally = &run(&baselines::fixed::SPEC, &replay, &[1.2])[0];
-        // There are nine gaps from 0 on, and the middle is at 4. The gaps of 20 and 16 are both in the second half.
+        // There are nine gaps from 0 on, and the middle is at 4. The gaps of 20 and 16 are both in
+        // the second half.
         assert_eq!(replay.middle_gap, 4);
         assert_eq!((tally.mistakes(Segment::First), tally.mistakes(Segment::Second)), (0, 2));
         assert_eq!(tally.qos(&replay, Segment::First, &Draws::new(1)).gaps, 4);
@@ -159,8 +175,9 @@ mod tests {
 
     #[test]
     fn detection_time_is_the_timeout_less_the_age_of_the_last_heartbeat() {
-        // With a timeout of 30, a crash u after a send (u uniform over 10) is detected 1 + 30 - u later. There are two
-        // exceptions: in the send interval of the lost heartbeat, the last arrival is 10 older, and after number 8 it is 6 later.
+        // With a timeout of 30, a crash u after a send (u uniform over 10) is detected 1 + 30 - u
+        // later. There are two exceptions: in the send interval of the lost heartbeat, the last
+        // arrival is 10 older, and after number 8 it is 6 later.
         let replay = replay(10_000);
         let tally = &run(&baselines::fixed::SPEC, &replay, &[3.0])[0];
         let detection = tally.qos(&replay, Segment::All, &Draws::new(1)).detection;
@@ -168,7 +185,8 @@ mod tests {
         assert!((detection.mean - mean).abs() < 1e-3, "{} {mean}", detection.mean);
         assert!((detection.max - 3.7).abs() < 0.01, "{}", detection.max);
         assert_eq!(detection.never, 0.0);
-        // A crash is detected immediately if the peer is already suspected and no further heartbeat arrives.
+        // A crash is detected immediately if the peer is already suspected and no further heartbeat
+        // arrives.
         let tally = &run(&baselines::fixed::SPEC, &replay, &[0.2])[0];
         assert_eq!(tally.qos(&replay, Segment::All, &Draws::new(1)).detection.p50, 0.0);
     }
@@ -177,9 +195,12 @@ mod tests {
     fn scores_and_deadlines_count_the_same_mistakes() {
         let replay = replay(0);
         for knob in [0.9, 1.1, 1.5, 1.9] {
-            let by_score =
-                scores(&baselines::fixed::SPEC, &replay, knob).iter().filter(|s| **s > knob).count();
-            let by_deadline = mistakes(&baselines::fixed::SPEC, &replay, knob).iter().filter(|m| **m).count();
+            let by_score = scores(&baselines::fixed::SPEC, &replay, knob)
+                .iter()
+                .filter(|s| **s > knob)
+                .count();
+            let by_deadline =
+                mistakes(&baselines::fixed::SPEC, &replay, knob).iter().filter(|m| **m).count();
             let by_run = run(&baselines::fixed::SPEC, &replay, &[knob])[0].mistakes(Segment::All);
             assert_eq!((by_score, by_score as u64), (by_deadline, by_run), "{knob}");
         }

@@ -1,7 +1,7 @@
 //! Eight synthetic scenarios, each of which shows one property of a link.
 //!
-//! They are invented and prove nothing about real links, so every table and chart separates them from recorded traces. The seed
-//! determines all draws.
+//! They are invented and prove nothing about real links, so every table and chart separates them
+//! from recorded traces. The seed determines all draws.
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
@@ -15,11 +15,12 @@ const INTERVAL_NS: f64 = 100e6;
 const DELAY_NS: f64 = 20e6;
 const JITTER_NS: f64 = 2e6;
 const LOSS: f64 = 0.01;
-/// Gilbert's two-state model of loss: the probability per heartbeat that a good link turns bad, and that a bad one turns good. 1
-/// % of heartbeats are lost, in bursts of 5.
+/// Gilbert's two-state model of loss: the probability per heartbeat that a good link turns bad, and
+/// that a bad one turns good. 1 % of heartbeats are lost, in bursts of 5.
 const TURNS_BAD: f64 = 0.002;
 const TURNS_GOOD: f64 = 0.2;
-/// Pauses of the sender: probability per heartbeat, shortest length, index of the Pareto tail, and longest length.
+/// Pauses of the sender: probability per heartbeat, shortest length, index of the Pareto tail, and
+/// longest length.
 const PAUSES: f64 = 0.001;
 const PAUSE_MIN_NS: f64 = 50e6;
 const PAUSE_SHAPE: f64 = 1.2;
@@ -38,7 +39,10 @@ pub fn scenarios(seed: u64) -> Vec<Trace> {
         ("synthetic_drift_100ppm", drift),
         ("synthetic_interval_change", interval_change),
     ];
-    (0..).zip(draws).map(|(index, (name, draw))| Draw::run(name, seed.wrapping_add(index), draw)).collect()
+    (0..)
+        .zip(draws)
+        .map(|(index, (name, draw))| Draw::run(name, seed.wrapping_add(index), draw))
+        .collect()
 }
 
 type Scenario = fn(&mut Draw);
@@ -92,7 +96,8 @@ impl Draw {
     }
 }
 
-// The parameters are the constants above, which every distribution accepts. A bad one would yield NaN, not a panic.
+// The parameters are the constants above, which every distribution accepts. A bad one would yield
+// NaN, not a panic.
 
 fn standard_normal(share: f64) -> f64 {
     Normal::new(0.0, 1.0).map_or(f64::NAN, |normal| normal.inverse_cdf(share))
@@ -164,7 +169,8 @@ fn regime_change(draw: &mut Draw) {
     }
 }
 
-/// The sender's clock runs 100 ppm slow, so by the receiver's clock the interval is that much longer than configured.
+/// The sender's clock runs 100 ppm slow, so by the receiver's clock the interval is that much
+/// longer than configured.
 fn drift(draw: &mut Draw) {
     for i in 0..ROWS {
         let delay = draw.gaussian_ns(DELAY_NS, JITTER_NS);
@@ -193,10 +199,19 @@ mod tests {
     #[test]
     fn every_scenario_is_well_formed_and_synthetic() {
         for trace in scenarios(3) {
-            assert_eq!((trace.rows.len() as u64, trace.nature), (ROWS, Nature::Synthetic), "{}", trace.name);
+            assert_eq!(
+                (trace.rows.len() as u64, trace.nature),
+                (ROWS, Nature::Synthetic),
+                "{}",
+                trace.name
+            );
             assert_eq!(trace.interval_ns(), INTERVAL_NS as u64, "{}", trace.name);
             for pair in trace.rows.windows(2) {
-                assert!(pair[0].seq < pair[1].seq && pair[0].sent_ns < pair[1].sent_ns, "{}", trace.name);
+                assert!(
+                    pair[0].seq < pair[1].seq && pair[0].sent_ns < pair[1].sent_ns,
+                    "{}",
+                    trace.name
+                );
             }
             assert!(
                 trace.rows.iter().all(|row| row.received_ns.is_none_or(|at| at >= row.sent_ns)),
@@ -219,7 +234,8 @@ mod tests {
             let rows = named(name).rows;
             let lost = |row: &Row| row.received_ns.is_none();
             let total = rows.iter().filter(|row| lost(row)).count() as f64;
-            let bursts = rows.windows(2).filter(|pair| !lost(&pair[0]) && lost(&pair[1])).count() as f64;
+            let bursts =
+                rows.windows(2).filter(|pair| !lost(&pair[0]) && lost(&pair[1])).count() as f64;
             assert!((0.006..0.014).contains(&(total / ROWS as f64)), "{name}: {total}");
             assert!((total / bursts / burst - 1.0).abs() < 0.35, "{name}: {}", total / bursts);
         }
@@ -232,13 +248,17 @@ mod tests {
             rows.iter().map(|row| (row.received_ns.unwrap() - row.sent_ns) as f64).collect();
         let mean = delays.iter().sum::<f64>() / delays.len() as f64;
         let variance = delays.iter().map(|d| (d - mean).powi(2)).sum::<f64>() / delays.len() as f64;
-        assert!((mean / DELAY_NS - 1.0).abs() < 0.01 && (variance.sqrt() / JITTER_NS - 1.0).abs() < 0.03);
+        assert!(
+            (mean / DELAY_NS - 1.0).abs() < 0.01
+                && (variance.sqrt() / JITTER_NS - 1.0).abs() < 0.03
+        );
     }
 
     #[test]
     fn a_stall_releases_what_it_held_at_one_instant() {
         let rows = named("synthetic_catch_up").rows;
-        let together = rows.windows(2).filter(|pair| pair[0].received_ns == pair[1].received_ns).count();
+        let together =
+            rows.windows(2).filter(|pair| pair[0].received_ns == pair[1].received_ns).count();
         assert!(together > 20, "{together}");
         let longest = rows
             .windows(2)

@@ -5,7 +5,8 @@ use crate::accuracy::qos::{Segment, Tally};
 use crate::accuracy::replay::Replay;
 use crate::accuracy::sweep;
 
-/// How often the interval between two points of the grid is halved, for detectors that need a replay for each setting.
+/// How often the interval between two points of the grid is halved, for detectors that need a
+/// replay for each setting.
 const BISECTIONS: u32 = 6;
 
 /// What is needed to choose a detector's knob for a trace.
@@ -18,7 +19,8 @@ pub struct Tuning {
 /// How the number of mistakes falls as the knob grows, on some part of a trace.
 #[derive(Debug, Clone)]
 enum Curve {
-    /// The score at each arrival, the highest first. A knob makes as many mistakes as there are scores above it.
+    /// The score at each arrival, the highest first. A knob makes as many mistakes as there are
+    /// scores above it.
     Scores(Vec<f64>),
     /// The mistakes at each knob of a grid.
     Grid { knobs: Vec<f64>, mistakes: Vec<usize>, gaps: usize },
@@ -42,15 +44,17 @@ impl Tuning {
         Self { all: curve(Segment::All, replay.gaps().len()), first: curve(Segment::First, half) }
     }
 
-    /// The smallest knob from which on there are at most `budget` mistakes per gap in `segment`, or `None` if no finite knob
-    /// achieves that. The second half is never used for tuning, so [`Segment::Second`] gives the result for the first half.
+    /// The smallest knob from which on there are at most `budget` mistakes per gap in `segment`, or
+    /// `None` if no finite knob achieves that. The second half is never used for tuning, so
+    /// [`Segment::Second`] gives the result for the first half.
     pub fn knob(&self, spec: &Spec, replay: &Replay, segment: Segment, budget: f64) -> Option<f64> {
         let (curve, gaps) = match segment {
             Segment::All => (&self.all, replay.gaps().len()),
             Segment::First | Segment::Second => (&self.first, replay.middle_gap - replay.first_gap),
         };
-        let within =
-            |knob: f64, allowed: usize| count(&sweep::mistakes(spec, replay, knob)[..gaps]) <= allowed;
+        let within = |knob: f64, allowed: usize| {
+            count(&sweep::mistakes(spec, replay, knob)[..gaps]) <= allowed
+        };
         curve.knob(budget, within)
     }
 }
@@ -86,8 +90,8 @@ impl Curve {
     }
 }
 
-/// The number of whole mistakes that a rate allows, rounded down. The small addition keeps the rounding error of the product from
-/// losing one.
+/// The number of whole mistakes that a rate allows, rounded down. The small addition keeps the
+/// rounding error of the product from losing one.
 fn allowed(budget: f64, gaps: usize) -> usize {
     (budget * gaps as f64 + 1e-9) as usize
 }
@@ -105,8 +109,10 @@ mod tests {
     /// Ten gaps: eight of 10 ns, then 50 and 30.
     fn replay() -> Replay {
         let arrivals = [0u64, 10, 20, 30, 40, 50, 60, 70, 80, 130, 160];
-        let rows =
-            (0..).zip(arrivals).map(|(seq, at)| Row { seq, sent_ns: at, received_ns: Some(at) }).collect();
+        let rows = (0..)
+            .zip(arrivals)
+            .map(|(seq, at)| Row { seq, sent_ns: at, received_ns: Some(at) })
+            .collect();
         let trace = Trace { name: "hand".into(), nature: Nature::Recorded, rows, nominal_ns: None };
         Replay::with_warm_up(&trace, 1, 2, 0, 1).unwrap()
     }

@@ -21,19 +21,22 @@ use crate::command_line::command_line;
 const LONGEST: Duration = Duration::from_secs(700);
 const LONGEST_LONG: Duration = Duration::from_secs(1200);
 
-/// Tests real processes under faults: starts a cluster, breaks its nodes and its network, and checks what the nodes report
+/// Tests real processes under faults: starts a cluster, breaks its nodes and its network, and
+/// checks what the nodes report
 ///
-/// Without --scenario, all scenarios except the long ones are played. --list describes each scenario and its claims. Writes
-/// summary.md, claims.csv, figures.csv, verdicts.csv, charts (SVG) and all lines of all processes (gzip) into --out.
+/// Without --scenario, all scenarios except the long ones are played. --list describes each
+/// scenario and its claims. Writes summary.md, claims.csv, figures.csv, verdicts.csv, charts (SVG)
+/// and all lines of all processes (gzip) into --out.
 ///
-/// No privileges are needed, but with them more is possible. As root, with the programs ip and nft, each node gets its own
-/// network namespace. Then the kernel's packet filter cuts links and drops datagrams, and a relay causes bursts, delays,
-/// duplicates and reordering, if /dev/net/tun exists. Otherwise, and in quick runs and soaks, all nodes are on loopback and break
-/// their own links when told to. The report says which way was used.
+/// No privileges are needed, but with them more is possible. As root, with the programs ip and nft,
+/// each node gets its own network namespace. Then the kernel's packet filter cuts links and drops
+/// datagrams, and a relay causes bursts, delays, duplicates and reordering, if /dev/net/tun exists.
+/// Otherwise, and in quick runs and soaks, all nodes are on loopback and break their own links when
+/// told to. The report says which way was used.
 ///
-/// A scenario is skipped if something it needs is missing, and the report says so: disk-full needs root, and those about clocks need the
-/// library libfaketime. cpu-quota uses control groups if it may create them, which usually takes root; otherwise it stops and
-/// continues the nodes.
+/// A scenario is skipped if something it needs is missing, and the report says so: disk-full needs
+/// root, and those about clocks need the library libfaketime. cpu-quota uses control groups if it
+/// may create them, which usually takes root; otherwise it stops and continues the nodes.
 ///
 /// Exit status: 0 if all claims held, 1 if one did not or the run failed, 2 for bad arguments.
 #[derive(Debug, Parser)]
@@ -47,7 +50,8 @@ pub struct Arguments {
     #[arg(long)]
     list: bool,
 
-    /// Number of nodes, 3 to 500, for scenarios without a fixed number [default: 20; 5 with --quick; 60 for a zone]
+    /// Number of nodes, 3 to 500, for scenarios without a fixed number [default: 20; 5 with
+    /// --quick; 60 for a zone]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(3..=500))]
     nodes: Option<u16>,
 
@@ -55,13 +59,19 @@ pub struct Arguments {
     #[arg(long, value_name = "K", default_value_t = 1)]
     repeat: usize,
 
-    /// Play so many scenarios at the same time, 1 to 32, each with nodes of its own. They compete for the CPU, which delays all of them
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=32), default_value_t = 1)]
+    /// Play so many scenarios at the same time, 1 to 32, each with nodes of its own. They compete
+    /// for the CPU, which delays all of them
+    #[arg(
+        long,
+        value_name = "N",
+        value_parser = clap::value_parser!(u8).range(1..=32),
+        default_value_t = 1
+    )]
     #[arg(conflicts_with = "soak")]
     at_once: u8,
 
-    /// Play only six scenarios, shortened and with five nodes, all of them voters. Takes two and a half minutes, or half a minute with
-    /// --at-once 6
+    /// Play only six scenarios, shortened and with five nodes, all of them voters. Takes two and a
+    /// half minutes, or half a minute with --at-once 6
     #[arg(long)]
     quick: bool,
 
@@ -69,21 +79,24 @@ pub struct Arguments {
     #[arg(long)]
     long: bool,
 
-    /// Compare with other systems: also play the scenarios with our economy profile, foca, chitchat, memberlist and serf
+    /// Compare with other systems: also play the scenarios with our economy profile, foca,
+    /// chitchat, memberlist and serf
     ///
-    /// Each of the other projects runs with its defaults, and tuned to detect failures within about a second. Serf cannot be
-    /// tuned and runs with its fastest profile; it must be installed. Builds the agents of these projects first. Scenarios that
-    /// break links need network namespaces for them.
+    /// Each of the other projects runs with its defaults, and tuned to detect failures within about
+    /// a second. Serf cannot be tuned and runs with its fastest profile; it must be installed.
+    /// Builds the agents of these projects first. Scenarios that break links need network
+    /// namespaces for them.
     #[arg(long)]
     peers: bool,
 
-    /// With --peers, play only the system with this label, such as "gossip" or "foca, tuned"; may be repeated. If no system has
-    /// exactly this label, all whose labels begin with it are played. Systems start in the order given
+    /// With --peers, play only the system with this label, such as "gossip" or "foca, tuned"; may
+    /// be repeated. If no system has exactly this label, all whose labels begin with it are played.
+    /// Systems start in the order given
     #[arg(long = "system", value_name = "LABEL", requires = "peers")]
     systems: Vec<String>,
 
-    /// Use only network namespaces, and skip scenarios that cannot run there. Needs root, ip and nft, and for some scenarios
-    /// /dev/net/tun
+    /// Use only network namespaces, and skip scenarios that cannot run there. Needs root, ip and
+    /// nft, and for some scenarios /dev/net/tun
     #[arg(long)]
     netns: bool,
 
@@ -91,21 +104,40 @@ pub struct Arguments {
     #[arg(long, conflicts_with = "netns")]
     loopback: bool,
 
-    /// Instead of scenarios, run nine nodes under random faults for this long, such as 90s, 30m or 8h [default without a value:
-    /// 30m]
-    #[arg(long, value_name = "DURATION", value_parser = duration, num_args = 0..=1, default_missing_value = "30m")]
+    /// Instead of scenarios, run nine nodes under random faults for this long, such as 90s, 30m or
+    /// 8h [default without a value: 30m]
+    #[arg(
+        long,
+        value_name = "DURATION",
+        value_parser = duration,
+        num_args = 0..=1,
+        default_missing_value = "30m"
+    )]
     #[arg(conflicts_with_all = ["scenarios", "quick", "peers"])]
     soak: Option<Duration>,
 
-    /// Instead of scenarios, kill lease holders this many times in each case, and measure how soon the next one runs: with and
-    /// without exit notices, and with `etcdctl lock` if etcd is on the PATH. Needs root, ip, nft, nsenter, setpriv and cgroup v2
-    /// [default without a value: 30]
-    #[arg(long, value_name = "KILLS", value_parser = clap::value_parser!(u16).range(1..), num_args = 0..=1)]
-    #[arg(default_missing_value = "30", conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list", "loopback"])]
+    /// Instead of scenarios, kill lease holders this many times in each case, and measure how soon
+    /// the next one runs: with and without exit notices, and with `etcdctl lock` if etcd is on the
+    /// PATH. Needs root, ip, nft, nsenter, setpriv and cgroup v2 [default without a value: 30]
+    #[arg(
+        long,
+        value_name = "KILLS",
+        value_parser = clap::value_parser!(u16).range(1..),
+        num_args = 0..=1
+    )]
+    #[arg(
+        default_missing_value = "30",
+        conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list", "loopback"]
+    )]
     failover: Option<u16>,
 
-    /// Play nothing, but draw the comparison charts of the report in DIR again, from its figures.csv
-    #[arg(long, value_name = "DIR", conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list"])]
+    /// Play nothing, but draw the comparison charts of the report in DIR again, from its
+    /// figures.csv
+    #[arg(
+        long,
+        value_name = "DIR",
+        conflicts_with_all = ["scenarios", "quick", "peers", "soak", "list"]
+    )]
     redraw: Option<PathBuf>,
 
     /// Seed for the random choice of the nodes that are killed, stopped or cut off
@@ -125,8 +157,8 @@ pub struct Arguments {
 ///
 /// # Errors
 ///
-/// A scenario does not exist, a program cannot be built, or the report cannot be written. Errors within a scenario are part of
-/// the report.
+/// A scenario does not exist, a program cannot be built, or the report cannot be written. Errors
+/// within a scenario are part of the report.
 pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     if let Some(helper) = &arguments.helper {
         return fleet::run_helper(helper.clone()).map(|()| true);
@@ -170,14 +202,16 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     Ok(failures == 0 && !interrupt::happened())
 }
 
-/// Plays every scenario with every system. Returns the outcomes of those that were played to the end.
+/// Plays every scenario with every system. Returns the outcomes of those that were played to the
+/// end.
 fn play_all(
     arguments: &Arguments,
     run: &Run,
     scenarios: &[Scenario],
     systems: &[System],
 ) -> anyhow::Result<Vec<Outcome>> {
-    // All systems play a scenario one after the other, so that they find the machine in about the same state.
+    // All systems play a scenario one after the other, so that they find the machine in about the
+    // same state.
     let mut parts = Vec::new();
     for repeat in 1..=arguments.repeat {
         for scenario in scenarios {
@@ -185,7 +219,8 @@ fn play_all(
                 true => system.settings(),
                 false => vec![system.clone()],
             };
-            parts.extend(systems.iter().flat_map(settings).map(|system| (repeat, scenario, system)));
+            parts
+                .extend(systems.iter().flat_map(settings).map(|system| (repeat, scenario, system)));
         }
     }
     let progress = progress_bar(parts.len() as u64);
@@ -242,8 +277,9 @@ fn choose(arguments: &Arguments) -> anyhow::Result<Vec<Scenario>> {
     }
     let all = scenario::all();
     if arguments.scenarios.is_empty() {
-        let wanted =
-            |s: &Scenario| arguments.list || (!arguments.quick || s.quick) && (!s.long || arguments.long);
+        let wanted = |s: &Scenario| {
+            arguments.list || (!arguments.quick || s.quick) && (!s.long || arguments.long)
+        };
         return Ok(all.into_iter().filter(wanted).collect());
     }
     let mut chosen = Vec::new();
@@ -272,8 +308,9 @@ fn systems(arguments: &Arguments) -> anyhow::Result<Vec<System>> {
         }
     }
     systems.retain(|system| is_wanted(&system.label, &arguments.systems, &labels));
-    let place =
-        |system: &System| arguments.systems.iter().position(|wanted| system.label.starts_with(wanted));
+    let place = |system: &System| {
+        arguments.systems.iter().position(|wanted| system.label.starts_with(wanted))
+    };
     systems.sort_by_key(place);
     let wanted = |peer: &Peer| systems.iter().any(|system| system.peer() == Some(peer));
     // Systems that cannot run here are skipped later, and the report says why.
@@ -283,12 +320,16 @@ fn systems(arguments: &Arguments) -> anyhow::Result<Vec<System>> {
     Ok(systems)
 }
 
-/// Whether a system is among those asked for: the one with exactly this label, or all whose labels begin with it. If none is
-/// asked for, all are.
+/// Whether a system is among those asked for: the one with exactly this label, or all whose labels
+/// begin with it. If none is asked for, all are.
 fn is_wanted(label: &str, wanted: &[String], labels: &[String]) -> bool {
     wanted.is_empty()
         || wanted.iter().any(|wanted| {
-            if labels.contains(wanted) { label == wanted } else { label.starts_with(wanted.as_str()) }
+            if labels.contains(wanted) {
+                label == wanted
+            } else {
+                label.starts_with(wanted.as_str())
+            }
         })
 }
 
@@ -350,14 +391,17 @@ fn duration(text: &str) -> Result<Duration, String> {
     };
     let number: u64 = number.parse().map_err(|_| wrong())?;
     // The limit of one week keeps the arithmetic far from overflow.
-    let seconds = number.checked_mul(factor).filter(|s| (1..=604_800).contains(s)).ok_or_else(wrong)?;
+    let seconds =
+        number.checked_mul(factor).filter(|s| (1..=604_800).contains(s)).ok_or_else(wrong)?;
     Ok(Duration::from_secs(seconds))
 }
 
 /// A progress bar on standard error. Invisible if that is not a terminal.
 fn progress_bar(steps: u64) -> ProgressBar {
     let bar = ProgressBar::new(steps);
-    if let Ok(style) = ProgressStyle::with_template("{bar:20} {pos}/{len} {elapsed} {prefix}: {msg}") {
+    if let Ok(style) =
+        ProgressStyle::with_template("{bar:20} {pos}/{len} {elapsed} {prefix}: {msg}")
+    {
         bar.set_style(style);
     }
     bar.tick();
@@ -381,12 +425,16 @@ mod tests {
             assert!(duration(text).unwrap_err().contains("write for instance"), "{text}");
         }
         let error = choose(&parsed(&["--scenario", "meteor"])).unwrap_err().to_string();
-        assert!(error.starts_with("--scenario: none is named `meteor`; choose from crash, dark"), "{error}");
+        assert!(
+            error.starts_with("--scenario: none is named `meteor`; choose from crash, dark"),
+            "{error}"
+        );
     }
 
     #[test]
     fn a_whole_label_is_one_system_and_its_beginning_all_that_have_it() {
-        let labels = ["gossip", "gossip, economy", "foca, tuned", "foca, default"].map(String::from);
+        let labels =
+            ["gossip", "gossip, economy", "foca, tuned", "foca, default"].map(String::from);
         for (wanted, expected) in [
             (&[][..], &[0, 1, 2, 3][..]),
             (&["gossip"], &[0]),

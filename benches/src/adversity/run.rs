@@ -56,8 +56,8 @@ pub(crate) enum End {
 }
 
 impl Outcome {
-    /// The state of the machine, for the report: its load, the slowest write of a small file to its disk, and how long it
-    /// did not run a process in all.
+    /// The state of the machine, for the report: its load, the slowest write of a small file to its
+    /// disk, and how long it did not run a process in all.
     pub(crate) fn machine(&self) -> String {
         let (disk, paused) = match &self.end {
             End::Played { log, .. } => (log.disk_took(), log.paused()),
@@ -70,7 +70,8 @@ impl Outcome {
         format!("load {}{disk}{paused}", self.load)
     }
 
-    /// Whether the outcome counts as a failure. Peers never promised our claims, so their results are reported but do not count.
+    /// Whether the outcome counts as a failure. Peers never promised our claims, so their results
+    /// are reported but do not count.
     pub(crate) fn is_failure(&self) -> bool {
         self.always
             && match &self.end {
@@ -181,19 +182,19 @@ impl Run {
                 let why = Backend::relay_available().err();
                 let why = why.unwrap_or_else(|| "there was none when this run began".into());
                 Some(format!(
-                    "the packet filter cannot do this to a link, and a relay cannot be had ({why}): run without --netns"
+                    "the packet filter cannot do this to a link, and a relay cannot be had \
+                     ({why}): run without --netns"
                 ))
             }
-            Need::Network(_) if !system.is_ours() && backend == Backend::Emulator => {
-                Some(
-                    "peers cannot break their own links, and here nothing else does: needs root, ip and nft, and /dev/net/tun for \
-                     what the packet filter cannot do"
-                        .into(),
-                )
-            }
-            Need::Namespaces if backend != Backend::Namespaces => {
-                Some("needs network namespaces, and so root, ip and nft, and a run that is not quick".into())
-            }
+            Need::Network(_) if !system.is_ours() && backend == Backend::Emulator => Some(
+                "peers cannot break their own links, and here nothing else does: needs root, ip \
+                 and nft, and /dev/net/tun for what the packet filter cannot do"
+                    .into(),
+            ),
+            Need::Namespaces if backend != Backend::Namespaces => Some(
+                "needs network namespaces, and so root, ip and nft, and a run that is not quick"
+                    .into(),
+            ),
             Need::Verdicts if !system.has_verdicts() => {
                 Some("this node has no quorum: its --help knows no --voters".into())
             }
@@ -201,8 +202,8 @@ impl Run {
                 Some("needs root, to mount a small file system".into())
             }
             Need::Faketime if fleet::find_faketime().is_none() => Some(
-                "libfaketime, which gives a process a wall clock of its own, is not installed: install the package faketime \
-                 (Debian, Ubuntu) or libfaketime (Fedora, Arch)"
+                "libfaketime, which gives a process a wall clock of its own, is not installed: \
+                 install the package faketime (Debian, Ubuntu) or libfaketime (Fedora, Arch)"
                     .into(),
             ),
             Need::Faketime => system.peer().and_then(Peer::only_true_clock),
@@ -251,8 +252,9 @@ fn judge(scenario: &Scenario, system: &System, log: &Log, load: &str) -> Vec<(Cl
         .collect()
 }
 
-/// A scenario must show what it was made for. So if a claim of its own cannot be judged, this counts as broken. Soaks are
-/// excepted: in a short one, chance may not have chosen the fault that a claim is about.
+/// A scenario must show what it was made for. So if a claim of its own cannot be judged, this
+/// counts as broken. Soaks are excepted: in a short one, chance may not have chosen the fault that
+/// a claim is about.
 fn insist(scenario: &Scenario, claim: &Claim, judgement: Judgement) -> Judgement {
     match judgement {
         Judgement::Open(why) if scenario.name != soak::NAME && scenario.claims.contains(claim) => {
@@ -264,11 +266,12 @@ fn insist(scenario: &Scenario, claim: &Claim, judgement: Judgement) -> Judgement
 
 /// Does not hold high CPU time against a node if other programs kept the machine busy.
 fn excuse_busy_machine(claim: &Claim, judgement: Judgement, load: &str) -> Judgement {
-    let busy = load.split(' ').next().and_then(|l| l.parse::<f64>().ok()).is_none_or(|l| l > QUIET_LOAD);
+    let busy =
+        load.split(' ').next().and_then(|l| l.parse::<f64>().ok()).is_none_or(|l| l > QUIET_LOAD);
     match judgement {
-        Judgement::Broken(measured) if busy && claim.needs_quiet_machine() => {
-            Judgement::Open(format!("{measured}, on a machine that was busy otherwise (load {load})"))
-        }
+        Judgement::Broken(measured) if busy && claim.needs_quiet_machine() => Judgement::Open(
+            format!("{measured}, on a machine that was busy otherwise (load {load})"),
+        ),
         judgement => judgement,
     }
 }
@@ -318,7 +321,9 @@ mod tests {
         };
         assert_eq!(obstacle(&[Backend::Namespaces, Backend::Relay]), None);
         assert!(obstacle(&[Backend::Emulator]).is_some_and(|why| why.contains("/dev/net/tun")));
-        assert!(obstacle(&[Backend::Namespaces]).is_some_and(|why| why.contains("run without --netns")));
+        assert!(
+            obstacle(&[Backend::Namespaces]).is_some_and(|why| why.contains("run without --netns"))
+        );
     }
 
     #[test]
@@ -329,7 +334,11 @@ mod tests {
         assert!(insist(crash, &crash.claims[0], open()).is_broken());
         assert_eq!(insist(crash, &Claim::steps_down_first(), open()), open());
         let soak = soak::scenario();
-        assert_eq!(insist(&soak, &soak.claims[0], open()), open(), "no node was drawn to be killed");
+        assert_eq!(
+            insist(&soak, &soak.claims[0], open()),
+            open(),
+            "no node was drawn to be killed"
+        );
     }
 
     #[test]
@@ -353,7 +362,8 @@ mod tests {
         let (always, slow) = (Claim::no_healthy_dead(), Claim::recovers_within_s(1.0));
         assert!(outcome(true, true, slow.clone()).is_failure());
         assert!(
-            outcome(false, true, always.clone()).is_failure() && !outcome(false, true, slow).is_failure()
+            outcome(false, true, always.clone()).is_failure()
+                && !outcome(false, true, slow).is_failure()
         );
         assert!(!outcome(false, false, always).is_failure());
     }

@@ -24,7 +24,8 @@ pub(crate) fn scenario() -> Scenario {
         name: NAME,
         about: "faults drawn at random, one after another, each followed by recovery",
         claims: vec![
-            // A node that could hardly hear any node a moment ago is slow to suspect, and hears of the verdict first.
+            // A node that could hardly hear any node a moment ago is slow to suspect, and hears of
+            // the verdict first.
             Claim::declared_dead_within_s(3.0),
             Claim::wakes_without_accusing(),
             Claim::mistakes_end_within_s(6.0),
@@ -131,7 +132,8 @@ fn word(impairment: Impairment) -> String {
     }
 }
 
-/// Assigns each node to one of two sides. The nodes in `apart` are on different sides, so that something is cut.
+/// Assigns each node to one of two sides. The nodes in `apart` are on different sides, so that
+/// something is cut.
 fn two_sides(rng: &mut SmallRng, nodes: usize, apart: [usize; 2]) -> Vec<usize> {
     let mut sides: Vec<usize> = (0..nodes).map(|_| rng.random_range(0..2)).collect();
     sides[apart[1]] = 1 - sides[apart[0]];
@@ -149,7 +151,9 @@ fn draw(rng: &mut SmallRng, backend: Backend) -> Drawn {
             5 => Drawn::Everywhere(Impairment::Burst { loss: 0.15, length: 6.0 }),
             6 => Drawn::Partition,
             7 => Drawn::BadLink,
-            8 => Drawn::Everywhere(Impairment::Delay(Duration::from_millis(rng.random_range(20..200)))),
+            8 => Drawn::Everywhere(Impairment::Delay(Duration::from_millis(
+                rng.random_range(20..200),
+            ))),
             _ => Drawn::Everywhere(Impairment::Duplicate(0.4)),
         };
         match drawn {
@@ -184,7 +188,11 @@ mod tests {
         assert!(loopback.iter().any(delay) && !filter.iter().any(delay));
         for all in [&loopback, &filter] {
             let lossy = |d: &Drawn| matches!(d, Drawn::Everywhere(Impairment::Loss(_)));
-            assert!(all.iter().any(lossy) && all.contains(&Drawn::Partition) && all.contains(&Drawn::Stop));
+            assert!(
+                all.iter().any(lossy)
+                    && all.contains(&Drawn::Partition)
+                    && all.contains(&Drawn::Stop)
+            );
         }
         let cannot = |d: &Drawn| matches!(d, Drawn::Everywhere(i) if !Backend::Namespaces.can(*i));
         assert!(!filter.iter().any(cannot));

@@ -1,7 +1,8 @@
 //! A loop that only sends and receives heartbeats: the least that exchanging them can cost.
 //!
-//! Most of what an idle node costs is the system's work for each datagram, which differs between machines by more than a node
-//! could save. So nodes are compared with such loops on the same machine.
+//! Most of what an idle node costs is the system's work for each datagram, which differs between
+//! machines by more than a node could save. So nodes are compared with such loops on the same
+//! machine.
 
 use std::convert::Infallible;
 use std::io;

@@ -1,4 +1,5 @@
-//! Measures what an idle node costs: the CPU time of clusters of the `node` example, beside a bare loop.
+//! Measures what an idle node costs: the CPU time of clusters of the `node` example, beside a bare
+//! loop.
 
 use std::fmt;
 use std::fs;
@@ -16,16 +17,18 @@ use serde_json::Value;
 
 /// The distance between the first ports of two clusters.
 const PORTS: u16 = 100;
-/// How many intervals nodes may take to find each other and to become calm, before the measurement begins.
+/// How many intervals nodes may take to find each other and to become calm, before the measurement
+/// begins.
 const SETTLE: u32 = 50;
 /// How long a node may take to print its counters.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Measures what an idle node costs: runs a cluster of each given program and one of bare loops at the same time, and compares
-/// their CPU times and their traffic
+/// Measures what an idle node costs: runs a cluster of each given program and one of bare loops at
+/// the same time, and compares their CPU times and their traffic
 ///
-/// A bare loop sends and receives as many datagrams with tokio, and does nothing with them. How closely datagrams arrive together
-/// depends on when each process happened to start, so every round starts new clusters. Linux only: it reads /proc.
+/// A bare loop sends and receives as many datagrams with tokio, and does nothing with them. How
+/// closely datagrams arrive together depends on when each process happened to start, so every round
+/// starts new clusters. Linux only: it reads /proc.
 #[derive(Debug, Parser)]
 #[command(name = "idle")]
 struct Arguments {
@@ -44,8 +47,9 @@ struct Arguments {
     /// First UDP port of the first cluster. Each cluster uses the next 100 ports
     #[arg(long, default_value_t = 30_000)]
     port: u16,
-    /// Number of others that each bare loop exchanges heartbeats with, an even number. For a fair comparison, use the number of
-    /// neighbours of a node, nine on average among twenty nodes. The default means all others
+    /// Number of others that each bare loop exchanges heartbeats with, an even number. For a fair
+    /// comparison, use the number of neighbours of a node, nine on average among twenty nodes. The
+    /// default means all others
     #[arg(long, default_value_t = 100)]
     partners: u16,
     /// Number of nodes in each cluster that vote
@@ -78,7 +82,10 @@ fn main() -> anyhow::Result<()> {
     for round in 0..arguments.rounds {
         measure(&arguments, &mut contenders, round as usize)?;
     }
-    println!("\nall {} rounds of {} s, {nodes} processes each:\n", arguments.rounds, arguments.seconds);
+    println!(
+        "\nall {} rounds of {} s, {nodes} processes each:\n",
+        arguments.rounds, arguments.seconds
+    );
     print_table(&contenders);
     Ok(())
 }
@@ -92,15 +99,22 @@ fn print_table(contenders: &[Contender]) {
         let Usage { cpu, wakeups, bytes, datagrams } = contender.mean();
         let traffic = match contender.bare {
             true => " |  | ".to_owned(),
-            false => format!("{:.2} kB/s | {:.2} | {datagrams:.1}", bytes / 1e3, bytes / base.bytes),
+            false => {
+                format!("{:.2} kB/s | {:.2} | {datagrams:.1}", bytes / 1e3, bytes / base.bytes)
+            }
         };
         let (name, percent, ratio) = (contender.name(), 100.0 * cpu, cpu / base.cpu);
         println!("| {name} | {percent:.3} % | {ratio:.2} | {wakeups:.0} | {traffic} |");
     }
 }
 
-/// Runs one round: starts all clusters, in another order each time, lets them settle, and reads their usage twice.
-fn measure(arguments: &Arguments, contenders: &mut [Contender], round: usize) -> anyhow::Result<()> {
+/// Runs one round: starts all clusters, in another order each time, lets them settle, and reads
+/// their usage twice.
+fn measure(
+    arguments: &Arguments,
+    contenders: &mut [Contender],
+    round: usize,
+) -> anyhow::Result<()> {
     let count = contenders.len();
     let order = (0..count).map(|at| (at + round) % count);
     let mut clusters = Vec::new();
@@ -118,8 +132,13 @@ fn measure(arguments: &Arguments, contenders: &mut [Contender], round: usize) ->
         contenders[*at].rounds.push(usage);
     }
     let load = fs::read_to_string("/proc/loadavg").unwrap_or_default();
-    let said: Vec<String> = contenders.iter().filter_map(|c| c.rounds.last()).map(Usage::to_string).collect();
-    println!("round {round}, load {}: {}", load.split(' ').next().unwrap_or_default(), said.join(" |"));
+    let said: Vec<String> =
+        contenders.iter().filter_map(|c| c.rounds.last()).map(Usage::to_string).collect();
+    println!(
+        "round {round}, load {}: {}",
+        load.split(' ').next().unwrap_or_default(),
+        said.join(" |")
+    );
     Ok(())
 }
 
@@ -157,7 +176,8 @@ impl Cluster {
     fn start(contender: &Contender, first: u16, arguments: &Arguments) -> anyhow::Result<Self> {
         let folder = tempfile::tempdir().context("cannot make a temporary folder")?;
         let mut cluster = Self { children: Vec::new(), outputs: Vec::new(), folder };
-        let voters: Vec<String> = (0..arguments.voters).map(|number| format!("n{number}")).collect();
+        let voters: Vec<String> =
+            (0..arguments.voters).map(|number| format!("n{number}")).collect();
         let interval = format!("{}ms", arguments.interval_ms());
         for number in 0..arguments.nodes {
             let addr = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)).to_string();
@@ -168,7 +188,12 @@ impl Cluster {
                 command.args(["--nodes", &arguments.nodes.to_string()]);
                 command.args(["--partners", &arguments.partners.to_string()]);
             } else {
-                command.args(["--cluster", &format!("idle-{first}"), "--name", &format!("n{number}")]);
+                command.args([
+                    "--cluster",
+                    &format!("idle-{first}"),
+                    "--name",
+                    &format!("n{number}"),
+                ]);
                 command.args(["--bind", &addr(own), "--interval", &interval, "--exit-with-parent"]);
                 command.args(arguments.economy.then_some("--economy"));
                 if let Some(name) = voters.get(usize::from(number)) {
@@ -178,13 +203,15 @@ impl Cluster {
                 }
                 command.args(["--seed", &seed].iter().take(if number == 0 { 0 } else { 2 }));
                 let output = cluster.folder.path().join(format!("n{number}.jsonl"));
-                command.stdout(fs::File::create(&output).context("cannot make a file for a node's output")?);
+                command.stdout(
+                    fs::File::create(&output).context("cannot make a file for a node's output")?,
+                );
                 cluster.outputs.push(output);
             }
             let child = command.stdin(Stdio::piped()).spawn();
-            cluster
-                .children
-                .push(child.with_context(|| format!("cannot start {}", contender.program.display()))?);
+            cluster.children.push(
+                child.with_context(|| format!("cannot start {}", contender.program.display()))?,
+            );
         }
         Ok(cluster)
     }
@@ -243,10 +270,12 @@ struct Usage {
 
 impl Usage {
     fn of(pid: u32) -> anyhow::Result<Self> {
-        let unreadable = || format!("cannot read /proc/{pid}/task/*/schedstat: has the process ended?");
+        let unreadable =
+            || format!("cannot read /proc/{pid}/task/*/schedstat: has the process ended?");
         let mut sum = Self::default();
         for thread in fs::read_dir(format!("/proc/{pid}/task")).with_context(unreadable)? {
-            let text = fs::read_to_string(thread?.path().join("schedstat")).with_context(unreadable)?;
+            let text =
+                fs::read_to_string(thread?.path().join("schedstat")).with_context(unreadable)?;
             // Nanoseconds on a CPU, nanoseconds of waiting for one, and how often it got one.
             let field = |at| text.split_whitespace().nth(at)?.parse::<f64>().ok();
             sum.cpu += field(0).with_context(unreadable)? / 1e9;
@@ -283,7 +312,8 @@ impl fmt::Display for Usage {
     }
 }
 
-/// Runs as a bare loop until standard input ends. Its partners are those with the nearest ports on both sides.
+/// Runs as a bare loop until standard input ends. Its partners are those with the nearest ports on
+/// both sides.
 fn bare(port: u16, arguments: &Arguments) -> anyhow::Result<()> {
     thread::spawn(|| {
         _ = std::io::stdin().read(&mut [0]);

@@ -1,4 +1,5 @@
-//! Measures how many datagrams a second one node can take, beside a bare receive loop on the same machine.
+//! Measures how many datagrams a second one node can take, beside a bare receive loop on the same
+//! machine.
 
 use std::net::{SocketAddr, UdpSocket};
 use std::thread;
@@ -9,7 +10,8 @@ use clap::Parser;
 use gossip::core::DATAGRAM_MAX;
 use gossip::member::{BootId, StorageId, Version};
 use gossip::wire::{
-    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, Minor, More, QuorumStatus, Tag,
+    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, Minor, More,
+    QuorumStatus, Tag,
 };
 use gossip::{Config, Identity, Incarnation, Metadata, Node, NodeId, Record, Status};
 use rand::rngs::SmallRng;
@@ -19,23 +21,26 @@ use rand::{Rng as _, RngExt as _, SeedableRng as _};
 const RATIO_MIN: f64 = 0.5;
 const CLUSTER: &str = "throughput";
 const INTERVAL: Duration = Duration::from_millis(100);
-/// Datagrams in a burst: few enough that all fit into the socket buffer that every system grants by default.
+/// Datagrams in a burst: few enough that all fit into the socket buffer that every system grants by
+/// default.
 const BURST: usize = 200;
 /// The longest garbage datagram, in bytes.
 const GARBAGE_MAX: usize = 256;
 
-/// Measures how many datagrams a second a node can take, compared with a bare tokio receive loop. Loopback only
+/// Measures how many datagrams a second a node can take, compared with a bare tokio receive loop.
+/// Loopback only
 ///
-/// A burst is sent completely before any of it is received, in the same thread, so its rate shows what receiving alone costs. In
-/// a flood, another thread sends as fast as it can. If the receiver keeps up, the rate of a flood says nothing about the
-/// receiver.
+/// A burst is sent completely before any of it is received, in the same thread, so its rate shows
+/// what receiving alone costs. In a flood, another thread sends as fast as it can. If the receiver
+/// keeps up, the rate of a flood says nothing about the receiver.
 ///
-/// Exit status: 0 if the node reaches at least half the rate of the bare loop in every test, 1 if it is slower or something
-/// cannot be measured.
+/// Exit status: 0 if the node reaches at least half the rate of the bare loop in every test, 1 if
+/// it is slower or something cannot be measured.
 #[derive(Debug, Parser)]
 #[command(name = "throughput")]
 struct Arguments {
-    /// Number of rounds of each measurement. Their medians are compared, so more rounds give steadier figures
+    /// Number of rounds of each measurement. Their medians are compared, so more rounds give
+    /// steadier figures
     #[arg(long, default_value_t = 9)]
     rounds: usize,
     /// Number of bursts of 200 datagrams in each round
@@ -51,9 +56,11 @@ fn main() -> anyhow::Result<()> {
     let length = Duration::from_millis(arguments.flood_ms);
     let mut least = f64::INFINITY;
     for kind in [Kind::Heartbeats, Kind::Garbage] {
-        let bursts =
-            compare(&arguments, kind, "bursts", &|receiver| in_bursts(receiver, kind, arguments.bursts))?;
-        let flood = compare(&arguments, kind, "flood", &|receiver| in_flood(receiver, kind, length))?;
+        let bursts = compare(&arguments, kind, "bursts", &|receiver| {
+            in_bursts(receiver, kind, arguments.bursts)
+        })?;
+        let flood =
+            compare(&arguments, kind, "flood", &|receiver| in_flood(receiver, kind, length))?;
         least = least.min(bursts).min(flood);
     }
     anyhow::ensure!(
@@ -65,9 +72,14 @@ fn main() -> anyhow::Result<()> {
 
 type Measure<'a> = &'a dyn Fn(&mut dyn Receiver) -> anyhow::Result<f64>;
 
-/// Measures the loop and the node in turn, so that both see the machine in the same state. Returns the node's share of the loop's
-/// rate.
-fn compare(arguments: &Arguments, kind: Kind, how: &str, measure: Measure<'_>) -> anyhow::Result<f64> {
+/// Measures the loop and the node in turn, so that both see the machine in the same state. Returns
+/// the node's share of the loop's rate.
+fn compare(
+    arguments: &Arguments,
+    kind: Kind,
+    how: &str,
+    measure: Measure<'_>,
+) -> anyhow::Result<f64> {
     let (mut bare, mut node, mut ratio) = (Vec::new(), Vec::new(), Vec::new());
     for _ in 0..arguments.rounds {
         let rates = (measure(&mut Bare::start()?)?, measure(&mut Watched::start()?)?);
@@ -107,7 +119,8 @@ struct Sender {
 }
 
 impl Sender {
-    /// Creates a sender and introduces it to the receiver, since a node accepts heartbeats only from members.
+    /// Creates a sender and introduces it to the receiver, since a node accepts heartbeats only
+    /// from members.
     fn new(kind: Kind, to: SocketAddr, tag: Tag) -> anyhow::Result<Self> {
         let socket = UdpSocket::bind("127.0.0.1:0")?;
         let config = Config::builder(CLUSTER).interval(INTERVAL).build()?;
@@ -161,12 +174,18 @@ impl Sender {
             boot: BootId([1; 16]),
         };
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder = Encoder::new(&self.config, &mut buf, identity.instance_id(), self.tag, head)
-            .to_reader(Minor::OURS);
+        let mut encoder =
+            Encoder::new(&self.config, &mut buf, identity.instance_id(), self.tag, head)
+                .to_reader(Minor::OURS);
         if introduce {
             let (addr, metadata) = (self.socket.local_addr()?, Metadata::default());
-            let record =
-                Record { identity, version: Version::FIRST, addr, status: Status::Running, metadata };
+            let record = Record {
+                identity,
+                version: Version::FIRST,
+                addr,
+                status: Status::Running,
+                metadata,
+            };
             encoder.push(&Item::Record(record.into()));
             encoder.push(&Item::More(More::History(History { genesis: None, unknown: false })));
         }
@@ -188,7 +207,8 @@ trait Receiver {
     fn take(&mut self, waiting: usize) -> anyhow::Result<()>;
     /// Receives for `length`, and returns how many datagrams arrived.
     fn run(&mut self, length: Duration) -> anyhow::Result<u64>;
-    /// How many datagrams it has recognised as heartbeats. `None` if it does not interpret datagrams.
+    /// How many datagrams it has recognised as heartbeats. `None` if it does not interpret
+    /// datagrams.
     fn heartbeats(&mut self) -> anyhow::Result<Option<u64>> {
         Ok(None)
     }
@@ -304,8 +324,9 @@ struct Watched {
 impl Watched {
     fn start() -> anyhow::Result<Self> {
         let runtime = runtime()?;
-        let node = runtime
-            .block_on(Node::builder(CLUSTER, "receiver").configure(|c| c.interval(INTERVAL)).start())?;
+        let node = runtime.block_on(
+            Node::builder(CLUSTER, "receiver").configure(|c| c.interval(INTERVAL)).start(),
+        )?;
         let tag = runtime.block_on(node.identity())?.instance_id().tag();
         Ok(Self { runtime, node, tag, received: 0 })
     }

@@ -33,7 +33,8 @@ impl Decades {
 /// The factor by which a range extends beyond the values.
 const AIR: f64 = 1.25;
 
-/// The range of the values with some margin, within `limits`. All of `limits` if there are no values.
+/// The range of the values with some margin, within `limits`. All of `limits` if there are no
+/// values.
 pub(crate) fn spanning(values: impl Iterator<Item = f64>, limits: Range<f64>) -> Range<f64> {
     let (low, high) = ends(values);
     if low > high {
@@ -42,7 +43,8 @@ pub(crate) fn spanning(values: impl Iterator<Item = f64>, limits: Range<f64>) ->
     (low / AIR).max(limits.start)..(high * AIR).min(limits.end)
 }
 
-/// The whole decades that the values span, with some margin. There must be at least one value, and all must be positive.
+/// The whole decades that the values span, with some margin. There must be at least one value, and
+/// all must be positive.
 pub(crate) fn decades(values: impl Iterator<Item = f64>) -> Range<f64> {
     let (low, high) = ends(values);
     let (low, high) = ((low.log10() + 1e-9).floor(), (high.log10() - 1e-9).ceil());

@@ -1,4 +1,5 @@
-//! Parts that all charts share: a titled sheet with panels, and a legend beside the data, never on it.
+//! Parts that all charts share: a titled sheet with panels, and a legend beside the data, never on
+//! it.
 
 use plotters::chart::MeshStyle;
 use plotters::coord::ranged1d::ValueFormatter;
@@ -16,12 +17,21 @@ const MARKERS_PER_LINE: usize = 5;
 /// Draws a title and a line that explains the chart, and returns the area below.
 pub(crate) fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Area<'a>> {
     area.fill(&WHITE)?;
-    area.draw(&Text::new(title.to_owned(), (18, 12), (FONT, 21).into_font().style(FontStyle::Bold)))?;
-    area.draw(&Text::new(reading.to_owned(), (18, 37), (FONT, 13).into_font().color(&BLACK.mix(0.7))))?;
+    area.draw(&Text::new(
+        title.to_owned(),
+        (18, 12),
+        (FONT, 21).into_font().style(FontStyle::Bold),
+    ))?;
+    area.draw(&Text::new(
+        reading.to_owned(),
+        (18, 37),
+        (FONT, 13).into_font().color(&BLACK.mix(0.7)),
+    ))?;
     Ok(area.split_vertically(TITLE_HEIGHT).1)
 }
 
-/// The grid and the axes of a chart, with labels of this size. The caller names the axes and draws them.
+/// The grid and the axes of a chart, with labels of this size. The caller names the axes and draws
+/// them.
 pub(crate) fn mesh<'a, 'b, 'svg, X, Y>(
     chart: &'b mut ChartContext<'a, SVGBackend<'svg>, Cartesian2d<X, Y>>,
     font_size: u32,

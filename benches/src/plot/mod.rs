@@ -1,8 +1,8 @@
-//! Shared by all charts: sheets with a legend, logarithmic axes, colours and markers. The output is SVG, drawn with lines,
-//! polygons and text only.
+//! Shared by all charts: sheets with a legend, logarithmic axes, colours and markers. The output is
+//! SVG, drawn with lines, polygons and text only.
 //!
-//! The colours are those of Okabe and Ito (2008), which people with colour blindness can distinguish. Every line also has a
-//! marker.
+//! The colours are those of Okabe and Ito (2008), which people with colour blindness can
+//! distinguish. Every line also has a marker.
 
 pub(crate) mod axis;
 pub(crate) mod frame;

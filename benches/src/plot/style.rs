@@ -3,7 +3,8 @@
 use plotters::element::ComposedElement;
 use plotters::prelude::*;
 
-/// Okabe and Ito's colours, without black, which is reserved for our detector, and with a darker yellow for the white background.
+/// Okabe and Ito's colours, without black, which is reserved for our detector, and with a darker
+/// yellow for the white background.
 const COLOURS: [RGBColor; 7] = [
     RGBColor(0, 114, 178),
     RGBColor(230, 159, 0),
@@ -76,7 +77,8 @@ impl Style {
 
     /// A marker at a point of any coordinate system.
     pub(crate) fn marker<C, DB: DrawingBackend>(&self, at: C) -> Marker<C, DB> {
-        let closed: Vec<(i32, i32)> = self.outline.iter().chain(self.outline.first()).copied().collect();
+        let closed: Vec<(i32, i32)> =
+            self.outline.iter().chain(self.outline.first()).copied().collect();
         let inside = if self.filled { self.colour } else { WHITE };
         EmptyElement::at(at)
             + Polygon::new(closed.clone(), inside.filled())

@@ -14,36 +14,63 @@ use gossip_sim::scale::parted::Parted;
 use gossip_sim::scale::size::Size;
 use gossip_sim::scale::watch::Watch;
 
-/// Measures simulated clusters of different sizes: what a node costs, and how fast updates reach all nodes
+/// Measures simulated clusters of different sizes: what a node costs, and how fast updates reach
+/// all nodes
 ///
-/// The nodes run the real core of `gossip`, on a calm simulated network and on virtual time, so the figures do not depend on the
-/// machine. Writes scale.csv (all figures), summary.md (tables) and up to four charts (SVG) into --out. All files are rewritten
-/// after each measurement, so an interrupted run keeps what it has measured.
+/// The nodes run the real core of `gossip`, on a calm simulated network and on virtual time, so the
+/// figures do not depend on the machine. Writes scale.csv (all figures), summary.md (tables) and up
+/// to four charts (SVG) into --out. All files are rewritten after each measurement, so an
+/// interrupted run keeps what it has measured.
 ///
-/// On one core, 1,000 nodes take about 15 seconds, 10,000 nodes 2 to 6 minutes and 3 GB of memory, and 100,000 nodes 14 minutes
-/// and 8 GB. --bootstrap, --halves and --rack are more expensive, since nodes that have learnt different things share no memory:
-/// a bootstrap of 300 and halves of 200 take 10 seconds, halves of 1,000 4 minutes, a rack of 1,000 3 minutes, and a bootstrap of 1,000 1
-/// minute.
+/// On one core, 1,000 nodes take about 15 seconds, 10,000 nodes 2 to 6 minutes and 3 GB of memory,
+/// and 100,000 nodes 14 minutes and 8 GB. --bootstrap, --halves and --rack are more expensive,
+/// since nodes that have learnt different things share no memory: a bootstrap of 300 and halves of
+/// 200 take 10 seconds, halves of 1,000 4 minutes, a rack of 1,000 3 minutes, and a bootstrap of
+/// 1,000 1 minute.
 ///
-/// Exit status: 0 if all targets were met, 1 if one was missed or the run failed, 2 for bad arguments.
+/// Exit status: 0 if all targets were met, 1 if one was missed or the run failed, 2 for bad
+/// arguments.
 #[derive(Debug, Parser)]
 #[command(name = "scale", version)]
 pub struct Arguments {
-    /// Measure traffic, the first view, a join and a crash in a cluster of N nodes, 100 to 100,000; may be repeated
-    #[arg(long, value_name = "N", default_values_t = [100, 1000], value_parser = clap::value_parser!(u32).range(100..=100_000))]
+    /// Measure traffic, the first view, a join and a crash in a cluster of N nodes, 100 to 100,000;
+    /// may be repeated
+    #[arg(
+        long,
+        value_name = "N",
+        default_values_t = [100, 1000],
+        value_parser = clap::value_parser!(u32).range(100..=100_000)
+    )]
     nodes: Vec<u32>,
 
-    /// Start N nodes at once that know only three addresses, and measure until all know each other, 100 to 2,000; may be repeated
-    #[arg(long, value_name = "N", default_values_t = [100, 300], value_parser = clap::value_parser!(u32).range(100..=2_000))]
+    /// Start N nodes at once that know only three addresses, and measure until all know each other,
+    /// 100 to 2,000; may be repeated
+    #[arg(
+        long,
+        value_name = "N",
+        default_values_t = [100, 300],
+        value_parser = clap::value_parser!(u32).range(100..=2_000)
+    )]
     bootstrap: Vec<u32>,
 
-    /// Split a cluster of N nodes into halves for two minutes, and measure until it is whole again, 100 to 2,000; may be repeated
-    #[arg(long, value_name = "N", default_values_t = [100, 200], value_parser = clap::value_parser!(u32).range(100..=2_000))]
+    /// Split a cluster of N nodes into halves for two minutes, and measure until it is whole again,
+    /// 100 to 2,000; may be repeated
+    #[arg(
+        long,
+        value_name = "N",
+        default_values_t = [100, 200],
+        value_parser = clap::value_parser!(u32).range(100..=2_000)
+    )]
     halves: Vec<u32>,
 
-    /// Cut 100 nodes off from a cluster of N nodes for two minutes, and measure until it is whole again, 200 to 1,000; may be
-    /// repeated
-    #[arg(long, value_name = "N", default_values_t = [500], value_parser = clap::value_parser!(u32).range(200..=1_000))]
+    /// Cut 100 nodes off from a cluster of N nodes for two minutes, and measure until it is whole
+    /// again, 200 to 1,000; may be repeated
+    #[arg(
+        long,
+        value_name = "N",
+        default_values_t = [500],
+        value_parser = clap::value_parser!(u32).range(200..=1_000)
+    )]
     rack: Vec<u32>,
 
     /// Seed for all random draws. The same seed gives the same figures on every machine
@@ -55,24 +82,28 @@ pub struct Arguments {
     out: PathBuf,
 }
 
-/// Measures what the arguments ask for, from small to large, and writes the report. Returns whether all targets were met.
+/// Measures what the arguments ask for, from small to large, and writes the report. Returns whether
+/// all targets were met.
 ///
 /// # Errors
 ///
 /// The report cannot be written, or an update never reaches every node of a cluster.
 pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
-    let sizes =
-        [&arguments.nodes, &arguments.bootstrap, &arguments.halves, &arguments.rack].map(|n| ascending(n));
+    let sizes = [&arguments.nodes, &arguments.bootstrap, &arguments.halves, &arguments.rack]
+        .map(|n| ascending(n));
     let [nodes, bootstraps, halves, racks] = sizes;
     let before = work(&nodes, Size::takes) + work(&bootstraps, Bootstrap::takes);
-    let mut run = Run::new(arguments, before + work(&halves, Parted::takes) + work(&racks, Parted::takes));
+    let mut run =
+        Run::new(arguments, before + work(&halves, Parted::takes) + work(&racks, Parted::takes));
     // Write first, so that an unwritable directory is noticed before the long measurements.
     run.write()?;
     run.each(&nodes, "{} nodes", Size::takes, Size::measure, |results| &mut results.sizes)?;
     run.each(&bootstraps, "bootstrap of {}", Bootstrap::takes, Bootstrap::measure, |results| {
         &mut results.bootstraps
     })?;
-    run.each(&halves, "halves of {}", Parted::takes, Parted::halves, |results| &mut results.halves)?;
+    run.each(&halves, "halves of {}", Parted::takes, Parted::halves, |results| {
+        &mut results.halves
+    })?;
     run.each(&racks, "a rack of {}", Parted::takes, Parted::rack, |results| &mut results.racks)?;
     run.progress.finish();
     print!("{}", report::tables(&run.results));
@@ -118,8 +149,9 @@ impl<'a> Run<'a> {
     ) -> anyhow::Result<()> {
         for &nodes in sizes {
             self.progress.begin(what.replace("{}", &nodes.to_string()), nodes, takes(nodes));
-            let measured =
-                measure(nodes, self.arguments.seed, &mut |doing, done| self.progress.at(doing, done));
+            let measured = measure(nodes, self.arguments.seed, &mut |doing, done| {
+                self.progress.at(doing, done);
+            });
             among(&mut self.results).push(measured.map_err(|what| failed(&what, self.arguments))?);
             self.progress.end();
             self.write()?;
@@ -143,7 +175,8 @@ fn ascending(sizes: &[u32]) -> Vec<usize> {
 /// The error for a failed measurement, which a user can neither cause nor fix.
 fn failed(what: &str, arguments: &Arguments) -> anyhow::Error {
     anyhow!(
-        "{what}. The same command fails again: please report it. What was measured before stands in {}",
+        "{what}. The same command fails again: please report it. What was measured before stands \
+         in {}",
         arguments.out.display()
     )
 }
@@ -159,9 +192,13 @@ mod tests {
         let parsed = |more: &[&str]| Arguments::try_parse_from(["scale"].iter().chain(more));
         assert_eq!(parsed(&[]).unwrap().nodes, [100, 1000]);
         assert_eq!(parsed(&["--nodes", "300", "--nodes", "100"]).unwrap().nodes, [300, 100]);
-        for wrong in
-            [["--nodes", "99"], ["--nodes", "x"], ["--halves", "2001"], ["--rack", "199"], ["--rack", "1001"]]
-        {
+        for wrong in [
+            ["--nodes", "99"],
+            ["--nodes", "x"],
+            ["--halves", "2001"],
+            ["--rack", "199"],
+            ["--rack", "1001"],
+        ] {
             let error = parsed(&wrong).unwrap_err().to_string();
             assert!(error.contains("is not in") || error.contains("invalid digit"), "{error}");
         }

@@ -7,7 +7,8 @@ use indicatif::{ProgressBar, ProgressStyle};
 /// Without a bar, a line is printed at least this often.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
 
-/// A progress bar on a terminal. Elsewhere, for example in a log, a line whenever a new step begins, and now and then.
+/// A progress bar on a terminal. Elsewhere, for example in a log, a line whenever a new step
+/// begins, and now and then.
 #[derive(Debug)]
 pub(super) struct Progress {
     bar: ProgressBar,
@@ -18,7 +19,8 @@ pub(super) struct Progress {
     doing: &'static str,
     /// When a line was last printed, if there is no bar.
     told: Instant,
-    /// The total work done when this measurement begins, and when it ends: nodes times virtual time.
+    /// The total work done when this measurement begins, and when it ends: nodes times virtual
+    /// time.
     before: u64,
     after: u64,
 }
@@ -34,7 +36,16 @@ impl Progress {
         // With many nodes, even one step of the simulation takes long.
         bar.enable_steady_tick(Duration::from_secs(1));
         let now = Instant::now();
-        Self { bar, began: now, what: String::new(), nodes: 0, doing: "", told: now, before: 0, after: 0 }
+        Self {
+            bar,
+            began: now,
+            what: String::new(),
+            nodes: 0,
+            doing: "",
+            told: now,
+            before: 0,
+            after: 0,
+        }
     }
 
     /// Begins a measurement with this many nodes, which takes about `takes` of virtual time.
@@ -49,7 +60,8 @@ impl Progress {
         let position = (self.before + self.nodes * done).min(self.after);
         self.bar.set_position(position);
         if self.bar.is_hidden() && (doing != self.doing || self.told.elapsed() >= SILENCE_MAX) {
-            let percent = 100 * u128::from(position) / u128::from(self.bar.length().unwrap_or(1).max(1));
+            let percent =
+                100 * u128::from(position) / u128::from(self.bar.length().unwrap_or(1).max(1));
             let seconds = self.began.elapsed().as_secs();
             eprintln!("{seconds:>4} s, {percent:>3} %  {}: {doing}", self.what);
             self.told = Instant::now();
@@ -63,7 +75,8 @@ impl Progress {
     /// Ends the measurement.
     pub(super) fn end(&self) {
         self.bar.set_position(self.after);
-        let line = format!("{:>4} s         {}: measured", self.began.elapsed().as_secs(), self.what);
+        let line =
+            format!("{:>4} s         {}: measured", self.began.elapsed().as_secs(), self.what);
         self.bar.suspend(|| eprintln!("{line}"));
     }
 

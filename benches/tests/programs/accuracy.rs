@@ -8,7 +8,8 @@ fn accuracy(arguments: &[&str]) -> Output {
 }
 
 fn scratch(name: &str) -> PathBuf {
-    let directory = std::env::temp_dir().join(format!("accuracy-program-{}-{name}", std::process::id()));
+    let directory =
+        std::env::temp_dir().join(format!("accuracy-program-{}-{name}", std::process::id()));
     std::fs::create_dir_all(&directory).unwrap();
     directory
 }
@@ -18,7 +19,8 @@ fn write_trace(path: &Path) {
     let mut text = String::from("seq,send_ns,recv_ns\n");
     for seq in 0..6_000u64 {
         let sent = seq * 100_000_000;
-        let delay = 10_000_000 + seq * 7_919 % 5_000_000 + if seq % 50 == 0 { 80_000_000 } else { 0 };
+        let delay =
+            10_000_000 + seq * 7_919 % 5_000_000 + if seq % 50 == 0 { 80_000_000 } else { 0 };
         text.push_str(&format!("{seq},{sent},{}\n", sent + delay));
     }
     std::fs::write(path, text).unwrap();
@@ -29,28 +31,45 @@ fn a_users_trace_becomes_a_report() {
     let directory = scratch("report");
     let (trace, out) = (directory.join("mine.csv"), directory.join("out"));
     write_trace(&trace);
-    let arguments =
-        ["--quick", "--budget", "1e-2", "--trace", trace.to_str().unwrap(), "--out", out.to_str().unwrap()];
+    let arguments = [
+        "--quick",
+        "--budget",
+        "1e-2",
+        "--trace",
+        trace.to_str().unwrap(),
+        "--out",
+        out.to_str().unwrap(),
+    ];
     let output = accuracy(&arguments);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let read = |name: &str| std::fs::read_to_string(out.join(name)).unwrap();
-    let (said, told) = (String::from_utf8_lossy(&output.stderr), String::from_utf8_lossy(&output.stdout));
-    let wanted = "mine.csv: table (commas): `seq`, `send_ns` in ns, `recv_ns` in ns; 6,000 heartbeats, one every 100 ms";
+    let (said, told) =
+        (String::from_utf8_lossy(&output.stderr), String::from_utf8_lossy(&output.stdout));
+    let wanted = "mine.csv: table (commas): `seq`, `send_ns` in ns, `recv_ns` in ns; 6,000 \
+                  heartbeats, one every 100 ms";
     assert!(said.contains(wanted) && said.lines().count() == 1, "how it was read: {said}");
     assert!(told.contains("`--interval 100ms --threshold 2`"), "gossip's own settings: {told}");
-    assert!(told.contains("at least 2,100 (210 s); better 3,000 (5.00 min)"), "how long to record: {told}");
+    assert!(
+        told.contains("at least 2,100 (210 s); better 3,000 (5.00 min)"),
+        "how long to record: {told}"
+    );
 
     let summary = read("summary.md");
     assert!(summary.contains("Quick run") && summary.contains("| mine |"), "{summary}");
     assert!(!summary.contains(directory.to_str().unwrap()), "no machine path in the summary");
     assert!(!summary.contains("synthetic links\n"), "a user's trace is judged alone");
-    // One heartbeat in fifty is 80 ms late: a fixed timeout within 1e-2 must outlast it, about 1.85 intervals.
+    // One heartbeat in fifty is 80 ms late: a fixed timeout within 1e-2 must outlast it, about 1.85
+    // intervals.
     let fixed = summary.lines().find(|line| line.starts_with("| fixed timeout |")).unwrap();
     assert!(fixed.contains("1.8"), "{fixed}");
 
-    for name in
-        ["everything.csv", "1-per-link.csv", "2-one-threshold.csv", "3-halves.csv", "4-calibration.csv"]
-    {
+    for name in [
+        "everything.csv",
+        "1-per-link.csv",
+        "2-one-threshold.csv",
+        "3-halves.csv",
+        "4-calibration.csv",
+    ] {
         let text = read(name);
         let columns = |line: &str| line.split(',').count();
         let header = columns(text.lines().next().unwrap());
@@ -61,7 +80,10 @@ fn a_users_trace_becomes_a_report() {
     }
     for name in ["1-per-link.svg", "2-one-threshold.svg", "3-halves.svg", "4-calibration.svg"] {
         let svg = read(name);
-        assert!(svg.starts_with("<svg") && svg.contains("φ normal") && !svg.contains("NaN"), "{name}");
+        assert!(
+            svg.starts_with("<svg") && svg.contains("φ normal") && !svg.contains("NaN"),
+            "{name}"
+        );
     }
     std::fs::remove_dir_all(directory).unwrap();
 }
@@ -75,7 +97,8 @@ fn the_same_seed_writes_the_same_numbers() {
         let out = directory.join(run);
         let (trace, out_name) = (trace.to_str().unwrap(), out.to_str().unwrap());
         let list = "fixed,empirical";
-        let arguments = ["--quick", "--trace", trace, "--detectors", list, "--seed", seed, "--out", out_name];
+        let arguments =
+            ["--quick", "--trace", trace, "--detectors", list, "--seed", seed, "--out", out_name];
         assert!(accuracy(&arguments).status.success());
         std::fs::read_to_string(out.join("everything.csv")).unwrap()
     };
@@ -90,8 +113,10 @@ fn the_same_seed_writes_the_same_numbers() {
 fn its_own_traces_are_built_in() {
     let directory = scratch("built-in");
     let program = directory.join("accuracy");
-    // If this process wrote the copy, a child of another test could inherit the open file, and it could not be executed.
-    let copied = Command::new("cp").arg(env!("CARGO_BIN_EXE_accuracy")).arg(&program).status().unwrap();
+    // If this process wrote the copy, a child of another test could inherit the open file, and it
+    // could not be executed.
+    let copied =
+        Command::new("cp").arg(env!("CARGO_BIN_EXE_accuracy")).arg(&program).status().unwrap();
     assert!(copied.success());
     let output = Command::new(program)
         .args(["--quick", "--detectors", "fixed", "--out", "report"])
@@ -116,8 +141,14 @@ fn bad_input_is_one_line_and_a_failure() {
             "error: no-such.csv: No such file or directory (os error 2); check the path",
         ),
         (["--trace", bad.to_str().unwrap()], "bad.csv: line 3: 2 columns; each row must have 3"),
-        (["--traces", empty.to_str().unwrap()], "empty: no *.csv or *.csv.gz trace in it; give a directory"),
-        (["--detectors", "phi"], "error: --detectors: no detector is named `phi`; choose from fixed,"),
+        (
+            ["--traces", empty.to_str().unwrap()],
+            "empty: no *.csv or *.csv.gz trace in it; give a directory",
+        ),
+        (
+            ["--detectors", "phi"],
+            "error: --detectors: no detector is named `phi`; choose from fixed,",
+        ),
     ];
     for (arguments, message) in cases {
         let output = accuracy(&arguments);

@@ -29,9 +29,9 @@ fn the_list_has_every_scenario_with_what_it_claims() {
     ] {
         assert!(list.lines().any(|line| line.starts_with(name)), "{name}\n{list}");
     }
-    assert!(
-        list.contains("    a killed node is suspected by every survivor within 1 s, by half within 0.6 s")
-    );
+    assert!(list.contains(
+        "    a killed node is suspected by every survivor within 1 s, by half within 0.6 s"
+    ));
     assert!(list.contains("in all of them:\n    no verdict declares a healthy node dead"));
 }
 
@@ -39,7 +39,10 @@ fn the_list_has_every_scenario_with_what_it_claims() {
 fn bad_arguments_are_answered_with_good_ones() {
     let output = adversity(&["--scenario", "meteor"]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(text(&output.stderr).starts_with("error: --scenario: none is named `meteor`; choose from crash"));
+    assert!(
+        text(&output.stderr)
+            .starts_with("error: --scenario: none is named `meteor`; choose from crash")
+    );
     for (arguments, advice) in [
         (["--soak", "3"], "write for instance 90s, 30m or 8h"),
         (["--nodes", "2"], "is not in 3..=500"),

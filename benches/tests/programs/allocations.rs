@@ -2,7 +2,8 @@
 
 use allocation_counter::measure;
 use phi_detector::{
-    AccrualDetector, Config, Exponential, ExponentialConfig, Monitor, Normal, NormalConfig, PhiDetector,
+    AccrualDetector, Config, Exponential, ExponentialConfig, Monitor, Normal, NormalConfig,
+    PhiDetector,
 };
 use std::hint::black_box;
 use std::time::Duration;
@@ -22,7 +23,11 @@ fn allocations(mut detector: impl AccrualDetector) -> u64 {
     measure(|| {
         for (seq, now) in arrivals(20_000) {
             detector.heartbeat(seq, now);
-            black_box((detector.phi(now + 3 * INTERVAL), detector.deadline(5.0), detector.deadline(1e6)));
+            black_box((
+                detector.phi(now + 3 * INTERVAL),
+                detector.deadline(5.0),
+                detector.deadline(1e6),
+            ));
         }
     })
     .count_total
@@ -80,7 +85,9 @@ fn a_monitor_allocates_only_for_peers_that_come() {
                 monitor.heartbeat(&peer, seq, now);
             }
             // During the long silence every node is suspected, and trusted again after it.
-            while let Some(suspicion) = monitor.poll(now + 40 * INTERVAL * u32::from(seq % 1_000 == 0)) {
+            while let Some(suspicion) =
+                monitor.poll(now + 40 * INTERVAL * u32::from(seq % 1_000 == 0))
+            {
                 suspected += suspicion.peer.min(1);
             }
             black_box(monitor.next_deadline());

@@ -1,7 +1,8 @@
 //! The recorder of `benches/record` and the trace loader of this crate agree.
 //!
-//! A real sender and a real listener on loopback, and between them a relay that loses, duplicates and reorders, and lets
-//! strangers in. The recorder's own modules are compiled in, so that the test needs no executable of another package.
+//! A real sender and a real listener on loopback, and between them a relay that loses, duplicates
+//! and reorders, and lets strangers in. The recorder's own modules are compiled in, so that the
+//! test needs no executable of another package.
 
 #![allow(dead_code, reason = "the recorder's modules are used in part")]
 
@@ -95,10 +96,14 @@ fn relay(from: &UdpSocket, to: &UdpSocket, over: &Stop) {
             to.send(b"what is this port?").unwrap();
             to.send(&bytes[..len - 1]).unwrap();
             for seq in [0, 301, 9_000_000] {
-                to.send(&Datagram { kind: Kind::Heartbeat, session: SESSION + 1, seq, sent_ns }.encode())
-                    .unwrap();
+                to.send(
+                    &Datagram { kind: Kind::Heartbeat, session: SESSION + 1, seq, sent_ns }
+                        .encode(),
+                )
+                .unwrap();
             }
-            to.send(&Datagram { kind: Kind::End, session: SESSION + 1, seq, sent_ns }.encode()).unwrap();
+            to.send(&Datagram { kind: Kind::End, session: SESSION + 1, seq, sent_ns }.encode())
+                .unwrap();
         }
     }
 }
@@ -114,8 +119,9 @@ fn record(log: &mut Log) -> (Recording, Vec<String>) {
     let recording = std::thread::scope(|scope| {
         scope.spawn(|| relay(&relay_in, &relay_out, &over));
         scope.spawn(|| {
-            let sent =
-                send(&sender, plan, &stop, &AtomicU64::new(0), |said| panic!("the sender says: {said}"));
+            let sent = send(&sender, plan, &stop, &AtomicU64::new(0), |said| {
+                panic!("the sender says: {said}")
+            });
             assert_eq!(sent, Outcome { count: SENT, no_listener: false });
         });
         let tell = |said: &str| told.push(said.to_owned());
@@ -127,7 +133,11 @@ fn record(log: &mut Log) -> (Recording, Vec<String>) {
 }
 
 fn assert_is_what_was_sent(trace: &Trace) {
-    assert_eq!(trace.rows.len() as u64, SENT, "the sender's last word tells of the one lost at the end");
+    assert_eq!(
+        trace.rows.len() as u64,
+        SENT,
+        "the sender's last word tells of the one lost at the end"
+    );
     assert_eq!((trace.rows[0].seq, trace.rows[0].sent_ns), (0, 0));
     let mut delays = Vec::new();
     for (row, seq) in trace.rows.iter().zip(0..) {
@@ -138,7 +148,11 @@ fn assert_is_what_was_sent(trace: &Trace) {
             delays.push(received_ns - row.sent_ns);
         }
         // Never too early, and those lost in their place between.
-        assert!(row.sent_ns + 1_000_000 >= seq * INTERVAL.as_nanos() as u64, "{seq} at {}", row.sent_ns);
+        assert!(
+            row.sent_ns + 1_000_000 >= seq * INTERVAL.as_nanos() as u64,
+            "{seq} at {}",
+            row.sent_ns
+        );
     }
     assert_eq!(delays.iter().min(), Some(&0), "the smallest delay is taken as zero");
 }
@@ -181,12 +195,14 @@ fn a_listener_ends_when_it_has_enough_or_is_told_to() {
     sender.connect(listener.local_addr().unwrap()).unwrap();
     // Waiting in the socket before the recorder listens: no timing is involved.
     for seq in 10..20 {
-        let heartbeat = Datagram { kind: Kind::Heartbeat, session: SESSION, seq, sent_ns: seq * 1_000 };
+        let heartbeat =
+            Datagram { kind: Kind::Heartbeat, session: SESSION, seq, sent_ns: seq * 1_000 };
         sender.send(&heartbeat.encode()).unwrap();
     }
     let mut log = Log::create(&directory.join("a.part")).unwrap();
     let limits = Limits { count: Some(5), ..LIMITS };
-    let enough = listen(&listener, limits, &mut log, &Stop::default(), &Counts::default(), |_| ()).unwrap();
+    let enough =
+        listen(&listener, limits, &mut log, &Stop::default(), &Counts::default(), |_| ()).unwrap();
     assert_eq!((enough.len(), enough.missing()), (5, 0));
 
     let stop = Stop::default();
@@ -213,12 +229,18 @@ fn a_sender_knows_if_nobody_listens() {
 /// Files that a release has recorded, one of them cut short by a crash.
 #[test]
 fn recordings_of_a_release_are_read() {
-    let released =
-        |name| PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../testing/released/0.1.0/traces").join(name);
+    let released = |name| {
+        PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+            .join("../testing/released/0.1.0/traces")
+            .join(name)
+    };
     let trace = trace::file(&released("loopback.csv.gz")).unwrap();
     let last = trace.rows.last().unwrap();
     assert_eq!((trace.rows.len(), trace.lost()), (2_100, 0));
-    assert_eq!((last.seq, last.sent_ns, last.received_ns), (2_099, 2_273_577_993, Some(2_273_586_149)));
+    assert_eq!(
+        (last.seq, last.sent_ns, last.received_ns),
+        (2_099, 2_273_577_993, Some(2_273_586_149))
+    );
     let crashed = log::read(&released("crashed.csv.gz.part")).unwrap();
     assert_eq!((crashed.len(), crashed.missing()), (129, 0));
 }

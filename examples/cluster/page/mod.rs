@@ -54,7 +54,9 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
         let until = ask_at.min(Instant::now() + POLL_INTERVAL);
         while let Some(Heard { at, by, what }) = nodes.hear(until)? {
             let report = match what {
-                Printed::Line(line) => serde_json::from_str::<Line>(&line).map(|line| line.report).ok(),
+                Printed::Line(line) => {
+                    serde_json::from_str::<Line>(&line).map(|line| line.report).ok()
+                }
                 Printed::Complaint(line) => {
                     _ = writeln!(io::stderr(), "{}: {}", Nodes::name(by), line.escape_debug());
                     None

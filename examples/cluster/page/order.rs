@@ -63,8 +63,13 @@ mod tests {
         let read = |text| Order::read(text).map_err(|error| format!("{error:#}"));
         assert_eq!(read(r#"{"do":"kill","node":"n3"}"#), Ok(Order::Kill { node: "n3".to_owned() }));
         assert_eq!(read(r#"{"do":"lose","share":0.3}"#), Ok(Order::Lose { share: 0.3 }));
-        assert_eq!(read(r#"{"do":"lose","share":1}"#), Err("share = 1 is outside 0..=0.9".to_owned()));
-        assert!(read(r#"{"do":"kill"}"#).is_err_and(|error| error.contains("missing field `node`")));
+        assert_eq!(
+            read(r#"{"do":"lose","share":1}"#),
+            Err("share = 1 is outside 0..=0.9".to_owned())
+        );
+        assert!(
+            read(r#"{"do":"kill"}"#).is_err_and(|error| error.contains("missing field `node`"))
+        );
         assert!(read("").is_err() && read(r#"{"do":"format"}"#).is_err());
     }
 }

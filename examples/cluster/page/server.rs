@@ -31,7 +31,11 @@ const CONTROLS: [File; 2] = [
         media_type: "text/javascript; charset=utf-8",
         text: include_str!("controls.js"),
     },
-    File { path: "controls.css", media_type: "text/css; charset=utf-8", text: include_str!("controls.css") },
+    File {
+        path: "controls.css",
+        media_type: "text/css; charset=utf-8",
+        text: include_str!("controls.css"),
+    },
 ];
 
 /// The server. Its threads end with the program.
@@ -130,25 +134,35 @@ impl Shared {
     fn serve(&self, stream: &TcpStream) -> io::Result<()> {
         stream.set_read_timeout(Some(CLIENT_TIMEOUT))?;
         stream.set_write_timeout(Some(CLIENT_TIMEOUT))?;
-        let answer = Request::read(stream, self.addr).and_then(|request| self.answer(stream, &request));
+        let answer =
+            Request::read(stream, self.addr).and_then(|request| self.answer(stream, &request));
         match answer {
             Ok(()) => Ok(()),
             Err(Refused::Gone(error)) => Err(error),
-            Err(Refused::With(status, why)) => respond(stream, status, "text/plain; charset=utf-8", &why),
+            Err(Refused::With(status, why)) => {
+                respond(stream, status, "text/plain; charset=utf-8", &why)
+            }
         }
     }
 
     fn answer(&self, stream: &TcpStream, request: &Request) -> Result<(), Refused> {
-        let Some(path) = request.path.strip_prefix('/').and_then(|path| path.strip_prefix(&*self.word))
+        let Some(path) =
+            request.path.strip_prefix('/').and_then(|path| path.strip_prefix(&*self.word))
         else {
-            return Err(Refused::with("404 Not Found", "open the address that the program has printed"));
+            return Err(Refused::with(
+                "404 Not Found",
+                "open the address that the program has printed",
+            ));
         };
         match (&*request.method, path.strip_prefix('/').unwrap_or("?")) {
             ("POST", "order") => {
                 let order = Order::read(&request.body)
                     .map_err(|error| Refused::With("400 Bad Request", format!("{error:#}")))?;
                 self.orders.try_send(order).map_err(|_| {
-                    Refused::with("503 Service Unavailable", "too many commands at once: wait a moment")
+                    Refused::with(
+                        "503 Service Unavailable",
+                        "too many commands at once: wait a moment",
+                    )
                 })?;
                 Ok(respond(stream, "204 No Content", "text/plain", "")?)
             }
@@ -168,7 +182,8 @@ impl Shared {
         let mut seen = 0;
         loop {
             let old = |overview: &mut Overview| overview.number == seen;
-            let waited = self.changed.wait_timeout_while(self.overview(), Duration::from_secs(1), old);
+            let waited =
+                self.changed.wait_timeout_while(self.overview(), Duration::from_secs(1), old);
             let (overview, timeout) = waited.unwrap_or_else(PoisonError::into_inner);
             let (number, text) = (overview.number, overview.text.clone());
             drop(overview);
@@ -207,7 +222,8 @@ fn headers() -> String {
 fn respond(mut stream: &TcpStream, status: &str, media_type: &str, body: &str) -> io::Result<()> {
     let (length, headers) = (body.len(), headers());
     let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {length}\r\n{headers}\r\n"
+        "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: \
+         {length}\r\n{headers}\r\n"
     );
     stream.write_all((head + body).as_bytes())
 }
@@ -231,8 +247,9 @@ mod tests {
     fn a_command_needs_the_token_and_the_origin_of_the_page() {
         let server = Server::open(0).unwrap();
         let (addr, word) = (server.shared.addr, server.shared.word.clone());
-        let get =
-            |path: &str, host: &str| ask(&server, &format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n"));
+        let get = |path: &str, host: &str| {
+            ask(&server, &format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n"))
+        };
         let host = addr.to_string();
         assert!(get(&format!("/{word}/"), &host).contains("<title>gossip</title>"));
         assert!(get(&format!("/{word}/controls.js"), &host).starts_with("HTTP/1.1 200 OK"));
@@ -243,13 +260,17 @@ mod tests {
             (&format!("/{word}/"), "evil.example", "403"),
         ] {
             let answer = get(path, host);
-            assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{path} at {host}: {answer}");
+            assert!(
+                answer.starts_with(&format!("HTTP/1.1 {status}")),
+                "{path} at {host}: {answer}"
+            );
         }
         let order = r#"{"do":"heal"}"#;
         let post = |origin: &str, body: &str| {
             let length = body.len();
             let head = format!(
-                "POST /{word}/order HTTP/1.1\r\nHost: {host}\r\nOrigin: {origin}\r\nContent-Length: {length}\r\n"
+                "POST /{word}/order HTTP/1.1\r\nHost: {host}\r\nOrigin: \
+                 {origin}\r\nContent-Length: {length}\r\n"
             );
             ask(&server, &format!("{head}\r\n{body}"))
         };

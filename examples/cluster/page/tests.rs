@@ -23,7 +23,8 @@ fn show() -> String {
     let (tell, told) = mpsc::channel();
     // Its nodes end with this thread.
     thread::spawn(move || {
-        let plan = Plan { count: 5, interval: Duration::from_millis(100), threshold: 5.0, opinions: true };
+        let plan =
+            Plan { count: 5, interval: Duration::from_millis(100), threshold: 5.0, opinions: true };
         let nodes = Nodes::new(plan, None);
         // This executable is a test and cannot run a node. Cargo builds the examples next to it.
         let node = std::env::current_exe().unwrap().with_file_name("node");
@@ -41,12 +42,14 @@ async fn the_page_needs_no_token_and_text_stays_text() {
     browser.open(&show());
     browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are well')"));
 
-    let seed =
-        browser.run("return document.querySelector('#members .addr + td, #members td.addr').textContent");
+    let seed = browser
+        .run("return document.querySelector('#members .addr + td, #members td.addr').textContent");
     let hostile = Node::builder("cluster-example", HOSTILE).seed(seed.as_str().unwrap());
-    let hostile = hostile.metadata("note", "\u{1b}[31mred</td><script>").start_on_thread().await.unwrap();
+    let hostile =
+        hostile.metadata("note", "\u{1b}[31mred</td><script>").start_on_thread().await.unwrap();
     browser.wait_until("document.querySelector('#members tbody').rows.length === 6");
-    let shown = browser.run("return document.querySelector('#members tbody tr:last-child').innerText");
+    let shown =
+        browser.run("return document.querySelector('#members tbody tr:last-child').innerText");
     let shown = shown.as_str().unwrap();
     assert!(shown.contains("<b>db</b>\\u{202e}<img src=x"), "{shown}");
     assert!(shown.contains("note=\\u{1b}[31mred</td><script>"), "{shown}");
@@ -62,7 +65,10 @@ async fn the_page_needs_no_token_and_text_stays_text() {
     browser.press(ENTER);
     browser.wait_until(&format!("{HEADLINE}.startsWith('n5 died')"));
     assert_eq!(browser.run(&format!("return {FOCUS}")), "kill n5", "redrawing has moved the focus");
-    assert_eq!(browser.run("return document.getElementById('spoken').textContent.includes(' ago')"), false);
+    assert_eq!(
+        browser.run("return document.getElementById('spoken').textContent.includes(' ago')"),
+        false
+    );
 
     for dark in [false, true] {
         browser.prefer_dark(dark);
@@ -70,14 +76,19 @@ async fn the_page_needs_no_token_and_text_stays_text() {
         assert!(contrast >= 4.5, "{text} has a contrast of {contrast:.2} only (dark: {dark})");
     }
     // Without colour, symbols and words still show the state.
-    let signs =
-        browser.run("return [...document.querySelectorAll('#members .tag')].map(tag => tag.innerText)");
+    let signs = browser
+        .run("return [...document.querySelectorAll('#members .tag')].map(tag => tag.innerText)");
     assert!(signs.as_array().unwrap().iter().any(|sign| sign == "✕ dead"), "{signs}");
     assert!(signs.as_array().unwrap().iter().any(|sign| sign == "✓ alive"), "{signs}");
 
     browser.resize(400, 900);
-    assert_eq!(browser.run("return document.documentElement.scrollWidth"), 400, "it scrolls sideways");
-    let elsewhere = "performance.getEntriesByType('resource').filter(({ name }) => !name.startsWith(location.origin)).length";
+    assert_eq!(
+        browser.run("return document.documentElement.scrollWidth"),
+        400,
+        "it scrolls sideways"
+    );
+    let elsewhere = "performance.getEntriesByType('resource').filter(({ name }) => \
+                     !name.startsWith(location.origin)).length";
     assert_eq!(browser.run(&format!("return {elsewhere}")), 0);
     assert_eq!(browser.complaints(), [""; 0]);
     hostile.shutdown().await;

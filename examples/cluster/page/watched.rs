@@ -57,7 +57,9 @@ struct Shown {
 
 impl Watched {
     pub(crate) fn new(count: usize) -> anyhow::Result<Self> {
-        let names = (0..count).map(|index| NodeId::new(Nodes::name(index))).collect::<Result<Vec<_>, _>>()?;
+        let names = (0..count)
+            .map(|index| NodeId::new(Nodes::name(index)))
+            .collect::<Result<Vec<_>, _>>()?;
         let told = |name: &NodeId| Told {
             name: name.clone(),
             story: Collector::new("cluster", name.clone()).with_cast(names.iter().cloned()),
@@ -65,8 +67,8 @@ impl Watched {
             suspicions: None,
         };
         let nodes = names.iter().map(told).collect();
-        let message =
-            "Break something: each node is a process, and each cell below a link to cut.".to_owned();
+        let message = "Break something: each node is a process, and each cell below a link to cut."
+            .to_owned();
         Ok(Self { nodes, broken: Broken::default(), chosen: None, message })
     }
 
@@ -103,7 +105,8 @@ impl Watched {
     /// quorum.
     pub(crate) fn seen_by(&self, nodes: &Nodes) -> usize {
         let running = nodes.in_state(State::Running);
-        let in_quorum = |index: &&usize| self.nodes[**index].standing == Some(QuorumStatus::InQuorum);
+        let in_quorum =
+            |index: &&usize| self.nodes[**index].standing == Some(QuorumStatus::InQuorum);
         let chosen = self.chosen.filter(|index| running.contains(index));
         let best = || running.iter().find(in_quorum).or(running.first()).copied();
         chosen.or_else(best).or(self.chosen).unwrap_or(0)
@@ -138,7 +141,10 @@ impl Watched {
             processes: all.clone().map(process).collect(),
             cut: self.broken.links().map(|(a, b)| [Nodes::name(a), Nodes::name(b)]).collect(),
             loss: self.broken.loss,
-            wrong_clocks: all.filter(|&index| self.broken.has_wrong_clock(index)).map(Nodes::name).collect(),
+            wrong_clocks: all
+                .filter(|&index| self.broken.has_wrong_clock(index))
+                .map(Nodes::name)
+                .collect(),
             lease: LEASE,
             message: self.message.clone(),
         };
@@ -153,7 +159,11 @@ impl Watched {
             let Some(Report::Suspicions { suspicions, .. }) = &self.nodes[index].suspicions else {
                 return Vec::new();
             };
-            suspicions.iter().filter(|said| said.observer == self.nodes[index].name).cloned().collect()
+            suspicions
+                .iter()
+                .filter(|said| said.observer == self.nodes[index].name)
+                .cloned()
+                .collect()
         };
         let all = nodes.in_state(State::Running).into_iter().flat_map(first_hand).collect();
         let Some(mut merged) = self.nodes[seen_by].suspicions.clone() else { return };
@@ -205,13 +215,19 @@ impl Watched {
             Order::Clock { node, wrong } => {
                 let index = place(nodes, &node)?;
                 self.broken.set_clock(nodes, index, wrong);
-                format!("The clock of {node} is {}.", if wrong { "a second ahead" } else { "right again" })
+                format!(
+                    "The clock of {node} is {}.",
+                    if wrong { "a second ahead" } else { "right again" }
+                )
             }
             Order::Link { node, other, cut } => {
                 let (a, b) = (place(nodes, &node)?, place(nodes, &other)?);
                 anyhow::ensure!(a != b, "{node} has no link to itself");
                 self.broken.cut(nodes, a, b, cut);
-                format!("The link between {node} and {other} {}.", if cut { "is cut" } else { "works again" })
+                format!(
+                    "The link between {node} and {other} {}.",
+                    if cut { "is cut" } else { "works again" }
+                )
             }
             Order::Split if self.broken.toggle_sides(nodes) => {
                 format!("The first {} nodes are cut off from the rest.", nodes.len() / 2 + 1)

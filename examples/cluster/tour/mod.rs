@@ -55,9 +55,11 @@ impl Tour<'_> {
             tour.model.ready.iter().all(|&ready| ready) && tour.all_trust()
         })?;
         self.all_in_quorum(
-            "all nodes have stored the same view and are in quorum (a majority of voters vouches for them)",
+            "all nodes have stored the same view and are in quorum (a majority of voters vouches \
+             for them)",
         )?;
-        // A detector that has heard few heartbeats is slow to suspect. Let every detector hear some more.
+        // A detector that has heard few heartbeats is slow to suspect. Let every detector hear some
+        // more.
         self.wait(30 * self.nodes.plan().interval)?;
         self.no_other_node_is_suspected("no node is suspected", |_, _| false);
         Ok(())
@@ -68,9 +70,13 @@ impl Tour<'_> {
         self.chapter(&format!("crash: {name} is killed (SIGKILL)"));
         self.nodes.kill(victim)?;
         self.model.forget(victim);
-        self.until(&format!("all other nodes suspect {name}"), |tour| tour.all_others_suspect(victim))?;
+        self.until(&format!("all other nodes suspect {name}"), |tour| {
+            tour.all_others_suspect(victim)
+        })?;
         self.dead_everywhere(victim)?;
-        self.no_other_node_is_suspected("no other node was suspected", |_, target| target == victim);
+        self.no_other_node_is_suspected("no other node was suspected", |_, target| {
+            target == victim
+        });
 
         self.chapter(&format!("restart: {name} is started again, from the same data directory"));
         let before = self.model.incarnations[victim];
@@ -85,7 +91,9 @@ impl Tour<'_> {
             after > before,
         );
         self.alive_everywhere(victim)?;
-        self.no_other_node_is_suspected("no other node was suspected", |_, target| target == victim);
+        self.no_other_node_is_suspected("no other node was suspected", |_, target| {
+            target == victim
+        });
         self.wait(30 * self.nodes.plan().interval)?;
         Ok(())
     }
@@ -100,7 +108,9 @@ impl Tour<'_> {
         self.chapter(&format!("pause: {name} is paused for {length:?} (SIGSTOP)"));
         let begun = Instant::now();
         self.nodes.pause(victim)?;
-        self.until(&format!("all other nodes suspect {name}"), |tour| tour.all_others_suspect(victim))?;
+        self.until(&format!("all other nodes suspect {name}"), |tour| {
+            tour.all_others_suspect(victim)
+        })?;
         self.dead_everywhere(victim)?;
         self.until_with(
             &format!("{} gets the lease, with a higher token", Nodes::name(heir)),
@@ -108,7 +118,9 @@ impl Tour<'_> {
             |tour| format!("{name} had {}, {}", words(token), tour.token_of(heir)),
         )?;
         self.wait(length.saturating_sub(begun.elapsed()))?;
-        self.no_other_node_is_suspected("no other node was suspected", |_, target| target == victim);
+        self.no_other_node_is_suspected("no other node was suspected", |_, target| {
+            target == victim
+        });
 
         self.chapter(&format!("resume: {name} wakes up (SIGCONT)"));
         self.nodes.resume(victim)?;
@@ -117,12 +129,16 @@ impl Tour<'_> {
         })?;
         self.until(
             &format!(
-                "{name} sees by its own clock that its lease has expired, and steps down: expired, {}, isolated",
+                "{name} sees by its own clock that its lease has expired, and steps down: expired, \
+                    {}, isolated",
                 words(token)
             ),
             |tour| {
                 tour.has_said(victim, |report| {
-                    matches!(report, Report::Lease { state: LeaseState::Expired, token: of, .. } if *of == token)
+                    matches!(
+                        report,
+                        Report::Lease { state: LeaseState::Expired, token: of, .. } if *of == token
+                    )
                 }) && tour.has_said(victim, |report| {
                     matches!(report, Report::Standing { standing: QuorumStatus::Isolated, .. })
                 })
@@ -151,9 +167,13 @@ impl Tour<'_> {
 
     /// Cuts off the last nodes: fewer than half of all nodes, with fewer than half of the voters.
     fn partition(&mut self) -> anyhow::Result<()> {
-        let (count, cut) = (self.nodes.len(), self.nodes.len().div_ceil(2).max(self.nodes.len() / 2 + 1));
+        let (count, cut) =
+            (self.nodes.len(), self.nodes.len().div_ceil(2).max(self.nodes.len() / 2 + 1));
         let across = move |a: usize, b: usize| (a < cut) != (b < cut);
-        self.chapter(&format!("partition: the first {cut} nodes are cut off from the other {}", count - cut));
+        self.chapter(&format!(
+            "partition: the first {cut} nodes are cut off from the other {}",
+            count - cut
+        ));
         let before: Vec<_> = self.model.quorum.iter().map(Quorum::epoch).collect();
         let incarnations = self.model.incarnations.clone();
         self.cut_where(across, true);
@@ -173,7 +193,10 @@ impl Tour<'_> {
         self.same_order(&(0..cut).collect::<Vec<_>>());
         let idle = (cut..count).all(|index| self.model.quorum[index].epoch() == before[index]);
         let (larger, smaller) = (self.standings(0..1), self.standings(cut..count));
-        self.checks.check(&format!("the smaller side has decided nothing: {smaller}, while {larger}"), idle);
+        self.checks.check(
+            &format!("the smaller side has decided nothing: {smaller}, while {larger}"),
+            idle,
+        );
         self.no_other_node_is_suspected("no node was suspected by its own side", across);
 
         self.chapter("heal: both sides are connected again");
@@ -185,7 +208,12 @@ impl Tour<'_> {
             |tour| {
                 let rise = |i: usize| {
                     let now = tour.model.incarnations[i];
-                    format!("{} from {} to {}", Nodes::name(i), number(incarnations[i]), number(now))
+                    format!(
+                        "{} from {} to {}",
+                        Nodes::name(i),
+                        number(incarnations[i]),
+                        number(now)
+                    )
                 };
                 (cut..count).map(rise).collect::<Vec<_>>().join(", ")
             },
@@ -205,7 +233,10 @@ impl Tour<'_> {
         self.checks.check(&held, self.token(to).is_none());
         self.nodes.command(from, RELEASE);
         self.until_with(
-            &format!("once the lease is released, {} gets it, with a higher token", Nodes::name(to)),
+            &format!(
+                "once the lease is released, {} gets it, with a higher token",
+                Nodes::name(to)
+            ),
             |tour| tour.token(to) > token && tour.token(from).is_none(),
             |tour| format!("{} had {}, {}", Nodes::name(from), words(token), tour.token_of(to)),
         )?;
@@ -241,7 +272,8 @@ impl Tour<'_> {
             tour.others(leaver).all(|by| {
                 // A node may learn this from the leave message or from the voters' decision,
                 // whichever arrives first.
-                let is_leave = |fact: &Fact| matches!(fact.what, What::Reported(Report::Left { .. }));
+                let is_leave =
+                    |fact: &Fact| matches!(fact.what, What::Reported(Report::Left { .. }));
                 tour.facts().iter().any(|f| f.by == by && f.node == Some(leaver) && is_leave(f))
                     || tour.model.verdict(by, leaver) == Some(Verdict::Left)
             })

@@ -53,7 +53,9 @@ impl Tour<'_> {
 
     /// The newest view that a node has stored, in words.
     pub(super) fn view(&self, index: usize) -> String {
-        self.model.quorum[index].epoch().map_or("no view".to_owned(), |epoch| format!("view {epoch}"))
+        self.model.quorum[index]
+            .epoch()
+            .map_or("no view".to_owned(), |epoch| format!("view {epoch}"))
     }
 
     /// A node's token, in words.
@@ -74,7 +76,12 @@ impl Tour<'_> {
     /// The quorum status and the newest view of each of these nodes, as text.
     pub(super) fn standings(&self, nodes: impl Iterator<Item = usize>) -> String {
         let stands = |index: usize| {
-            format!("{} {} at {}", Nodes::name(index), self.model.quorum[index].stands(), self.view(index))
+            format!(
+                "{} {} at {}",
+                Nodes::name(index),
+                self.model.quorum[index].stands(),
+                self.view(index)
+            )
         };
         nodes.map(stands).collect::<Vec<_>>().join(", ")
     }
@@ -100,7 +107,8 @@ impl Tour<'_> {
         self.until_with(
             what,
             |tour| {
-                tour.model.agree(&all) && all.iter().all(|&index| tour.stands(index, QuorumStatus::InQuorum))
+                tour.model.agree(&all)
+                    && all.iter().all(|&index| tour.stands(index, QuorumStatus::InQuorum))
             },
             |tour| tour.view(0),
         )
@@ -124,10 +132,12 @@ impl Tour<'_> {
         })
     }
 
-    /// Checks that all these nodes have learnt of the same decisions in the same order during this chapter.
+    /// Checks that all these nodes have learnt of the same decisions in the same order during this
+    /// chapter.
     pub(super) fn same_order(&mut self, nodes: &[usize]) {
-        let is_decided =
-            |fact: &Fact| matches!(fact.what, What::Reported(Report::Verdict { epoch: Some(_), .. }));
+        let is_decided = |fact: &Fact| {
+            matches!(fact.what, What::Reported(Report::Verdict { epoch: Some(_), .. }))
+        };
         let decided = |by: usize| -> Vec<&str> {
             let of = self.facts().iter().filter(|fact| fact.by == by && is_decided(fact));
             of.map(|fact| fact.text.as_str()).collect()
@@ -182,7 +192,11 @@ impl Tour<'_> {
     }
 
     /// Checks that every suspicion of this chapter was expected.
-    pub(super) fn no_other_node_is_suspected(&mut self, what: &str, expected: impl Fn(usize, usize) -> bool) {
+    pub(super) fn no_other_node_is_suspected(
+        &mut self,
+        what: &str,
+        expected: impl Fn(usize, usize) -> bool,
+    ) {
         let surprises: Vec<String> = self
             .facts()
             .iter()
@@ -198,7 +212,12 @@ impl Tour<'_> {
     /// Prints the latest events of this chapter after a failed check.
     pub(super) fn explain(&self) {
         for fact in self.facts().iter().rev().take(40).rev() {
-            say(&format!("      {:.1} s: {} {}", fact.at.as_secs_f64(), Nodes::name(fact.by), fact.text));
+            say(&format!(
+                "      {:.1} s: {} {}",
+                fact.at.as_secs_f64(),
+                Nodes::name(fact.by),
+                fact.text
+            ));
         }
     }
 }

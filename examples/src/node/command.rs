@@ -117,12 +117,14 @@ impl FromStr for Command {
             "help" => Self::Help,
             // The value is the rest of the line, including blanks.
             "set" => {
-                let (key, value) = rest.split_once(char::is_whitespace).context("write: set KEY VALUE")?;
+                let (key, value) =
+                    rest.split_once(char::is_whitespace).context("write: set KEY VALUE")?;
                 return Ok(Self::Set { key: key.to_owned(), value: value.trim().to_owned() });
             }
             // So is the text.
             "tell" => {
-                let (topic, body) = rest.split_once(char::is_whitespace).context("write: tell TOPIC TEXT")?;
+                let (topic, body) =
+                    rest.split_once(char::is_whitespace).context("write: tell TOPIC TEXT")?;
                 return Ok(Self::Tell { topic: topic.to_owned(), body: body.trim().to_owned() });
             }
             "acquire" => return Ok(Self::Acquire { lease: word(verb, rest)? }),
@@ -133,7 +135,9 @@ impl FromStr for Command {
                 });
             }
             "lease" => {
-                return Ok(Self::Lease { length: parse_duration(rest).context("write: lease DURATION")? });
+                return Ok(Self::Lease {
+                    length: parse_duration(rest).context("write: lease DURATION")?,
+                });
             }
             "level" if rest == "raise" => return Ok(Self::RaiseLevel),
             "level" => {
@@ -141,11 +145,16 @@ impl FromStr for Command {
                 Self::Level
             }
             "remove" => {
-                ensure!(!rest.is_empty() && !rest.contains(char::is_whitespace), "write: remove KEY");
+                ensure!(
+                    !rest.is_empty() && !rest.contains(char::is_whitespace),
+                    "write: remove KEY"
+                );
                 return Ok(Self::Remove { key: rest.to_owned() });
             }
             "pause" => {
-                return Ok(Self::Pause { max: parse_duration(rest).context("write: pause DURATION")? });
+                return Ok(Self::Pause {
+                    max: parse_duration(rest).context("write: pause DURATION")?,
+                });
             }
             "fault" => return rest.parse().map(Self::Fault),
             other => bail!("unknown command \"{other}\": one of {}", Self::HELP.join("; ")),
@@ -165,7 +174,8 @@ fn word(verb: &str, rest: &str) -> anyhow::Result<String> {
     Ok(rest.to_owned())
 }
 
-/// A change of the faults on this node's links. A later fault for the same link and direction replaces the earlier one.
+/// A change of the faults on this node's links. A later fault for the same link and direction
+/// replaces the earlier one.
 #[derive(Debug)]
 pub(crate) enum FaultCommand {
     Set {
@@ -213,7 +223,8 @@ impl FromStr for FaultCommand {
             return clock(words);
         }
         let (kind, fault) = fault(kind, &mut words)?;
-        // By default a fault affects only what this node sends. So if all nodes have the same fault, it hits each datagram once.
+        // By default a fault affects only what this node sends. So if all nodes have the same
+        // fault, it hits each datagram once.
         let mut directions: &[_] = if kind == "cut" { BOTH } else { &[Direction::Out] };
         let mut to = None;
         for word in words {
@@ -232,17 +243,22 @@ impl FromStr for FaultCommand {
     }
 }
 
-const USAGE: &str = "write: fault cut IP:PORT, fault loss PROBABILITY, fault burst PROBABILITY LENGTH, fault delay DURATION, \
-    fault duplicate PROBABILITY, fault reorder EVERY DELAY, fault clock DURATION, or fault heal";
+const USAGE: &str = "write: fault cut IP:PORT, fault loss PROBABILITY, fault burst PROBABILITY \
+                     LENGTH, fault delay DURATION, fault duplicate PROBABILITY, fault reorder \
+                     EVERY DELAY, fault clock DURATION, or fault heal";
 const BOTH: &[Direction] = &[Direction::In, Direction::Out];
 
 /// Parses the numbers after the kind of a fault.
-fn fault<'a>(kind: &str, words: &mut impl Iterator<Item = &'a str>) -> anyhow::Result<(&'static str, Fault)> {
+fn fault<'a>(
+    kind: &str,
+    words: &mut impl Iterator<Item = &'a str>,
+) -> anyhow::Result<(&'static str, Fault)> {
     let none = Fault::default();
     Ok(match kind {
         "cut" => ("cut", Fault::CUT),
         "loss" => {
-            let loss = probability(words.next()).context("write: fault loss PROBABILITY, from 0 to 1")?;
+            let loss =
+                probability(words.next()).context("write: fault loss PROBABILITY, from 0 to 1")?;
             ("loss", Fault { loss, ..none })
         }
         "burst" => {
@@ -253,12 +269,13 @@ fn fault<'a>(kind: &str, words: &mut impl Iterator<Item = &'a str>) -> anyhow::R
             ("burst", Fault { loss, burst, ..none })
         }
         "delay" => {
-            let delay = delay(words.next()).context("write: fault delay DURATION, for instance 50ms")?;
+            let delay =
+                delay(words.next()).context("write: fault delay DURATION, for instance 50ms")?;
             ("delay", Fault { delay, ..none })
         }
         "duplicate" => {
-            let duplicate =
-                probability(words.next()).context("write: fault duplicate PROBABILITY, from 0 to 1")?;
+            let duplicate = probability(words.next())
+                .context("write: fault duplicate PROBABILITY, from 0 to 1")?;
             ("duplicate", Fault { duplicate, ..none })
         }
         "reorder" => {
@@ -306,7 +323,11 @@ impl fmt::Display for FaultCommand {
         let (peer, directions) = match self {
             Self::Clock { ahead } => {
                 let behind = if *ahead < 0 { " behind" } else { "" };
-                return write!(f, "clock {:?}{behind}", Duration::from_micros(ahead.unsigned_abs()));
+                return write!(
+                    f,
+                    "clock {:?}{behind}",
+                    Duration::from_micros(ahead.unsigned_abs())
+                );
             }
             Self::Heal { peer } => {
                 f.write_str("heal")?;

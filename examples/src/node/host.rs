@@ -10,7 +10,8 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 
 /// Logs on standard error what the filter lets through.
 pub(crate) fn init_log(filter: &str) -> anyhow::Result<()> {
-    // `EnvFilter` can filter by fields too. But the regular expressions that it needs for that would slow down the first build.
+    // `EnvFilter` can filter by fields too. But the regular expressions that it needs for that
+    // would slow down the first build.
     let filter: Targets = filter.parse().with_context(|| {
         format!("--log {filter}: write a level (warn, info, debug) or for instance gossip=debug")
     })?;
@@ -19,7 +20,8 @@ pub(crate) fn init_log(filter: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Reads lines of standard input in a separate thread: a read cannot be interrupted, and must not delay the end of the process.
+/// Reads lines of standard input in a separate thread: a read cannot be interrupted, and must not
+/// delay the end of the process.
 pub(crate) fn read_lines() -> mpsc::Receiver<String> {
     let (lines, receiver) = mpsc::channel(16);
     std::thread::spawn(move || {

@@ -1,4 +1,5 @@
-//! One node of a gossip cluster, for real hosts: events as JSON Lines on standard output, commands on standard input.
+//! One node of a gossip cluster, for real hosts: events as JSON Lines on standard output, commands
+//! on standard input.
 //!
 //! ```text
 //! cargo run --example node -- --cluster demo --name n1 --bind 127.0.0.1:7001
@@ -45,7 +46,8 @@ pub fn run(args: &Args) -> ExitCode {
         eprintln!("error: {error:#}");
         return ExitCode::FAILURE;
     }
-    // The node has a thread of its own. One more is enough for the rest, and idle threads have a cost.
+    // The node has a thread of its own. One more is enough for the rest, and idle threads have a
+    // cost.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let result = runtime
         .context("cannot start the tokio runtime")
@@ -129,13 +131,15 @@ enum Next {
 }
 
 impl Session {
-    /// Runs until the node has stopped, for whatever reason. `signal` returns each time the process is asked to end.
+    /// Runs until the node has stopped, for whatever reason. `signal` returns each time the process
+    /// is asked to end.
     async fn run(mut self, mut inputs: Inputs, mut signal: impl AsyncFnMut()) -> StopReason {
         let (mut leaving, mut leave_started) = (false, false);
         loop {
             let next = tokio::select! {
                 next = self.step(&mut inputs, leaving) => next,
-                // A signal interrupts the current step: the node may answer it only when its disk does, and the disk may hang.
+                // A signal interrupts the current step: the node may answer it only when its disk
+                // does, and the disk may hang.
                 () = signal() => if leaving { Next::Stop } else { Next::Leave },
             };
             match next {
@@ -153,8 +157,8 @@ impl Session {
         }
         let reason = tokio::select! {
             reason = self.node.shutdown() => reason,
-            // `shutdown` waits for the disk, which may hang. Giving up is safe: a write in progress reaches the disk whole or not
-            // at all.
+            // `shutdown` waits for the disk, which may hang. Giving up is safe: a write in progress
+            // reaches the disk whole or not at all.
             () = signal() => StopReason::Shutdown,
         };
         self.printer.print(Report::stopped(self.node.id(), &reason));
@@ -172,7 +176,8 @@ impl Session {
             line = inputs.commands.recv(), if inputs.commands_open => match line {
                 Some(line) => self.on_line(&line).await,
                 None => {
-                    // A daemon's standard input is often closed from the start, so its end alone means nothing.
+                    // A daemon's standard input is often closed from the start, so its end alone
+                    // means nothing.
                     inputs.commands_open = false;
                     if inputs.exit_with_commands {
                         return Next::Leave;
@@ -210,14 +215,19 @@ impl Session {
             match node.acquire(name).await {
                 Ok(lease) => {
                     if let Some(path) = write_to
-                        && let Err(error) = writer::write_while_held(&node, &lease, &path, &writing).await
+                        && let Err(error) =
+                            writer::write_while_held(&node, &lease, &path, &writing).await
                     {
-                        _ = error_sender.send(format!("--write-to {}: {error:#}", path.display())).await;
+                        _ = error_sender
+                            .send(format!("--write-to {}: {error:#}", path.display()))
+                            .await;
                     }
                     lease.expired().await;
                 }
                 // Events have reported these already.
-                Err(NodeError::Released { .. } | NodeError::Denied { .. } | NodeError::Stopped(_)) => {}
+                Err(
+                    NodeError::Released { .. } | NodeError::Denied { .. } | NodeError::Stopped(_),
+                ) => {}
                 Err(error) => _ = error_sender.send(error.to_string()).await,
             }
         });
@@ -274,7 +284,10 @@ impl Session {
             },
             Command::Keys => match self.node.keys().await? {
                 Some(keys) => self.printer.print(Report::keys(&keys)),
-                None => self.printer.print(Report::error("this node has no keys: start it with --keys")),
+                None => {
+                    self.printer
+                        .print(Report::error("this node has no keys: start it with --keys"));
+                }
             },
             Command::Clocks => {
                 let clock = self.node.clock();

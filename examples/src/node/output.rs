@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 use gossip::report::{Line, Report};
 use tokio::sync::{mpsc, oneshot};
 
-/// How many lines may wait for a slow reader. Further lines are dropped, and a later line says how many.
+/// How many lines may wait for a slow reader. Further lines are dropped, and a later line says how
+/// many.
 const LINES_MAX: usize = 4096;
 /// How long to wait at the end for the last lines to be written.
 const FINISH_MAX: Duration = Duration::from_secs(5);
@@ -48,7 +49,8 @@ impl Printer {
         self.lines.closed().await;
     }
 
-    /// Waits until all lines are written. Gives up after a while, since the reader may be stuck, or as soon as `interrupt` completes.
+    /// Waits until all lines are written. Gives up after a while, since the reader may be stuck, or
+    /// as soon as `interrupt` completes.
     pub(crate) async fn finish(self, interrupt: impl Future<Output = ()>) {
         drop(self.lines);
         tokio::select! {

@@ -52,7 +52,10 @@ async fn a_lease_is_given_back_only_when_no_write_is_under_way() {
     let writing = session.writing.clone();
     let write = writing.lock().await;
     let mut release = pin!(session.on_line("release lock"));
-    assert!(tokio::time::timeout(Duration::from_millis(100), &mut release).await.is_err(), "it waits");
+    assert!(
+        tokio::time::timeout(Duration::from_millis(100), &mut release).await.is_err(),
+        "it waits"
+    );
     drop(write);
     release.await;
 }
@@ -67,22 +70,28 @@ async fn a_stalled_reader_cannot_keep_the_node_from_ending() {
 
 #[test]
 fn signals_are_heard_while_the_node_does_not_answer() {
-    let runtime = || tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let runtime =
+        || tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let stopped = runtime();
     let node = stopped.block_on(Node::builder("test", "n1").start()).expect("starts");
     // From here on the node's task does not run, because its runtime is not driven.
     runtime().block_on(async {
         let (ask, mut asked) = mpsc::channel(3);
         let (say, commands) = mpsc::channel(1);
-        let inputs =
-            Inputs { events: node.events(), commands, commands_open: true, exit_with_commands: false };
+        let inputs = Inputs {
+            events: node.events(),
+            commands,
+            commands_open: true,
+            exit_with_commands: false,
+        };
         let session = session(node);
         let mut live = pin!(session.run(inputs, async || _ = asked.recv().await));
         say.send("members".to_owned()).await.expect("open");
         assert!(poll_fn(|cx| Poll::Ready(live.as_mut().poll(cx).is_pending())).await);
         assert_eq!(say.capacity(), 1, "it waits for the answer");
 
-        // The first signal asks the node to leave, the second to stop without leaving, and the third not to wait even for that.
+        // The first signal asks the node to leave, the second to stop without leaving, and the
+        // third not to wait even for that.
         for _ in 0..3 {
             ask.send(()).await.expect("open");
         }

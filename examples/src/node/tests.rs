@@ -37,23 +37,37 @@ fn the_command_line_is_consistent_and_refuses_with_advice() {
         parse(&["--voters", "n,m", "--data", "d", "--lease", "2s", "--on-eviction", "stop"])
             .is_ok_and(|a| a.builder().is_ok())
     );
-    for option in ["--lease", "--lease-length", "--seed", "--seeds", "--probe-relays", "--indirect-probes"] {
+    for option in
+        ["--lease", "--lease-length", "--seed", "--seeds", "--probe-relays", "--indirect-probes"]
+    {
         assert!(parse(&[option, "0"]).is_ok(), "{option}");
     }
     assert!(parse(&["--fast", "--economy"]).expect_err("refused").contains("cannot be used with"));
     assert!(parse(&["--help"]).expect_err("help").starts_with("Runs one node"));
     // A blank between the names is no part of a name.
     let diskless = parse(&["--founders", "m n"]).expect("parsed").builder().expect("built");
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    let diskless = runtime.block_on(diskless.start()).expect_err("a founder without a data directory");
+    let runtime =
+        tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let diskless =
+        runtime.block_on(diskless.start()).expect_err("a founder without a data directory");
     assert!(diskless.to_string().starts_with("node \"n\" is listed as a voter"), "{diskless}");
     assert!(parse(&["--voters", ""]).expect_err("refused").contains("write for instance n1,n2,n3"));
     assert!(
-        parse(&["--on-eviction", "sulk"]).expect_err("refused").contains("[possible values: return, stop]")
+        parse(&["--on-eviction", "sulk"])
+            .expect_err("refused")
+            .contains("[possible values: return, stop]")
     );
-    assert!(parse(&["--interval", "10"]).expect_err("refused").contains("write for instance 10ms or 10s"));
-    assert!(parse(&["--interval", "3 days"]).expect_err("refused").contains("use us, ms, s, m or h"));
-    assert!(parse(&["--bind", "7001"]).expect_err("refused").contains("for instance 127.0.0.1:7001"));
+    assert!(
+        parse(&["--interval", "10"])
+            .expect_err("refused")
+            .contains("write for instance 10ms or 10s")
+    );
+    assert!(
+        parse(&["--interval", "3 days"]).expect_err("refused").contains("use us, ms, s, m or h")
+    );
+    assert!(
+        parse(&["--bind", "7001"]).expect_err("refused").contains("for instance 127.0.0.1:7001")
+    );
     let meta = parse(&["--meta", "role"]).expect("parsed").builder().expect_err("refused");
     assert!(meta.to_string().contains("write KEY=VALUE"));
     let log = host::init_log("gossip=chatty").expect_err("refused");
@@ -64,12 +78,16 @@ fn the_command_line_is_consistent_and_refuses_with_advice() {
 fn commands_are_understood_or_explained() {
     assert!(matches!(" members ".parse(), Ok(Command::Members)));
     assert!(matches!("".parse(), Ok(Command::Nothing)));
-    let Ok(Command::Set { key, value }) = "set motto  all is  well ".parse() else { panic!("refused") };
+    let Ok(Command::Set { key, value }) = "set motto  all is  well ".parse() else {
+        panic!("refused")
+    };
     assert_eq!((&*key, &*value), ("motto", "all is  well"));
     let Ok(Command::Acquire { lease }) = "acquire orders/leader".parse() else { panic!("refused") };
     assert_eq!(lease, "orders/leader");
     assert!(matches!("release x".parse(), Ok(Command::Release { lease }) if lease == "x"));
-    assert!(matches!("voters n1, n2".parse(), Ok(Command::Voters { names }) if names == ["n1", "n2"]));
+    assert!(
+        matches!("voters n1, n2".parse(), Ok(Command::Voters { names }) if names == ["n1", "n2"])
+    );
     assert!(matches!("lease 4s".parse(), Ok(Command::Lease { length }) if length.as_secs() == 4));
     assert!(matches!("view".parse(), Ok(Command::View)));
     assert!(matches!("standing".parse(), Ok(Command::Standing)));
@@ -112,10 +130,12 @@ fn id(name: &str) -> NodeId {
 fn the_advice_on_missing_initial_voters_says_what_to_start() {
     assert_eq!(
         advice::on(&Event::FoundersMissing { names: vec![id("n3")] }),
-        "start these nodes, each with --data and the same --voters: no lease can be granted before all founders have met"
+        "start these nodes, each with --data and the same --voters: no lease can be granted \
+         before all founders have met"
     );
     assert!(
-        advice::on(&Event::FoundersMissing { names: Vec::new() }).contains("start some nodes with --voters")
+        advice::on(&Event::FoundersMissing { names: Vec::new() })
+            .contains("start some nodes with --voters")
     );
 }
 
@@ -124,9 +144,12 @@ fn the_advice_on_an_unfit_lease_length_names_both_fixes() {
     let short = Duration::from_secs(1);
     let slow = Config::builder("c").interval(8 * short / 10).lease(short).build();
     assert_eq!(
-        advice::on(&Event::LeaseLengthUnfit { length: short, problem: slow.expect_err("too short") }),
-        "lease = 1s is outside 4s..=600s: change it for all nodes with the command lease, or restart this node with its former \
-         --interval"
+        advice::on(&Event::LeaseLengthUnfit {
+            length: short,
+            problem: slow.expect_err("too short")
+        }),
+        "lease = 1s is outside 4s..=600s: change it for all nodes with the command lease, or \
+         restart this node with its former --interval"
     );
 }
 
@@ -144,16 +167,20 @@ fn the_advice_on_differing_initial_voters_names_the_difference() {
     };
     assert_eq!(
         advice(&["n2"], Some(2 * second)),
-        "the founders were given different --voters: start all founders with the same --voters and --lease; if this message \
-         comes again, start every founder once with --abandon-founding"
+        "the founders were given different --voters: start all founders with the same --voters \
+         and --lease; if this message comes again, start every founder once with \
+         --abandon-founding"
     );
     let same = ["n1", "n2"];
-    assert!(advice(&same, Some(2 * second)).contains("the founders were given different --lease: start"));
     assert!(
-        advice(&same, Some(second))
-            .contains("--voters and --lease agree, but a founder's data directory was replaced: start")
+        advice(&same, Some(2 * second))
+            .contains("the founders were given different --lease: start")
     );
+    assert!(advice(&same, Some(second)).contains(
+        "--voters and --lease agree, but a founder's data directory was replaced: start"
+    ));
     assert!(
-        advice(&same, None).contains("so --lease differs or a founder's data directory was replaced: start")
+        advice(&same, None)
+            .contains("so --lease differs or a founder's data directory was replaced: start")
     );
 }

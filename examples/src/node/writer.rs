@@ -1,4 +1,5 @@
-//! A lease holder for tests: it writes to a storage that all holders share, and checks its lease before each write.
+//! A lease holder for tests: it writes to a storage that all holders share, and checks its lease
+//! before each write.
 
 use std::io;
 use std::path::Path;
@@ -12,12 +13,12 @@ use tokio::sync::Mutex;
 
 const EVERY: Duration = Duration::from_millis(20);
 
-/// Writes to the storage until a check of the lease fails. Each write is a line `MICROSECONDS NODE LEASE GENESIS TOKEN`, with the
-/// host's time before the check, and waits for the storage's answer. A refused write is an error if the lease is still held after
-/// the refusal.
+/// Writes to the storage until a check of the lease fails. Each write is a line
+/// `MICROSECONDS NODE LEASE GENESIS TOKEN`, with the host's time before the check, and waits for
+/// the storage's answer. A refused write is an error if the lease is still held after the refusal.
 ///
-/// `writing` is locked from each check until the answer. The session locks it before it releases the lease, so that no write is under way
-/// when the next holder begins.
+/// `writing` is locked from each check until the answer. The session locks it before it releases
+/// the lease, so that no write is under way when the next holder begins.
 pub(crate) async fn write_while_held(
     node: &Node,
     lease: &Lease,

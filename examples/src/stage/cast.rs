@@ -31,7 +31,8 @@ impl Cast {
     ///
     /// The path of this executable cannot be determined.
     pub fn new(names: &[&'static str]) -> anyhow::Result<Self> {
-        let program = std::env::current_exe().context("cannot determine the path of this executable")?;
+        let program =
+            std::env::current_exe().context("cannot determine the path of this executable")?;
         let (names, fleet) = (names.to_vec(), Fleet::new(names.len()));
         Ok(Self { program, names, fleet, pending: VecDeque::new() })
     }
@@ -59,7 +60,8 @@ impl Cast {
         self.arrival(until)
     }
 
-    /// Waits until a process prints a line that begins with `beginning`, and returns the rest of that line.
+    /// Waits until a process prints a line that begins with `beginning`, and returns the rest of
+    /// that line.
     ///
     /// # Errors
     ///

@@ -19,13 +19,16 @@ pub struct Member {
     /// IP address and UDP port to listen on
     #[arg(long, value_name = "IP:PORT")]
     bind: SocketAddr,
-    /// Addresses of all processes, separated by commas; the address of this process may be among them
+    /// Addresses of all processes, separated by commas; the address of this process may be among
+    /// them
     #[arg(long, value_name = "IP:PORT", value_delimiter = ',')]
     peers: Vec<SocketAddr>,
-    /// Names of all processes, separated by commas or blanks, the same list for each: a majority of them grants the lease
+    /// Names of all processes, separated by commas or blanks, the same list for each: a majority of
+    /// them grants the lease
     #[arg(long, value_name = "NAMES", value_parser = parse_list)]
     voters: Vec<List>,
-    /// Directory where this process keeps its votes and promises across restarts; each process needs its own
+    /// Directory where this process keeps its votes and promises across restarts; each process
+    /// needs its own
     #[arg(long, value_name = "DIR")]
     pub data: PathBuf,
 }
@@ -67,8 +70,13 @@ impl Member {
     pub async fn start(&self, cluster: &str) -> anyhow::Result<Node> {
         let seeds = self.peers.iter().map(SocketAddr::to_string);
         let builder = Node::builder(cluster, &self.name).bind(self.bind).seeds(seeds);
-        let builder =
-            builder.voters(self.voters.iter().flatten()).lease(Duration::from_secs(1)).data_dir(&self.data);
-        builder.start_on_thread().await.with_context(|| format!("{} cannot start its node", self.name))
+        let builder = builder
+            .voters(self.voters.iter().flatten())
+            .lease(Duration::from_secs(1))
+            .data_dir(&self.data);
+        builder
+            .start_on_thread()
+            .await
+            .with_context(|| format!("{} cannot start its node", self.name))
     }
 }

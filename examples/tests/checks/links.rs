@@ -44,8 +44,9 @@ fn between<'a>(text: &'a str, open: &'a str, close: char) -> impl Iterator<Item 
 /// The targets of `[text](target)`, `src="target"` and `href="target"`, outside of code.
 fn links(prose: &str) -> Vec<String> {
     let text: String = prose.split('`').step_by(2).collect();
-    let found =
-        between(&text, "](", ')').chain(between(&text, "src=\"", '"')).chain(between(&text, "href=\"", '"'));
+    let found = between(&text, "](", ')')
+        .chain(between(&text, "src=\"", '"'))
+        .chain(between(&text, "href=\"", '"'));
     found.filter(|target| !target.contains("://")).map(str::to_owned).collect()
 }
 
@@ -110,10 +111,14 @@ fn what_documents_point_to_is_there() {
 
 #[test]
 fn broken_links_are_found() {
-    let text = "[a](b.md#c) `[no](link)` <img src=\"d.svg\"> [web](https://e.f)\n```\n[no](code)\n```\n`docs/x.md` `docs/…`";
+    let text = "[a](b.md#c) `[no](link)` <img src=\"d.svg\"> \
+        [web](https://e.f)\n```\n[no](code)\n```\n`docs/x.md` `docs/…`";
     assert_eq!(links(&prose(text)), ["b.md#c", "d.svg"]);
     assert_eq!(paths(&prose(text), &["docs"]).collect::<Vec<_>>(), ["docs/x.md"]);
-    assert_eq!(anchors("# A `b`: c, d\n## e\n## e"), ["a-b-c-d", "e", "e-1"].map(String::from).into());
+    assert_eq!(
+        anchors("# A `b`: c, d\n## e\n## e"),
+        ["a-b-c-d", "e", "e-1"].map(String::from).into()
+    );
 
     let readme = root().join("README.md");
     assert_eq!(broken(&readme, "nowhere.md"), Some("no such file"));

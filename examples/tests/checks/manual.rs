@@ -1,5 +1,5 @@
-//! The tables of the manual say what the code does: settings with their defaults and ranges, events, counters, and the names of
-//! tests.
+//! The tables of the manual say what the code does: settings with their defaults and ranges,
+//! events, counters, and the names of tests.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -19,8 +19,9 @@ fn page(name: &str) -> String {
 
 /// The rows of the table below `heading`.
 fn rows<'a>(page: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
-    let section =
-        page.split("\n#").find(|section| section.trim_start_matches('#').trim().starts_with(heading));
+    let section = page
+        .split("\n#")
+        .find(|section| section.trim_start_matches('#').trim().starts_with(heading));
     cells(section.unwrap_or_else(|| panic!("no heading {heading}")))
 }
 
@@ -116,14 +117,17 @@ fn value(text: &str, interval: f64) -> f64 {
             "× `threshold`" => THRESHOLD,
             _ => panic!("unknown unit in {text:?}"),
         };
-        number.replace(',', "").parse::<f64>().unwrap_or_else(|_| panic!("no number: {text:?}")) * scale
+        number.replace(',', "").parse::<f64>().unwrap_or_else(|_| panic!("no number: {text:?}"))
+            * scale
     };
     let mut parts = text.split(", ");
     let first = quantity(parts.next().unwrap());
-    parts.fold(first, |value, part| match (part.strip_prefix("at least "), part.strip_prefix("at most ")) {
-        (Some(least), _) => value.max(quantity(least)),
-        (_, Some(most)) => value.min(quantity(most)),
-        _ => panic!("neither at least nor at most: {part:?}"),
+    parts.fold(first, |value, part| {
+        match (part.strip_prefix("at least "), part.strip_prefix("at most ")) {
+            (Some(least), _) => value.max(quantity(least)),
+            (_, Some(most)) => value.min(quantity(most)),
+            _ => panic!("neither at least nor at most: {part:?}"),
+        }
     })
 }
 
@@ -165,7 +169,11 @@ fn check_number(name: &str, kind: Kind, default: &str, range: &str) {
         for seconds in [1.0, 60.0] {
             let interval = ("interval", Kind::Duration.json(seconds));
             let explicit = config(&[interval.clone(), (name, kind.json(value(default, seconds)))]);
-            assert_eq!(explicit.unwrap(), config(&[interval]).unwrap(), "{name}, interval {seconds} s");
+            assert_eq!(
+                explicit.unwrap(),
+                config(&[interval]).unwrap(),
+                "{name}, interval {seconds} s"
+            );
         }
     }
     let (min, max) = range.split_once(" to ").unwrap();
@@ -175,7 +183,8 @@ fn check_number(name: &str, kind: Kind, default: &str, range: &str) {
     assert!(min == 0.0 || with(min - kind.step()).is_none(), "{name} can be below {min}");
 }
 
-/// The variants of a public enum of `gossip`, each with its named fields. No type can list them, so they are read from the source.
+/// The variants of a public enum of `gossip`, each with its named fields. No type can list them, so
+/// they are read from the source.
 fn variants(name: &str) -> BTreeMap<String, BTreeSet<String>> {
     let mut sources = Vec::new();
     collect(&root().join("gossip/src"), &mut sources);
@@ -223,14 +232,20 @@ fn every_event_is_documented_with_its_fields() {
     let events: Vec<_> = tables.flat_map(cells).collect();
     assert_eq!(column(&events, 1), variants("Event").into_keys().collect());
 
-    let mut written: BTreeMap<_, _> =
-        variants("Report").into_iter().map(|(variant, fields)| (snake_case(&variant), fields)).collect();
+    let mut written: BTreeMap<_, _> = variants("Report")
+        .into_iter()
+        .map(|(variant, fields)| (snake_case(&variant), fields))
+        .collect();
     written.remove("unknown");
     assert_eq!(column(&events, 0), written.keys().cloned().collect());
     // Variants that wrap a struct have no named fields. The two tests below check those structs.
     for row in &events {
         let event = code(row[0]).next().unwrap();
-        assert_eq!(code(row[2]).map(str::to_owned).collect::<BTreeSet<_>>(), written[event], "{event}");
+        assert_eq!(
+            code(row[2]).map(str::to_owned).collect::<BTreeSet<_>>(),
+            written[event],
+            "{event}"
+        );
     }
 }
 
@@ -250,10 +265,15 @@ fn every_counter_is_documented() {
     let page = page("events.md");
     let documented = column(&rows(&page, "Counters"), 0);
     let counters = Counters::default();
-    for debug in [format!("{counters:?}"), format!("{:?}", gossip::report::Counters::from(&counters))] {
+    for debug in
+        [format!("{counters:?}"), format!("{:?}", gossip::report::Counters::from(&counters))]
+    {
         assert_eq!(documented, fields(&debug).into_iter().map(str::to_owned).collect());
     }
-    assert_eq!(column(&rows(&page, "Rejected datagrams"), 0), variants("Reject").into_keys().collect());
+    assert_eq!(
+        column(&rows(&page, "Rejected datagrams"), 0),
+        variants("Reject").into_keys().collect()
+    );
 }
 
 #[test]
@@ -261,7 +281,9 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
     let page = page("testing.md");
     let map = page.split_once("\n## From rule to test\n").unwrap().1;
     let mut sources = Vec::new();
-    for folder in ["gossip", "gossipd", "fencing-gate", "testing/sim", "testing/fuzz", "testing/mixed"] {
+    for folder in
+        ["gossip", "gossipd", "fencing-gate", "testing/sim", "testing/fuzz", "testing/mixed"]
+    {
         collect(&root().join(folder), &mut sources);
     }
     let rows = map.lines().filter(|line| line.starts_with('|'));
@@ -269,14 +291,16 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
         rows.flat_map(|row| code(row.trim_matches('|').split_once('|').unwrap().1)).collect();
     assert!(names.len() > 100, "only {} names found: are they still read?", names.len());
     let exists = |name: &str| {
-        // An ellipsis stands for the rest of several names. Mutants of the models are variants or strings.
+        // An ellipsis stands for the rest of several names. Mutants of the models are variants or
+        // strings.
         let function = match name.strip_suffix('…') {
             Some(start) => format!("fn {start}"),
             None => format!("fn {name}("),
         };
         let word = |source: &str| {
             source.match_indices(name).any(|(at, _)| {
-                let around = [source[..at].chars().next_back(), source[at + name.len()..].chars().next()];
+                let around =
+                    [source[..at].chars().next_back(), source[at + name.len()..].chars().next()];
                 around.into_iter().flatten().all(|c| !c.is_alphanumeric() && c != '_')
             })
         };
@@ -287,12 +311,15 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
     assert!(missing.is_empty(), "docs/testing.md names what is not there: {missing:?}");
 }
 
-/// `cargo test` succeeds with a filter that selects no test, so a reader would not notice an outdated one.
+/// `cargo test` succeeds with a filter that selects no test, so a reader would not notice an
+/// outdated one.
 #[test]
 fn every_filter_of_the_simulations_selects_a_test() {
     let page = page("testing.md");
-    let table =
-        page.split("\n\n").find(|block| block.starts_with("| test | what it shows | variable |")).unwrap();
+    let table = page
+        .split("\n\n")
+        .find(|block| block.starts_with("| test | what it shows | variable |"))
+        .unwrap();
     let mut sources = Vec::new();
     collect(&root().join("testing/sim/tests/simulation"), &mut sources);
     let lines = || sources.iter().flat_map(|source| source.lines());

@@ -15,8 +15,10 @@ use fleet::{Fleet, Printed};
 use gossip::report::{LeaseState, Line, Report};
 use tempfile::TempDir;
 
-const KEYS: [&str; 2] =
-    ["key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", "key ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8="];
+const KEYS: [&str; 2] = [
+    "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
+    "key ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8=",
+];
 const NODES: usize = 5;
 /// The node that is down during the rotation, and the node that holds a lease throughout.
 const AWAY: usize = 4;
@@ -32,7 +34,8 @@ struct Cluster {
 
 impl Cluster {
     fn list(&self, node: usize, lines: &[&str]) {
-        fs::write(self.dir.path().join(format!("{node}.keys")), lines.join("\n")).expect("writable");
+        fs::write(self.dir.path().join(format!("{node}.keys")), lines.join("\n"))
+            .expect("writable");
     }
 
     fn start(&mut self, node: usize) {
@@ -61,7 +64,8 @@ impl Cluster {
             let by = heard.by;
             // A node that is leaving receives no more heartbeats, so it may suspect the others.
             assert!(by == AWAY || !matches!(report, Report::Suspected { .. }), "n{by}: {line}");
-            let lost = matches!(&report, Report::Lease { state, .. } if *state != LeaseState::Granted);
+            let lost =
+                matches!(&report, Report::Lease { state, .. } if *state != LeaseState::Granted);
             assert!(!lost && !matches!(report, Report::KeyUnknown { .. }), "n{by}: {line}");
             if let Some(found) = wanted(by, report) {
                 return found;
@@ -104,7 +108,9 @@ fn keys_are_replaced_while_nodes_run_and_one_is_away() {
     cluster.fleet.tell(HOLDER, "acquire job");
     cluster.hear("a grant", |_, report| matches!(report, Report::Lease { .. }).then_some(()));
 
-    for (old, new, order) in [("plain", KEYS[0], [2, 4, 0, 3, 1]), (KEYS[0], KEYS[1], [1, 3, 4, 0, 2])] {
+    for (old, new, order) in
+        [("plain", KEYS[0], [2, 4, 0, 3, 1]), (KEYS[0], KEYS[1], [1, 3, 4, 0, 2])]
+    {
         cluster.fleet.tell(AWAY, "leave");
         cluster.hear("a leave notice", |by, report| {
             (by == AWAY && matches!(report, Report::Stopped { .. })).then_some(())

@@ -44,8 +44,8 @@ struct Cluster {
 
 fn program(release: Release) -> PathBuf {
     let released = |version: &str| {
-        let programs =
-            std::env::var_os("RELEASED_PROGRAMS").expect("run .ci/upgrade, which sets this variable");
+        let programs = std::env::var_os("RELEASED_PROGRAMS")
+            .expect("run .ci/upgrade, which sets this variable");
         PathBuf::from(programs).join(version).join("node")
     };
     match release {
@@ -62,9 +62,20 @@ fn program(release: Release) -> PathBuf {
 
 impl Cluster {
     fn start(&mut self, node: usize, release: Release) {
-        println!("{:>5.1} s  n{node} starts with {release:?}", self.fleet.begun().elapsed().as_secs_f64());
+        println!(
+            "{:>5.1} s  n{node} starts with {release:?}",
+            self.fleet.begun().elapsed().as_secs_f64()
+        );
         let mut command = Command::new(program(release));
-        command.args(["--cluster", "upgrade", "--exit-with-parent", "--voters", "n0,n1,n2", "--lease", "3s"]);
+        command.args([
+            "--cluster",
+            "upgrade",
+            "--exit-with-parent",
+            "--voters",
+            "n0,n1,n2",
+            "--lease",
+            "3s",
+        ]);
         command.args(["--name", &format!("n{node}"), "--bind", &self.addrs[node].to_string()]);
         command.arg("--data").arg(self.dir.path().join(format!("{node}")));
         let seeds: Vec<String> = self.addrs.iter().map(SocketAddr::to_string).collect();
@@ -104,17 +115,28 @@ impl Cluster {
             Report::Stopped { .. } => self.incarnations[by] = None,
             Report::Verdict { node, incarnation, verdict: Verdict::Dead, .. } => {
                 let of = (0..NODES).find(|of| format!("n{of}") == node.as_str()).expect("a node");
-                assert!(self.incarnations[of].is_none_or(|runs| runs > *incarnation), "n{by}: {line}");
+                assert!(
+                    self.incarnations[of].is_none_or(|runs| runs > *incarnation),
+                    "n{by}: {line}"
+                );
             }
             Report::Outdated { node, .. } => _ = self.outdated.insert(node.to_string()),
             Report::Lease { state, .. } if self.held && by == HOLDER => {
-                assert!([LeaseState::Endangered, LeaseState::Safe].contains(state), "n{by}: {line}");
+                assert!(
+                    [LeaseState::Endangered, LeaseState::Safe].contains(state),
+                    "n{by}: {line}"
+                );
             }
             _ => {}
         }
     }
 
-    fn await_report<T>(&mut self, what: &str, of: usize, wanted: impl Fn(&Report) -> Option<T>) -> T {
+    fn await_report<T>(
+        &mut self,
+        what: &str,
+        of: usize,
+        wanted: impl Fn(&Report) -> Option<T>,
+    ) -> T {
         self.hear(what, |by, said| match said {
             Said::Report(report) if by == of => wanted(&report),
             _ => None,
@@ -138,7 +160,8 @@ impl Cluster {
 
     fn await_quorum(&mut self, node: usize) {
         self.await_report("a majority", node, |report| {
-            matches!(report, Report::Standing { standing: QuorumStatus::InQuorum, .. }).then_some(())
+            matches!(report, Report::Standing { standing: QuorumStatus::InQuorum, .. })
+                .then_some(())
         });
     }
 
@@ -171,15 +194,22 @@ enum Said {
 fn upgrade_voters(from: Release) -> Cluster {
     let addrs = fleet::free_addrs(NODES).expect("free ports");
     let (dir, fleet) = (tempfile::tempdir().expect("a directory"), Fleet::new(NODES));
-    let mut cluster =
-        Cluster { dir, addrs, fleet, incarnations: [None; NODES], held: false, outdated: BTreeSet::new() };
+    let mut cluster = Cluster {
+        dir,
+        addrs,
+        fleet,
+        incarnations: [None; NODES],
+        held: false,
+        outdated: BTreeSet::new(),
+    };
     for node in 0..NODES {
         cluster.start(node, from);
     }
     cluster.await_quorum(HOLDER);
     cluster.granted(HOLDER, "job");
     cluster.held = true;
-    for (node, release) in [(0, Today), (1, Today), (1, from), (2, Today), (0, from), (0, Today), (1, Today)]
+    for (node, release) in
+        [(0, Today), (1, Today), (1, from), (2, Today), (0, from), (0, Today), (1, Today)]
     {
         cluster.replace(node, release);
     }

@@ -12,7 +12,8 @@ use super::format::FILE_LEN_MAX;
 pub(super) trait Disk {
     /// The path of the file, for errors.
     fn path(&self) -> &Path;
-    /// The file's bytes, or `None` if there is no file. Reads at most one byte more than `FILE_LEN_MAX`.
+    /// The file's bytes, or `None` if there is no file. Reads at most one byte more than
+    /// `FILE_LEN_MAX`.
     fn read(&mut self) -> Result<Option<Vec<u8>>, GateError>;
     /// Creates the temporary file with these bytes, overwriting any that a crash left behind.
     fn write_temporary(&mut self, bytes: &[u8]) -> Result<(), GateError>;
@@ -24,7 +25,8 @@ pub(super) trait Disk {
     fn sync_directory(&mut self) -> Result<(), GateError>;
 }
 
-/// Replaces the file. In this order, its name only ever refers to durable bytes, and success means that the rename is durable too.
+/// Replaces the file. In this order, its name only ever refers to durable bytes, and success means
+/// that the rename is durable too.
 pub(super) fn replace(disk: &mut impl Disk, bytes: &[u8]) -> Result<(), GateError> {
     disk.write_temporary(bytes)?;
     disk.sync_temporary()?;
@@ -43,8 +45,9 @@ pub(super) struct Files {
     _lock: Lock,
 }
 
-/// A file lock that is released explicitly on drop. Closing the file is not enough: a child process that is being spawned holds a
-/// copy of every descriptor of its parent, and the lock lasts until the last copy is closed.
+/// A file lock that is released explicitly on drop. Closing the file is not enough: a child process
+/// that is being spawned holds a copy of every descriptor of its parent, and the lock lasts until
+/// the last copy is closed.
 #[derive(Debug)]
 struct Lock(File);
 
@@ -55,8 +58,8 @@ impl Drop for Lock {
     }
 }
 
-/// The canonical path of an existing file. Without canonicalising, a second path to the same file would get its own lock, and the
-/// first write would replace a symbolic link with a second file.
+/// The canonical path of an existing file. Without canonicalising, a second path to the same file
+/// would get its own lock, and the first write would replace a symbolic link with a second file.
 pub(super) fn locate(path: &Path) -> Result<PathBuf, GateError> {
     fs::canonicalize(path).map_err(|error| match error.kind() {
         io::ErrorKind::NotFound => GateError::Missing { path: path.to_owned() },
@@ -64,7 +67,8 @@ pub(super) fn locate(path: &Path) -> Result<PathBuf, GateError> {
     })
 }
 
-/// The canonical path of a file to be created. Fails if the path is a symbolic link, but not if another file exists there.
+/// The canonical path of a file to be created. Fails if the path is a symbolic link, but not if
+/// another file exists there.
 pub(super) fn locate_new(path: &Path) -> Result<PathBuf, GateError> {
     let nameless = || GateError::io("create", path)(io::ErrorKind::InvalidInput.into());
     let name = path.file_name().ok_or_else(nameless)?;
@@ -129,7 +133,8 @@ impl Disk for Files {
     }
 
     fn write_temporary(&mut self, bytes: &[u8]) -> Result<(), GateError> {
-        let mut file = File::create(&self.temporary).map_err(GateError::io("create", &self.temporary))?;
+        let mut file =
+            File::create(&self.temporary).map_err(GateError::io("create", &self.temporary))?;
         file.write_all(bytes).map_err(GateError::io("write", &self.temporary))?;
         self.writing = Some(file);
         Ok(())

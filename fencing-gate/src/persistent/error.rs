@@ -93,9 +93,11 @@ impl GateError {
 }
 
 /// Advice for a file that can no longer be read.
-const LOST_FILE_ADVICE: &str = "If it cannot be recovered, make sure that no former holder of the lease is still running, then remove it and create the gate again";
+const LOST_FILE_ADVICE: &str = "If it cannot be recovered, make sure that no former holder of the \
+                                lease is still running, then remove it and create the gate again";
 
-/// Prints the message and the operating system's error, so that both are readable when `main` returns this error.
+/// Prints the message and the operating system's error, so that both are readable when `main`
+/// returns this error.
 impl fmt::Debug for GateError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -115,49 +117,66 @@ impl fmt::Display for GateError {
                 let path = path.display();
                 write!(
                     f,
-                    "{path} is missing: check the path; create the gate only for a resource that has never been used"
+                    "{path} is missing: check the path; create the gate only for a resource that \
+                     has never been used"
                 )
             }
             Self::Exists { path } => {
-                write!(f, "{} already exists: open it instead, to keep its highest token", path.display())
+                write!(
+                    f,
+                    "{} already exists: open it instead, to keep its highest token",
+                    path.display()
+                )
             }
             Self::Link { path } => {
                 let path = path.display();
                 write!(
                     f,
-                    "{path} is a symbolic link: remove it, or create the gate at the path that it points to"
+                    "{path} is a symbolic link: remove it, or create the gate at the path that it \
+                     points to"
                 )
             }
             Self::Locked { path } => {
-                write!(f, "{} is locked: another process is using this gate. Stop it first", path.display())
+                write!(
+                    f,
+                    "{} is locked: another process is using this gate. Stop it first",
+                    path.display()
+                )
             }
             Self::Magic { path } => {
                 write!(f, "{} is not the file of a fencing gate: check the path", path.display())
             }
             Self::Version { path, found, known } => write!(
                 f,
-                "{} has format version {found}, this release reads {known}: use the release that wrote it, or a later one",
+                "{} has format version {found}, this release reads {known}: use the release that \
+                 wrote it, or a later one",
                 path.display()
             ),
             Self::Length { path, found } => {
                 write!(
                     f,
-                    "{} has {found} bytes, which is not its full length: it is torn. {LOST_FILE_ADVICE}",
+                    "{} has {found} bytes, which is not its full length: it is torn. \
+                     {LOST_FILE_ADVICE}",
                     path.display()
                 )
             }
             Self::Checksum { path } => {
-                write!(f, "{} is corrupt: its checksum does not match. {LOST_FILE_ADVICE}", path.display())
+                write!(
+                    f,
+                    "{} is corrupt: its checksum does not match. {LOST_FILE_ADVICE}",
+                    path.display()
+                )
             }
             Self::Foreign { path, found, wanted } => write!(
                 f,
-                "{} is the gate of {found}, not of {wanted}: every resource needs a gate of its own, and a cluster that was \
-                 bootstrapped again needs a new one",
+                "{} is the gate of {found}, not of {wanted}: every resource needs a gate of its \
+                 own, and a cluster that was bootstrapped again needs a new one",
                 path.display()
             ),
             Self::Broken { path } => write!(
                 f,
-                "an earlier write of {} has failed: the gate admits no token until it is opened again",
+                "an earlier write of {} has failed: the gate admits no token until it is opened \
+                 again",
                 path.display()
             ),
         }

@@ -36,7 +36,8 @@ pub(super) fn serialize(gate: &FencingGate) -> Vec<u8> {
     file
 }
 
-/// Parses a gate file. It checks magic, version, length and checksum in that order, which gives the most specific error.
+/// Parses a gate file. It checks magic, version, length and checksum in that order, which gives the
+/// most specific error.
 pub(super) fn parse(file: &[u8], path: &Path) -> Result<FencingGate, GateError> {
     let at = || path.to_owned();
     let length = || GateError::Length { path: path.to_owned(), found: file.len() };
@@ -73,11 +74,14 @@ fn array<const N: usize>(file: &[u8], at: usize) -> Option<[u8; N]> {
     file.get(at..at + N)?.try_into().ok()
 }
 
-/// CRC-32C (Castagnoli; RFC 3720, appendix B.4), computed bit by bit, since a hundred bytes per grant do not need a table.
+/// CRC-32C (Castagnoli; RFC 3720, appendix B.4), computed bit by bit, since a hundred bytes per
+/// grant do not need a table.
 fn crc32c(bytes: &[u8]) -> u32 {
     const REVERSED: u32 = 0x82f6_3b78;
     let step = |crc: u32, byte: &u8| {
-        (0..8).fold(crc ^ u32::from(*byte), |crc, _| (crc >> 1) ^ (REVERSED & (crc & 1).wrapping_neg()))
+        (0..8).fold(crc ^ u32::from(*byte), |crc, _| {
+            (crc >> 1) ^ (REVERSED & (crc & 1).wrapping_neg())
+        })
     };
     !bytes.iter().fold(u32::MAX, step)
 }
@@ -95,7 +99,8 @@ mod tests {
 
     #[test]
     fn the_format_never_changes_within_a_version() {
-        let gate = FencingGate::resume(0x0102_0304_0506_0708, "db", Some(Token::new(9))).expect("a name");
+        let gate =
+            FencingGate::resume(0x0102_0304_0506_0708, "db", Some(Token::new(9))).expect("a name");
         let mut expected = b"fencing\n\x01\x00\x08\x07\x06\x05\x04\x03\x02\x01".to_vec();
         expected.extend_from_slice(b"\x01\x09\x00\x00\x00\x00\x00\x00\x00\x02db");
         let bytes = serialize(&gate);

@@ -1,4 +1,5 @@
-//! Simulates a crash between any two steps of any write, and checks every state that the disk may be in afterwards.
+//! Simulates a crash between any two steps of any write, and checks every state that the disk may
+//! be in afterwards.
 
 use std::path::Path;
 
@@ -58,12 +59,18 @@ impl Model {
         };
         let files = names.into_iter().flat_map(contents);
         files
-            .map(|file| Model { file, ignored: self.ignored, power: usize::MAX, ..Model::default() })
+            .map(|file| Model {
+                file,
+                ignored: self.ignored,
+                power: usize::MAX,
+                ..Model::default()
+            })
             .collect()
     }
 }
 
-/// Implemented for a reference, so that the disk outlives the gate that used it when the power failed.
+/// Implemented for a reference, so that the disk outlives the gate that used it when the power
+/// failed.
 impl Disk for &mut Model {
     fn path(&self) -> &Path {
         Path::new("model")
@@ -83,7 +90,8 @@ impl Disk for &mut Model {
 
     fn sync_temporary(&mut self) -> Result<(), GateError> {
         self.step()?;
-        if let Some(inode) = self.temporary.as_mut().filter(|_| self.ignored != IgnoredFsync::File) {
+        if let Some(inode) = self.temporary.as_mut().filter(|_| self.ignored != IgnoredFsync::File)
+        {
             inode.synced = true;
         }
         Ok(())
@@ -109,7 +117,8 @@ fn gate() -> FencingGate {
     FencingGate::new(GENESIS, LEASE).expect("a name")
 }
 
-/// Opens the gate and admits tokens until the power fails. Returns the highest token that was admitted.
+/// Opens the gate and admits tokens until the power fails. Returns the highest token that was
+/// admitted.
 fn run(disk: &mut Model, tokens: &[u64]) -> Option<Token> {
     let mut admitted = None;
     // If opening fails, no token has been admitted.
@@ -128,7 +137,8 @@ fn run(disk: &mut Model, tokens: &[u64]) -> Option<Token> {
     admitted
 }
 
-/// Whether the gate opens after every possible crash, and still knows the highest token that it had admitted.
+/// Whether the gate opens after every possible crash, and still knows the highest token that it had
+/// admitted.
 fn survives(ignored: IgnoredFsync) -> bool {
     let mut new = Model { power: usize::MAX, ignored, ..Model::default() };
     if StoredGate::create(&mut new, gate()).is_err() {
@@ -178,7 +188,8 @@ fn after_a_crash_in_create_either_create_or_open_succeeds() {
 
 #[test]
 fn open_makes_the_file_durable() {
-    // A process crashed after the rename. The next one reads the new file from the page cache, but it is not durable yet.
+    // A process crashed after the rename. The next one reads the new file from the page cache, but
+    // it is not durable yet.
     let mut disk = &mut Model { power: usize::MAX, ..Model::default() };
     disk::replace(&mut disk, &format::serialize(&gate())).expect("power");
     let newer = FencingGate::resume(GENESIS, LEASE, Some(Token::new(5))).expect("a name");
@@ -188,6 +199,9 @@ fn open_makes_the_file_durable() {
     let mut stored = StoredGate::open(&mut *disk, &gate()).expect("opens");
     stored.admit(GENESIS, LEASE, Token::new(5)).expect("the same token");
     for mut after in disk.crash_states() {
-        assert_eq!(StoredGate::open(&mut after, &gate()).expect("opens").gate.highest(), Some(Token::new(5)));
+        assert_eq!(
+            StoredGate::open(&mut after, &gate()).expect("opens").gate.highest(),
+            Some(Token::new(5))
+        );
     }
 }

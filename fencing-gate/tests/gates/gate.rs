@@ -22,19 +22,24 @@ fn refusals_say_what_to_do() {
     let message = |refused: Result<(), Refused>| refused.expect_err("refused").to_string();
     assert_eq!(
         message(gate.admit(1, "db", Token::new(7))),
-        "token 7 is outdated, the gate has already admitted token 9: step down, and acquire the lease again"
+        "token 7 is outdated, the gate has already admitted token 9: step down, and acquire the \
+         lease again"
     );
     assert!(message(gate.admit(2, "db", Token::new(9))).contains("cluster id 0000000000000002"));
     assert!(message(gate.admit(1, "x", Token::new(9))).contains("for \"db\""));
     let long = "x".repeat(65);
-    assert!(FencingGate::new(1, &long).expect_err("too long").to_string().ends_with("this one has 65"));
+    assert!(
+        FencingGate::new(1, &long).expect_err("too long").to_string().ends_with("this one has 65")
+    );
     assert!(FencingGate::new(1, "").is_err());
     assert!(FencingGate::new(1, &long[..64]).is_ok_and(|gate| gate.lease() == &long[..64]));
 }
 
 proptest! {
     #[test]
-    fn the_highest_token_never_decreases_and_lower_ones_are_rejected(tokens in prop::collection::vec(0_u64..50, 0..100)) {
+    fn the_highest_token_never_decreases_and_lower_ones_are_rejected(
+        tokens in prop::collection::vec(0_u64..50, 0..100)
+    ) {
         let mut gate = FencingGate::new(1, "db").expect("a name");
         let mut highest = None;
         for token in tokens.into_iter().map(Token::new) {

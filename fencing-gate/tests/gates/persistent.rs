@@ -59,7 +59,8 @@ fn a_second_process_is_locked_out_until_the_first_is_gone() {
     open(&path).expect("free again");
 }
 
-/// A child process that is being spawned briefly holds all descriptors of its parent, and with them the locks.
+/// A child process that is being spawned briefly holds all descriptors of its parent, and with them
+/// the locks.
 #[cfg(unix)]
 #[test]
 fn the_lock_is_released_at_once_even_while_children_are_spawned() {
@@ -114,11 +115,14 @@ fn create_rejects_a_symbolic_link() {
         assert!(error.to_string().contains("is a symbolic link"), "{error}");
     }
     assert!(matches!(open(&dangling), Err(GateError::Missing { .. })));
-    let made =
-        PersistentGate::create(dir_link.join("new"), 1, "db").expect("creates through a linked directory");
+    let made = PersistentGate::create(dir_link.join("new"), 1, "db")
+        .expect("creates through a linked directory");
     assert!(matches!(open(&dir.path().join("new")), Err(GateError::Locked { .. })));
     drop(made);
-    assert!(matches!(PersistentGate::create(dir.path().join(".."), 1, "db"), Err(GateError::Io { .. })));
+    assert!(matches!(
+        PersistentGate::create(dir.path().join(".."), 1, "db"),
+        Err(GateError::Io { .. })
+    ));
 }
 
 #[test]
@@ -168,7 +172,10 @@ fn after_a_full_disk_no_token_is_admitted_until_the_gate_is_reopened() {
     let mut gate = open(&path).expect("opens");
     let temporary = dir.path().join("gate.tmp");
     std::os::unix::fs::symlink("/dev/full", &temporary).expect("linked");
-    assert!(matches!(gate.admit(1, "db", Token::new(6)), Err(GateError::Io { action: "write", .. })));
+    assert!(matches!(
+        gate.admit(1, "db", Token::new(6)),
+        Err(GateError::Io { action: "write", .. })
+    ));
     assert_eq!(fs::read(&path).expect("still there"), bytes);
     fs::remove_file(&temporary).expect("removed");
     for token in [5, 6] {
@@ -182,7 +189,9 @@ fn after_a_full_disk_no_token_is_admitted_until_the_gate_is_reopened() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, ..ProptestConfig::default() })]
     #[test]
-    fn a_restart_anywhere_forgets_nothing(steps in prop::collection::vec((0_u64..30, any::<bool>()), 0..20)) {
+    fn a_restart_anywhere_forgets_nothing(
+        steps in prop::collection::vec((0_u64..30, any::<bool>()), 0..20)
+    ) {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let path = dir.path().join("gate");
         let mut gate = PersistentGate::create(&path, 1, "db").expect("creates");

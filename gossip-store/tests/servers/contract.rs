@@ -6,7 +6,8 @@ use std::time::{Duration, Instant};
 use gossip::store::{Store, Version};
 use tokio::task::JoinSet;
 
-/// Checks reads and swaps on a store without a record. `open` makes a client, and `delete` removes the record.
+/// Checks reads and swaps on a store without a record. `open` makes a client, and `delete` removes
+/// the record.
 pub(crate) async fn check<S: Store>(open: impl Fn() -> S, delete: impl Fn()) {
     let (mut one, mut other) = (open(), open());
     assert_eq!(one.read().await, Ok(None));
@@ -34,7 +35,11 @@ pub(crate) async fn check<S: Store>(open: impl Fn() -> S, delete: impl Fn()) {
             let (mut store, version) = (open(), version.clone());
             racers.spawn(async move {
                 let record = vec![round, racer];
-                store.swap(version.as_ref(), &record).await.unwrap().map(|version| (version, record))
+                store
+                    .swap(version.as_ref(), &record)
+                    .await
+                    .unwrap()
+                    .map(|version| (version, record))
             });
         }
         let winners: Vec<_> = racers.join_all().await.into_iter().flatten().collect();
@@ -43,7 +48,8 @@ pub(crate) async fn check<S: Store>(open: impl Fn() -> S, delete: impl Fn()) {
     }
 }
 
-/// Repeats a request until it returns something, while a server elects a leader or reloads its rules.
+/// Repeats a request until it returns something, while a server elects a leader or reloads its
+/// rules.
 pub(crate) async fn eventually<T, E: Debug>(mut request: impl AsyncFnMut() -> Result<T, E>) -> T {
     let deadline = Instant::now() + Duration::from_secs(60);
     loop {
@@ -59,7 +65,10 @@ pub(crate) async fn eventually<T, E: Debug>(mut request: impl AsyncFnMut() -> Re
 pub(crate) async fn replace(store: &mut impl Store, record: &[u8]) -> Version {
     let attempt = async || {
         let version = store.read().await?.map(|(version, _)| version);
-        store.swap(version.as_ref(), record).await?.ok_or(Box::<dyn std::error::Error>::from("conflict"))
+        store
+            .swap(version.as_ref(), record)
+            .await?
+            .ok_or(Box::<dyn std::error::Error>::from("conflict"))
     };
     eventually(attempt).await
 }

@@ -35,7 +35,10 @@ async fn three_members_keep_the_record_and_the_client_fails_over() {
     let error = store.read().await.unwrap_err().to_string();
     assert!(error.contains(&endpoints[0]), "{error}");
     etcd.start_member(1).unwrap();
-    assert_eq!(eventually(async || store.read().await).await, Some((last, b"while one is down".to_vec())));
+    assert_eq!(
+        eventually(async || store.read().await).await,
+        Some((last, b"while one is down".to_vec()))
+    );
 }
 
 #[tokio::test]
@@ -43,12 +46,14 @@ async fn certificates_and_passwords_are_checked_and_can_rotate() {
     if !installed("the test of etcd with TLS", EtcdCluster::PROGRAMS) {
         return;
     }
-    let (ip, authority, stranger) = (loopback(), Authority::new().unwrap(), Authority::new().unwrap());
+    let (ip, authority, stranger) =
+        (loopback(), Authority::new().unwrap(), Authority::new().unwrap());
     let etcd = EtcdCluster::start(ip, 1, Some(&authority)).unwrap();
     let plain = || Etcd::new(etcd.endpoints(), KEY).unwrap();
     let tls = |tls| plain().with_tls(tls).unwrap();
-    let with =
-        |own: &Certificate| tls(Tls::new(authority.cert()).with_client_certificate(&own.cert, &own.key));
+    let with = |own: &Certificate| {
+        tls(Tls::new(authority.cert()).with_client_certificate(&own.cert, &own.key))
+    };
 
     assert_fails(plain().read().await, "expects TLS");
     assert_fails(tls(Tls::new(stranger.cert())).read().await, "put the authority that signed");
@@ -102,8 +107,9 @@ async fn a_server_with_the_wrong_certificate_or_none_is_refused() {
         return;
     }
     let (ip, authority) = (loopback(), Authority::new().unwrap());
-    let tls =
-        |endpoint: &str| Etcd::new([endpoint], KEY).unwrap().with_tls(Tls::new(authority.cert())).unwrap();
+    let tls = |endpoint: &str| {
+        Etcd::new([endpoint], KEY).unwrap().with_tls(Tls::new(authority.cert())).unwrap()
+    };
     let plain = EtcdCluster::start(loopback(), 1, None).unwrap();
     assert_fails(tls(&plain.endpoints()[0]).read().await, "check that the server uses TLS");
 
@@ -112,9 +118,9 @@ async fn a_server_with_the_wrong_certificate_or_none_is_refused() {
     let relay = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
     let mut store = tls(&relay.local_addr().unwrap().to_string());
     let mut server = tokio::net::TcpStream::connect(&etcd.endpoints()[0]).await.unwrap();
-    tokio::spawn(
-        async move { tokio::io::copy_bidirectional(&mut relay.accept().await?.0, &mut server).await },
-    );
+    tokio::spawn(async move {
+        tokio::io::copy_bidirectional(&mut relay.accept().await?.0, &mut server).await
+    });
     assert_fails(store.read().await, "that the server's certificate lists");
 }
 
@@ -127,7 +133,8 @@ async fn certificates_that_etcdctl_takes_work_or_the_error_names_the_cure() {
     let authority = Authority::new().unwrap();
     let new = |name: &str, curve: &str| {
         format!(
-            "req -config /dev/null -nodes -subj /O={name} -keyout {name}.key -newkey ec -pkeyopt ec_paramgen_curve:{curve}"
+            "req -config /dev/null -nodes -subj /O={name} -keyout {name}.key -newkey ec -pkeyopt \
+             ec_paramgen_curve:{curve}"
         )
     };
     let sign = "x509 -req -in client.csr -CA ca.crt -CAkey ca.key -out client.crt".to_owned();
@@ -141,12 +148,14 @@ async fn certificates_that_etcdctl_takes_work_or_the_error_names_the_cure() {
     ] {
         let ip = loopback();
         let options = format!(
-            " -x509 -CA ca.crt -CAkey ca.key -out server.crt -addext subjectAltName=IP:{ip} -addext {extension}"
+            " -x509 -CA ca.crt -CAkey ca.key -out server.crt -addext subjectAltName=IP:{ip} \
+             -addext {extension}"
         );
         let server = authority.openssl("server", &[new("server", curve) + &options]).unwrap();
         let files = EtcdTls { authority: authority.cert(), server, client: version_1.clone() };
         let etcd = EtcdCluster::start_with(ip, 1, Some(files)).unwrap();
-        let tls = Tls::new(authority.cert()).with_client_certificate(&version_1.cert, &version_1.key);
+        let tls =
+            Tls::new(authority.cert()).with_client_certificate(&version_1.cert, &version_1.key);
         let outcome = Etcd::new(etcd.endpoints(), KEY).unwrap().with_tls(tls).unwrap().read().await;
         match cure {
             None => assert_eq!(outcome, Ok(None)),

@@ -39,7 +39,12 @@ impl Cluster<'_> {
     }
 
     fn allow(&self, verbs: &[&str], leases: &[&str]) {
-        let rule = json!({"apiGroups": ["coordination.k8s.io"], "resources": ["leases"], "verbs": verbs, "resourceNames": leases});
+        let rule = json!({
+            "apiGroups": ["coordination.k8s.io"],
+            "resources": ["leases"],
+            "verbs": verbs,
+            "resourceNames": leases
+        });
         self.kubectl(&format!("patch role gossip-orders --patch {}", json!({"rules": [rule]})), "");
     }
 }
@@ -65,9 +70,9 @@ async fn a_lease_keeps_the_record_with_the_permissions_of_the_manifest() {
     let etcd = EtcdCluster::start(ip, 1, None).unwrap();
     let cluster = Cluster { server: ApiServer::start(ip, &etcd).unwrap(), account: account.path() };
     let labels = json!({"pod-security.kubernetes.io/warn": "restricted"});
-    cluster.create(&[
-        json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "labels": labels}}),
-    ]);
+    cluster.create(&[json!({
+        "apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "labels": labels}
+    })]);
     cluster.kubectl("create --validate=strict -f -", INITIAL_LEASE);
     cluster.kubectl("apply --validate=strict --warnings-as-errors -f -", MANIFEST);
     cluster.server.mount_account("shop", "orders", &[], cluster.account).unwrap();
@@ -100,7 +105,8 @@ async fn applying_the_manifest_again_keeps_the_record(cluster: &Cluster<'_>) {
         "the quick start cannot overwrite a record"
     );
     contract::replace(&mut store, b"next").await;
-    let lease: Value = serde_json::from_str(&cluster.kubectl("get lease gossip-orders -o json", "")).unwrap();
+    let lease: Value =
+        serde_json::from_str(&cluster.kubectl("get lease gossip-orders -o json", "")).unwrap();
     assert_eq!(lease["metadata"]["labels"], json!({"team": "shop"}));
     assert_eq!(lease["metadata"]["annotations"]["gossipd/initial-record"], INITIAL_RECORD);
 }
@@ -123,7 +129,12 @@ async fn errors_name_the_missing_permission(cluster: &Cluster<'_>) {
     assert_fails(absent.swap(None, b"record").await, "cannot update");
 
     let spec = json!({"holderIdentity": "another-program"});
-    cluster.create(&[json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "foreign"}, "spec": spec})]);
+    cluster.create(&[json!({
+        "apiVersion": "coordination.k8s.io/v1",
+        "kind": "Lease",
+        "metadata": {"name": "foreign"},
+        "spec": spec
+    })]);
     cluster.allow(&["get", "update"], &[LEASE, "absent", "foreign"]);
     refused("cannot create", async || absent.swap(None, b"record").await).await;
     assert_fails(foreign.read().await, "if another program uses it");
@@ -147,19 +158,39 @@ async fn a_rotated_token_is_used(cluster: &Cluster<'_>) {
 
 /// The service account gets a priority level with the least concurrency and no queue.
 async fn throttling_passes_on_the_delay(cluster: &Cluster<'_>) {
-    let object = |kind: &str, spec: Value| json!({"apiVersion": "flowcontrol.apiserver.k8s.io/v1", "kind": kind, "metadata": {"name": "throttled"}, "spec": spec});
-    let limited = json!({"nominalConcurrencyShares": 0, "borrowingLimitPercent": 0, "limitResponse": {"type": "Reject"}});
-    let rule = json!({
-        "subjects": [{"kind": "ServiceAccount", "serviceAccount": {"namespace": "shop", "name": "orders"}}],
-        "resourceRules": [{"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"], "namespaces": ["*"]}],
+    let object = |kind: &str, spec: Value| {
+        json!({
+            "apiVersion": "flowcontrol.apiserver.k8s.io/v1",
+            "kind": kind,
+            "metadata": {"name": "throttled"},
+            "spec": spec
+        })
+    };
+    let limited = json!({
+        "nominalConcurrencyShares": 0,
+        "borrowingLimitPercent": 0,
+        "limitResponse": {"type": "Reject"}
     });
-    let schema = json!({"priorityLevelConfiguration": {"name": "throttled"}, "matchingPrecedence": 2, "rules": [rule]});
+    let rule = json!({
+        "subjects": [
+            {"kind": "ServiceAccount", "serviceAccount": {"namespace": "shop", "name": "orders"}}
+        ],
+        "resourceRules": [
+            {"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"], "namespaces": ["*"]}
+        ],
+    });
+    let schema = json!({
+        "priorityLevelConfiguration": {"name": "throttled"},
+        "matchingPrecedence": 2,
+        "rules": [rule]
+    });
     cluster.create(&[
         object("PriorityLevelConfiguration", json!({"type": "Limited", "limited": limited})),
         object("FlowSchema", schema),
     ]);
     let [mut one, mut two, mut three] = [(); 3].map(|()| cluster.open(LEASE));
-    let error = refused("429", async || tokio::try_join!(one.read(), two.read(), three.read())).await;
+    let error =
+        refused("429", async || tokio::try_join!(one.read(), two.read(), three.read())).await;
     assert!(error.to_string().contains("FlowSchema"), "{error}");
     assert!(error.retry_after() >= Some(Duration::from_secs(1)), "{error:?}");
     cluster.kubectl("delete flowschema throttled", "");

@@ -22,12 +22,14 @@ impl Mock {
     /// Reads each request, writes `answer` and closes the connection.
     async fn start(answer: String) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let mock = Self { endpoint: listener.local_addr().unwrap().to_string(), requests: Arc::default() };
+        let mock =
+            Self { endpoint: listener.local_addr().unwrap().to_string(), requests: Arc::default() };
         let requests = mock.requests.clone();
         tokio::spawn(async move {
             while let Ok((mut stream, _)) = listener.accept().await {
                 let mut request = Vec::new();
-                while !request.ends_with(b"}") && stream.read_buf(&mut request).await.is_ok_and(|len| len > 0)
+                while !request.ends_with(b"}")
+                    && stream.read_buf(&mut request).await.is_ok_and(|len| len > 0)
                 {
                 }
                 requests.fetch_add(1, Ordering::Relaxed);
@@ -60,7 +62,11 @@ async fn no_strange_answer_counts_as_a_missing_record_or_a_conflict() {
         ("404 Not Found", "", "client port"),
         ("302 Found\r\nlocation: /elsewhere", "", "302"),
         ("500 Internal Server Error", "a\u{1b}[2Jb", "a [2Jb"),
-        ("429 Too Many Requests", r#"{"message":"etcdserver: mvcc: database space exceeded"}"#, "compact"),
+        (
+            "429 Too Many Requests",
+            r#"{"message":"etcdserver: mvcc: database space exceeded"}"#,
+            "compact",
+        ),
     ] {
         let mut store = Etcd::new([Mock::answering(head, body).await.endpoint], "key").unwrap();
         assert_fails(store.read().await, part);
@@ -83,7 +89,8 @@ async fn a_swap_goes_to_the_next_endpoint_only_if_it_was_not_sent() {
     // The port is taken, and refuses connections.
     let closed = TcpSocket::new_v4().unwrap();
     closed.bind("127.0.0.1:0".parse().unwrap()).unwrap();
-    let mut store = Etcd::new([&closed.local_addr().unwrap().to_string(), &good.endpoint], "key").unwrap();
+    let mut store =
+        Etcd::new([&closed.local_addr().unwrap().to_string(), &good.endpoint], "key").unwrap();
     assert_eq!(store.swap(None, b"record").await, swapped);
     assert_eq!(Etcd::new([&cut.endpoint, &good.endpoint], "key").unwrap().read().await, Ok(None));
 }
@@ -92,7 +99,8 @@ async fn a_swap_goes_to_the_next_endpoint_only_if_it_was_not_sent() {
 async fn a_dropped_request_moves_on_to_the_next_endpoint() {
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let good = Mock::answering("200 OK", SWAPPED).await;
-    let mut store = Etcd::new([&silent.local_addr().unwrap().to_string(), &good.endpoint], "key").unwrap();
+    let mut store =
+        Etcd::new([&silent.local_addr().unwrap().to_string(), &good.endpoint], "key").unwrap();
     let mut connection = tokio::select! {
         result = store.read() => panic!("{result:?}"),
         accepted = silent.accept() => accepted.unwrap().0,
@@ -105,12 +113,17 @@ async fn a_dropped_request_moves_on_to_the_next_endpoint() {
 #[tokio::test]
 async fn retry_after_is_passed_on_if_it_is_a_number_of_seconds() {
     for (value, delay) in [("7", Some(Duration::from_secs(7))), ("-1", None), ("soon", None)] {
-        let mock = Mock::answering(&format!("429 Too Many Requests\r\nretry-after: {value}"), "").await;
-        assert_eq!(Etcd::new([mock.endpoint], "key").unwrap().read().await.unwrap_err().retry_after(), delay);
+        let mock =
+            Mock::answering(&format!("429 Too Many Requests\r\nretry-after: {value}"), "").await;
+        assert_eq!(
+            Etcd::new([mock.endpoint], "key").unwrap().read().await.unwrap_err().retry_after(),
+            delay
+        );
     }
 }
 
-/// A server that reads requests on open connections, and lets `answer` decide about each. `None` leaves it unanswered.
+/// A server that reads requests on open connections, and lets `answer` decide about each. `None`
+/// leaves it unanswered.
 async fn scripted(
     answer: impl Fn(&str) -> Option<(&'static str, &'static str)> + Send + Sync + 'static,
 ) -> String {
@@ -126,7 +139,10 @@ async fn scripted(
                         && let Some((head, body)) =
                             answer(&String::from_utf8_lossy(&std::mem::take(&mut request)))
                     {
-                        let text = format!("HTTP/1.1 {head}\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+                        let text = format!(
+                            "HTTP/1.1 {head}\r\ncontent-length: {}\r\n\r\n{body}",
+                            body.len()
+                        );
                         _ = stream.write_all(text.as_bytes()).await;
                     }
                 }
@@ -142,8 +158,8 @@ async fn a_token_whose_request_gets_no_answer_is_replaced() {
     let restores = Arc::new(AtomicUsize::new(0));
     let seen = restores.clone();
     let endpoint = scripted(move |request| {
-        let (token, login) =
-            [("old", r#"{"token":"old"}"#), ("new", r#"{"token":"new"}"#)][seen.load(Ordering::SeqCst)];
+        let (token, login) = [("old", r#"{"token":"old"}"#), ("new", r#"{"token":"new"}"#)]
+            [seen.load(Ordering::SeqCst)];
         if request.contains("/v3/auth/authenticate") {
             Some(("200 OK", login))
         } else if !request.contains("authorization: ") {
@@ -154,7 +170,8 @@ async fn a_token_whose_request_gets_no_answer_is_replaced() {
     });
     let password = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&password, "secret").unwrap();
-    let mut store = Etcd::new([endpoint.await], "key").unwrap().with_user("orders", password.path()).unwrap();
+    let mut store =
+        Etcd::new([endpoint.await], "key").unwrap().with_user("orders", password.path()).unwrap();
     assert_eq!(store.read().await, Ok(None));
     restores.store(1, Ordering::SeqCst);
     store.set_timeout(Duration::from_millis(200));

@@ -88,7 +88,11 @@ impl TryFrom<u64> for Count {
     type Error = &'static str;
 
     fn try_from(value: u64) -> Result<Self, Self::Error> {
-        if (1..=Self::MAX).contains(&value) { Ok(Self(value)) } else { Err("sequence outside 1 to 2^48") }
+        if (1..=Self::MAX).contains(&value) {
+            Ok(Self(value))
+        } else {
+            Err("sequence outside 1 to 2^48")
+        }
     }
 }
 
@@ -139,17 +143,20 @@ impl From<HeartbeatInterval> for u16 {
     }
 }
 
-/// An age in quarters of the sender's heartbeat interval, rounded up: up to 63½ intervals, in one byte.
+/// An age in quarters of the sender's heartbeat interval, rounded up: up to 63½ intervals, in one
+/// byte.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Age(u8);
 
 impl Age {
     const UNKNOWN: u8 = u8::MAX;
-    /// An age is rounded up at every hop, so coarser parts would inflate it. Finer ones would shorten the range of one byte.
+    /// An age is rounded up at every hop, so coarser parts would inflate it. Finer ones would
+    /// shorten the range of one byte.
     const PARTS: u32 = 4;
 
-    /// Rounds `age` up to an encodable value. The result is unknown if `age` is `None` or too large.
+    /// Rounds `age` up to an encodable value. The result is unknown if `age` is `None` or too
+    /// large.
     pub fn at_least(age: Option<Duration>, interval: Duration) -> Self {
         let Some(age) = age else { return Self(Self::UNKNOWN) };
         let parts = (u128::from(Self::PARTS) * age.as_nanos()).div_ceil(interval.as_nanos().max(1));

@@ -1,7 +1,8 @@
 //! Minor versions of the wire format.
 //!
-//! The version byte of a datagram tells the receiver which minor version the sender can decode. All other nodes learn
-//! that from the boot id, which is the one part of a record that every release forwards unchanged.
+//! The version byte of a datagram tells the receiver which minor version the sender can decode. All
+//! other nodes learn that from the boot id, which is the one part of a record that every release
+//! forwards unchanged.
 //!
 //! | minor | reads in addition |
 //! | --- | --- |
@@ -22,7 +23,8 @@ impl Minor {
     pub const MORE: Self = Self(1);
     /// The first version that omits unreachable members from its digest, and can forget them.
     pub const REACHABILITY: Self = Self(2);
-    /// The first version whose nodes, as relays, [report a refused probe](crate::wire::More::ProbeRefused).
+    /// The first version whose nodes, as relays, [report a refused
+    /// probe](crate::wire::More::ProbeRefused).
     pub const REFUSALS: Self = Self(2);
     /// The first version that reads failure reports and batches.
     pub(crate) const REPORTS: Self = Self(2);
@@ -32,14 +34,16 @@ impl Minor {
     pub const OURS: Self = Self::REACHABILITY;
     /// The first version that knows cluster versions.
     const CLUSTER_VERSIONS: Self = Self::MORE;
-    /// The cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) that this release moves to once all voters support it.
-    /// It is at most [`OURS`](Self::OURS), and lower if views need nothing newer.
+    /// The cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) that
+    /// this release moves to once all voters support it. It is at most [`OURS`](Self::OURS), and
+    /// lower if views need nothing newer.
     #[doc(alias = "CLUSTER_VERSION")]
     pub const LEVEL: Self = Self::LARGE_DELTAS;
     /// A minor version has the lower half of the version byte.
     const MAX: u8 = 0x0f;
 
-    /// Marks a boot id that announces a version. One in four billion random boot ids matches by accident.
+    /// Marks a boot id that announces a version. One in four billion random boot ids matches by
+    /// accident.
     const MARK: [u8; 4] = [0xcf, 0x86, b'v', b'1'];
     /// The mark and the version take the last five of the boot id's 16 bytes.
     const MARKED_AT: usize = 11;
@@ -54,7 +58,8 @@ impl Minor {
         if number <= Self::MAX { Some(Self(number)) } else { None }
     }
 
-    /// Whether a node of this version can follow views of cluster version `version`, or at least detect that it cannot.
+    /// Whether a node of this version can follow views of cluster version `version`, or at least
+    /// detect that it cannot.
     pub(crate) fn can_be_sent(self, version: Self) -> bool {
         self >= version.min(Self::CLUSTER_VERSIONS)
     }
@@ -64,7 +69,8 @@ impl Minor {
         Self(version & Self::MAX)
     }
 
-    /// Builds a boot id from 88 random bits. It announces this release's version to all members, even via older nodes.
+    /// Builds a boot id from 88 random bits. It announces this release's version to all members,
+    /// even via older nodes.
     pub fn announce(random: [u8; 11]) -> BootId {
         let mut boot = [0; 16];
         boot[..Self::MARKED_AT].copy_from_slice(&random);

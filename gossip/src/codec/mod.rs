@@ -1,4 +1,5 @@
-//! Encodings that datagrams, views and state files share: format versions, bounded values, and whole values outside datagrams.
+//! Encodings that datagrams, views and state files share: format versions, bounded values, and
+//! whole values outside datagrams.
 
 pub(crate) mod bounded;
 pub(crate) mod limits;

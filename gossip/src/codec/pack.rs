@@ -1,4 +1,5 @@
-//! Encodes values outside datagrams: views in snapshots and state files, and values that are hashed.
+//! Encodes values outside datagrams: views in snapshots and state files, and values that are
+//! hashed.
 
 use bincode::config;
 use bincode::serde::{borrow_decode_from_slice, encode_to_vec};

@@ -1,4 +1,5 @@
-//! The parts of the builder that are not rows of the table: profiles, the bootstrap, `build`, and serde.
+//! The parts of the builder that are not rows of the table: profiles, the bootstrap, `build`, and
+//! serde.
 
 use std::time::Duration;
 
@@ -12,14 +13,18 @@ use crate::input_error::ConfigError;
 impl Config {
     /// Starts a configuration for the cluster with this name, with the default settings.
     ///
-    /// The name is 1 to 64 bytes without control characters *(same on all)*. It is part of the checksum of every
-    /// datagram, so nodes with different cluster names reject each other's datagrams.
+    /// The name is 1 to 64 bytes without control characters *(same on all)*. It is part of the
+    /// checksum of every datagram, so nodes with different cluster names reject each other's
+    /// datagrams.
     ///
     /// ```
-    /// use std::time::Duration;
     /// use gossip::Config;
+    /// use std::time::Duration;
     ///
-    /// let config = Config::builder("orders-prod").interval(Duration::from_millis(200)).threshold(8.0).build()?;
+    /// let config = Config::builder("orders-prod")
+    ///     .interval(Duration::from_millis(200))
+    ///     .threshold(8.0)
+    ///     .build()?;
     /// assert_eq!(config.interval(), Duration::from_millis(200));
     ///
     /// let refused = Config::builder("orders-prod").interval(Duration::from_nanos(1)).build();
@@ -32,53 +37,60 @@ impl Config {
 }
 
 impl ConfigBuilder {
-    /// Selects the low-cost profile *(all nodes or none)*: a heartbeat every 0.8 s, to six neighbours, or to every member in a
-    /// cluster of up to 8.
+    /// Selects the low-cost profile *(all nodes or none)*: a heartbeat every 0.8 s, to six
+    /// neighbours, or to every member in a cluster of up to 8.
     ///
-    /// In a cluster of 20, a node sends about 0.9 kB/s, all headers included. Once the detectors have enough samples, all nodes
-    /// know of a failure within a second.
+    /// In a cluster of 20, a node sends about 0.9 kB/s, all headers included. Once the detectors
+    /// have enough samples, all nodes know of a failure within a second.
     ///
-    /// Vouchers last ten intervals unless [`lease`](Self::lease) is set, so it takes eight seconds to decide that a node is dead.
-    /// If the cluster was bootstrapped with a shorter lease length, first raise it with
-    /// [`change_lease_length`](crate::Node::change_lease_length).
+    /// Vouchers last ten intervals unless [`lease`](Self::lease) is set, so it takes eight seconds
+    /// to decide that a node is dead. If the cluster was bootstrapped with a shorter lease length,
+    /// first raise it with [`change_lease_length`](crate::Node::change_lease_length).
     pub fn economy(self) -> Self {
         self.interval(Duration::from_millis(800)).full_mesh_max(8).rings(3)
     }
 
-    /// Selects the profile that detects failures soonest: an interval of 50 ms, for twice the default's traffic and CPU time.
+    /// Selects the profile that detects failures soonest: an interval of 50 ms, for twice the
+    /// default's traffic and CPU time.
     ///
-    /// Leases last one second, as they do by default, unless [`lease`](Self::lease) is set. So evictions are no faster, and a
-    /// cluster can be changed to this profile node by node.
+    /// Leases last one second, as they do by default, unless [`lease`](Self::lease) is set. So
+    /// evictions are no faster, and a cluster can be changed to this profile node by node.
     pub fn fast(mut self) -> Self {
-        // The default of ten intervals would halve the lease length, which must be the same as on nodes without this profile.
+        // The default of ten intervals would halve the lease length, which must be the same as on
+        // nodes without this profile.
         self.lease.get_or_insert(Duration::from_secs(1));
         self.interval(Duration::from_millis(50))
     }
 
-    /// Names the initial voters *(same on all of them)*. 1 to 9 names. Default none: this node joins a cluster that other nodes
-    /// bootstrap.
+    /// Names the initial voters *(same on all of them)*. 1 to 9 names. Default none: this node
+    /// joins a cluster that other nodes bootstrap.
     ///
-    /// The list is used when these nodes start without any state, to bootstrap the cluster. No node votes until every node on the
-    /// list has been heard and has stored the same list, with the same [`lease`](Self::lease). Unless the lease is set, this means
-    /// that they also need the same [`interval`](Self::interval). [`Event::FoundersDiffer`](crate::Event::FoundersDiffer) reports
-    /// lists that do not match.
+    /// The list is used when these nodes start without any state, to bootstrap the cluster. No node
+    /// votes until every node on the list has been heard and has stored the same list, with the
+    /// same [`lease`](Self::lease). Unless the lease is set, this means that they also need the
+    /// same [`interval`](Self::interval). [`Event::FoundersDiffer`](crate::Event::FoundersDiffer)
+    /// reports lists that do not match.
     ///
     /// To replace voters later, use [`change_voters`](crate::Node::change_voters).
     ///
-    /// **After the bootstrap, take the list out of the configuration**, unless the initial voters cannot lose their data
-    /// directories together. If all of them do, and they hear no node of the old cluster, they bootstrap a second cluster. It has
-    /// another cluster id, and its fencing tokens start again from the beginning.
+    /// **After the bootstrap, take the list out of the configuration**, unless the initial voters
+    /// cannot lose their data directories together. If all of them do, and they hear no node of the
+    /// old cluster, they bootstrap a second cluster. It has another cluster id, and its fencing
+    /// tokens start again from the beginning.
     pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.voters = names.into_iter().map(Into::into).collect();
         self
     }
 
-    /// Discards the state of the cluster with this id, which can never decide again because most of its voters have lost their data
-    /// directories ([`VoterHealth::is_lost`](crate::voters::VoterHealth::is_lost)). The initial voters then bootstrap a new cluster. Default: none.
+    /// Discards the state of the cluster with this id, which can never decide again because most of
+    /// its voters have lost their data directories
+    /// ([`VoterHealth::is_lost`](crate::voters::VoterHealth::is_lost)). The initial voters then
+    /// bootstrap a new cluster. Default: none.
     ///
-    /// This node deletes its view of the old cluster, and refuses nodes that still belong to it. **Its leases, their fencing tokens
-    /// and its tombstones are lost**: a holder that still runs in the old cluster does not exclude the holder of the same lease in
-    /// the new one. So stop all nodes, and start all with this setting *(same on all)*. Once the new cluster has a view, the
+    /// This node deletes its view of the old cluster, and refuses nodes that still belong to it.
+    /// **Its leases, their fencing tokens and its tombstones are lost**: a holder that still runs
+    /// in the old cluster does not exclude the holder of the same lease in the new one. So stop all
+    /// nodes, and start all with this setting *(same on all)*. Once the new cluster has a view, the
     /// setting has no effect and can be removed.
     #[doc(alias = "discard_cluster")]
     pub fn abandon_history(mut self, cluster_id: ClusterId) -> Self {
@@ -93,14 +105,16 @@ impl ConfigBuilder {
     /// [`ConfigError`] with the name of the setting, its value, and what would be accepted.
     pub fn build(self) -> Result<Config, ConfigError> {
         let config = self.resolve()?;
-        let Config { interval, clock_drift_max: drift, lease_margin: margin, deaf_after, .. } = config;
+        let Config { interval, clock_drift_max: drift, lease_margin: margin, deaf_after, .. } =
+            config;
         LeaseConstraints { interval, drift, margin, deaf_after }.check(config.lease)?;
         Ok(config)
     }
 }
 
-/// Reads the settings from a file or any other serde source. The keys are the names of the methods; times have their unit, as `"100ms"`,
-/// `"1.5s"`, `"5min"` or `"24h"`. An unknown key is an error. [`build`](ConfigBuilder::build) checks the values.
+/// Reads the settings from a file or any other serde source. The keys are the names of the methods;
+/// times have their unit, as `"100ms"`, `"1.5s"`, `"5min"` or `"24h"`. An unknown key is an error.
+/// [`build`](ConfigBuilder::build) checks the values.
 ///
 /// ```
 /// use gossip::ConfigBuilder;
@@ -116,7 +130,9 @@ impl<'de> Deserialize<'de> for ConfigBuilder {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let settings = Settings::deserialize(from)?;
         match (settings.economy, settings.fast) {
-            (true, true) => Err(de::Error::custom("`economy` and `fast` are both true: choose one profile")),
+            (true, true) => {
+                Err(de::Error::custom("`economy` and `fast` are both true: choose one profile"))
+            }
             (true, false) => Ok(settings.builder(Self::economy)),
             (false, true) => Ok(settings.builder(Self::fast)),
             (false, false) => Ok(settings.builder(|defaults| defaults)),

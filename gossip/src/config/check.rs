@@ -36,11 +36,22 @@ pub(super) fn factor(field: &'static str, value: u32, min: usize, max: usize) ->
 }
 
 /// A suspicion level from `min` up to the setting `threshold`.
-pub(super) fn up_to_threshold(field: &'static str, value: f64, min: f64, threshold: f64) -> Checked<f64> {
+pub(super) fn up_to_threshold(
+    field: &'static str,
+    value: f64,
+    min: f64,
+    threshold: f64,
+) -> Checked<f64> {
     if value > threshold {
         let value = value.to_string();
         let bound = threshold.to_string();
-        return Err(ConfigError::Relation { field, value, relation: "above", other: "threshold", bound });
+        return Err(ConfigError::Relation {
+            field,
+            value,
+            relation: "above",
+            other: "threshold",
+            bound,
+        });
     }
     number(field, value, min, 100.0)
 }
@@ -53,5 +64,9 @@ pub(super) fn initial_voters(names: &[String]) -> Checked<Vec<NodeId>> {
     voters.sort_unstable();
     // An error names the setting by its released key.
     count("founders", voters.len(), 0, VOTERS_MAX)?;
-    if voters.windows(2).any(|pair| pair[0] == pair[1]) { Err(ConfigError::VoterTwice) } else { Ok(voters) }
+    if voters.windows(2).any(|pair| pair[0] == pair[1]) {
+        Err(ConfigError::VoterTwice)
+    } else {
+        Ok(voters)
+    }
 }

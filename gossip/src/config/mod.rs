@@ -18,9 +18,13 @@ use crate::core::view::LeaseLength;
 use crate::hash;
 use crate::input_error::ConfigError;
 
-/// For how many ballot timeouts a voter's reply in a suspicion round counts. With fewer, the replies of a majority might never count at the same time. With more, a verdict could rest on an opinion that was withdrawn long ago.
+/// For how many ballot timeouts a voter's reply in a suspicion round counts. With fewer, the
+/// replies of a majority might never count at the same time. With more, a verdict could rest on an
+/// opinion that was withdrawn long ago.
 const ANSWER_BALLOT_TIMEOUTS: u32 = 4;
-/// At the reduced rate, at least this many heartbeats are sent within `deaf_after`. With fewer, a few losses would make a node seem deaf. With more, the default settings would not reach the lowest rate.
+/// At the reduced rate, at least this many heartbeats are sent within `deaf_after`. With fewer, a
+/// few losses would make a node seem deaf. With more, the default settings would not reach the
+/// lowest rate.
 const HEARTBEATS_BEFORE_DEAF: u32 = 10;
 
 /// The name of a cluster and what is derived from it.
@@ -39,7 +43,12 @@ impl Cluster {
     pub(crate) fn new(name: &str) -> Result<Self, ConfigError> {
         let name = NodeId::new(name)?;
         let hash = hash::bytes(name.as_str().as_bytes());
-        Ok(Self { name, hash, checksum: crc32c::crc32c(&hash.to_le_bytes()), tag: hash::mix(hash) as u32 })
+        Ok(Self {
+            name,
+            hash,
+            checksum: crc32c::crc32c(&hash.to_le_bytes()),
+            tag: hash::mix(hash) as u32,
+        })
     }
 }
 
@@ -62,7 +71,8 @@ impl Config {
         if self.sealed { DATAGRAM_MAX - SEAL_LEN } else { DATAGRAM_MAX }
     }
 
-    /// How many consecutive heartbeats a link at the reduced rate skips. Enough remain that no node seems deaf.
+    /// How many consecutive heartbeats a link at the reduced rate skips. Enough remain that no node
+    /// seems deaf.
     pub(crate) fn heartbeats_spared(&self) -> u8 {
         let period = self.watch_interval.min(self.deaf_after / HEARTBEATS_BEFORE_DEAF);
         (1..=SKIPS_MAX).rfind(|skips| self.interval * u32::from(skips + 1) <= period).unwrap_or(0)
@@ -78,7 +88,8 @@ impl Config {
         self.cluster.name.as_str()
     }
 
-    /// The time between two heartbeats to the same neighbour, except at the [reduced rate](ConfigBuilder::watch_interval).
+    /// The time between two heartbeats to the same neighbour, except at the [reduced
+    /// rate](ConfigBuilder::watch_interval).
     pub fn interval(&self) -> Duration {
         self.interval
     }

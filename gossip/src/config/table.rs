@@ -1,17 +1,19 @@
-//! The macro that turns the table in `settings.rs` into the configuration, its builder and its file form.
+//! The macro that turns the table in `settings.rs` into the configuration, its builder and its file
+//! form.
 
-/// Generates, for each row, a field of `Config`, a method of `ConfigBuilder` with the row's documentation, and a key of the file.
+/// Generates, for each row, a field of `Config`, a method of `ConfigBuilder` with the row's
+/// documentation, and a key of the file.
 ///
 /// ```text
 /// name: Type [as FileType] = default [, check function(arguments)] [, key "earlier name"];
 /// ```
 ///
-/// `build` evaluates the rows in order, so a default or an argument can name an earlier setting. It calls a check as
-/// `function("name", value, arguments)`. `voters` and `abandon_history` are not rows, because their types differ between the
-/// builder and the configuration.
+/// `build` evaluates the rows in order, so a default or an argument can name an earlier setting. It
+/// calls a check as `function("name", value, arguments)`. `voters` and `abandon_history` are not
+/// rows, because their types differ between the builder and the configuration.
 ///
-/// A setting that had another name in a release keeps that as its `key`: a `Config` is written with it, files may use it, and it is
-/// the `field` of an error.
+/// A setting that had another name in a release keeps that as its `key`: a `Config` is written with
+/// it, files may use it, and it is the `field` of an error.
 macro_rules! settings {
     (@key $name:ident) => { stringify!($name) };
     (@key $name:ident $key:literal) => { $key };
@@ -24,8 +26,9 @@ macro_rules! settings {
     )*) => {
         /// The settings of a node, fixed before it starts. Make one with [`Config::builder`].
         ///
-        /// Settings marked *(same on all)* must be equal on all nodes of a cluster. If [`full_mesh_max`] or [`rings`] differ, the
-        /// nodes disagree about which node observes which: the cluster still works, but at a higher cost.
+        /// Settings marked *(same on all)* must be equal on all nodes of a cluster. If
+        /// [`full_mesh_max`] or [`rings`] differ, the nodes disagree about which node observes
+        /// which: the cluster still works, but at a higher cost.
         ///
         /// [`full_mesh_max`]: ConfigBuilder::full_mesh_max
         /// [`rings`]: ConfigBuilder::rings
@@ -84,7 +87,10 @@ macro_rules! settings {
             #[serde(default, skip_serializing)]
             pub(super) fast: bool,
             $(
-                #[serde(default, deserialize_with = "present" $(, alias = $key, rename(serialize = $key))?)]
+                #[serde(
+                    default,
+                    deserialize_with = "present" $(, alias = $key, rename(serialize = $key))?
+                )]
                 $name: Option<settings!(@file $type $(, $file)?)>,
             )*
             #[serde(default, alias = "founders", rename(serialize = "founders"))]
@@ -106,7 +112,9 @@ macro_rules! settings {
             }
 
             /// Applies `profile` first, so that the other keys override it.
-            pub(super) fn builder(self, profile: fn(ConfigBuilder) -> ConfigBuilder) -> ConfigBuilder {
+            pub(super) fn builder(
+                self, profile: fn(ConfigBuilder) -> ConfigBuilder
+            ) -> ConfigBuilder {
                 let base = profile(ConfigBuilder::new(self.cluster));
                 ConfigBuilder {
                     cluster: base.cluster,

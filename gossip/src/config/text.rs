@@ -91,7 +91,11 @@ impl FromStr for TimeOrNever {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        if text == "never" { Ok(Self(Duration::MAX)) } else { text.parse::<Time>().map(|time| Self(time.0)) }
+        if text == "never" {
+            Ok(Self(Duration::MAX))
+        } else {
+            text.parse::<Time>().map(|time| Self(time.0))
+        }
     }
 }
 

@@ -10,8 +10,9 @@ use crate::{Identity, NodeId};
 
 /// The holder of a lease, according to the newest view that the local node has.
 ///
-/// Use it to route requests. It is no permission to act: the view may be out of date, and a holder that has crashed is listed until the
-/// voters declare it dead. Only the holder's own `Lease::check` says whether it may act.
+/// Use it to route requests. It is no permission to act: the view may be out of date, and a holder
+/// that has crashed is listed until the voters declare it dead. Only the holder's own
+/// `Lease::check` says whether it may act.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Holder {
@@ -22,7 +23,8 @@ pub struct Holder {
     /// The cluster id, within which tokens can be compared.
     #[doc(alias = "cluster_id")]
     pub genesis: ClusterId,
-    /// The holder's address and metadata. `None` if the local node does not know this incarnation of it.
+    /// The holder's address and metadata. `None` if the local node does not know this incarnation
+    /// of it.
     pub peer: Option<Peer>,
 }
 
@@ -46,7 +48,8 @@ impl fmt::Display for Holder {
 pub enum LeaseWait {
     /// The node has not caught up with any of its seeds yet.
     Joining,
-    /// The node knows of no voters, and was told of no initial voters. It waits until other nodes bootstrap the cluster.
+    /// The node knows of no voters, and was told of no initial voters. It waits until other nodes
+    /// bootstrap the cluster.
     NoVoters,
     /// The initial voters have not agreed on the first view, or this node has not received it yet.
     Bootstrapping {
@@ -65,18 +68,31 @@ pub enum LeaseWait {
 impl fmt::Display for LeaseWait {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Joining => f.write_str("this node has not joined its cluster yet: check that a seed is running and reachable"),
-            Self::Store => f.write_str("this node has no view yet: it cannot use its store, or the record is missing and it waits for the grace period"),
+            Self::Joining => f.write_str(
+                "this node has not joined its cluster yet: check that a seed is running and \
+                 reachable",
+            ),
+            Self::Store => f.write_str(
+                "this node has no view yet: it cannot use its store, or the record is missing and \
+                 it waits for the grace period",
+            ),
             Self::NoVoters => f.write_str(
-                "this node knows of no voters, and only voters grant leases: start one, three or five nodes with a data \
-                 directory and the same list of founders",
+                "this node knows of no voters, and only voters grant leases: start one, three or \
+                 five nodes with a data directory and the same list of founders",
             ),
             Self::Bootstrapping { founders } => {
                 let names: Vec<&str> = founders.iter().map(NodeId::as_str).collect();
                 let names = names.join(", ");
-                write!(f, "there are no voters yet: all initial voters ({names}) must run at the same time, each with a data directory")
+                write!(
+                    f,
+                    "there are no voters yet: all initial voters ({names}) must run at the same \
+                     time, each with a data directory"
+                )
             }
-            Self::NoQuorum => f.write_str("no majority of the voters vouches for this node: check that they are running and reachable"),
+            Self::NoQuorum => f.write_str(
+                "no majority of the voters vouches for this node: check that they are running and \
+                 reachable",
+            ),
             Self::Held(holder) => write!(f, "the lease is held by {holder}"),
         }
     }
@@ -93,10 +109,16 @@ impl Core {
             Some(member) if member.record.identity == grant.owner => Some(member.record.into()),
             _ => None,
         };
-        Some(Holder { identity: grant.owner.clone(), token: grant.token, genesis: view.genesis, peer })
+        Some(Holder {
+            identity: grant.owner.clone(),
+            token: grant.token,
+            genesis: view.genesis,
+            peer,
+        })
     }
 
-    /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the lease or knows of no obstacle.
+    /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the
+    /// lease or knows of no obstacle.
     pub fn why_waiting(&self, now: Now, lease: &LeaseName) -> Option<LeaseWait> {
         if self.quorum().view().is_none() {
             return Some(match self.config().voters() {
@@ -107,7 +129,9 @@ impl Core {
             });
         }
         // In a large cluster, the voters vouch only for nodes that vote or want a lease.
-        if self.quorum().relies_on_vouchers() && self.quorum().lease_until().passed_on_either(now.into()) {
+        if self.quorum().relies_on_vouchers()
+            && self.quorum().lease_until().passed_on_either(now.into())
+        {
             return Some(LeaseWait::NoQuorum);
         }
         let holder = self.holder(lease)?;

@@ -1,8 +1,12 @@
 //! The protocol as a state machine without I/O, for other runtimes and for simulators.
 //!
-//! [`Node`] is a complete member: it joins, gossips, detects failures, votes and holds leases. Its inputs are datagrams, timeouts and commands, each with a reading of the clocks. Its outputs are datagrams, the next timeout, events and state to store. It has no sockets, tasks, clocks or unseeded randomness, so equal inputs give equal outputs.
+//! [`Node`] is a complete member: it joins, gossips, detects failures, votes and holds leases. Its
+//! inputs are datagrams, timeouts and commands, each with a reading of the clocks. Its outputs are
+//! datagrams, the next timeout, events and state to store. It has no sockets, tasks, clocks or
+//! unseeded randomness, so equal inputs give equal outputs.
 //!
-//! This is a minimal driver on a blocking socket, for a node that has no storage. [The full loop](#the-drivers-loop) is below.
+//! This is a minimal driver on a blocking socket, for a node that has no storage. [The full
+//! loop](#the-drivers-loop) is below.
 //!
 //! ```
 //! use std::net::UdpSocket;
@@ -56,17 +60,20 @@
 //! # The driver's loop
 //!
 //! 1. Wait for a datagram, a command, or the deadline from [`Node::poll_timeout`].
-//! 2. Pass all pending datagrams to [`Node::handle_datagram`], with a clock reading taken after receiving them.
+//! 2. Pass all pending datagrams to [`Node::handle_datagram`], with a clock reading taken after
+//!    receiving them.
 //! 3. Run the command, if any.
 //! 4. Call [`Node::handle_timeout`] if the deadline has passed.
-//! 5. Persist what [`Node::poll_write`] returns, and report the result to [`Node::handle_written`]. Until then the
-//!    node holds back everything that depends on it. Pass the last state written as [`Setup::durable`] at the next start.
+//! 5. Persist what [`Node::poll_write`] returns, and report the result to [`Node::handle_written`].
+//!    Until then the node holds back everything that depends on it. Pass the last state written as
+//!    [`Setup::durable`] at the next start.
 //! 6. Drain [`Node::poll_transmit`], and send the datagrams.
 //! 7. Drain [`Node::poll_event`].
-//! 8. Check whether the node has stopped permanently ([`Node::end`]) or needs a new incarnation ([`Node::must_rejoin`]).
-//!    Events report both too, but may be dropped.
+//! 8. Check whether the node has stopped permanently ([`Node::end`]) or needs a new incarnation
+//!    ([`Node::must_rejoin`]). Events report both too, but may be dropped.
 
-// `docs/architecture.md` maps these folders. Each is a component that changes only its own state, and reads the others through arguments.
+// `docs/architecture.md` maps these folders. Each is a component that changes only its own state,
+// and reads the others through arguments.
 pub(crate) mod clock_offset;
 mod context;
 #[cfg(feature = "seal")]
@@ -89,10 +96,11 @@ pub(crate) mod status;
 pub(crate) mod types;
 pub(crate) mod view;
 
-/// Consensus on the next view: the trait [`Register`](register::Register) and its built-in engine, [`Paxos`](register::Paxos).
+/// Consensus on the next view: the trait [`Register`](register::Register) and its built-in engine,
+/// [`Paxos`](register::Paxos).
 ///
-/// [`Node`] uses Paxos. A program that drives a [`Quorum`](quorum::Quorum) itself can supply any engine that agrees on opaque values,
-/// such as a key-value store with transactions.
+/// [`Node`] uses Paxos. A program that drives a [`Quorum`](quorum::Quorum) itself can supply any
+/// engine that agrees on opaque values, such as a key-value store with transactions.
 #[doc(hidden)]
 pub mod register {
     pub use super::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
@@ -121,5 +129,6 @@ pub use self::node::member::{Link, Member};
 // The names in earlier releases.
 #[doc(hidden)]
 pub use self::{
-    Rejoin as Over, RejoinBackoff as Comebacks, RejoinReason as Why, read_delay_max as between_looks,
+    Rejoin as Over, RejoinBackoff as Comebacks, RejoinReason as Why,
+    read_delay_max as between_looks,
 };

@@ -1,18 +1,21 @@
-//! Detects that the application has blocked the node's runtime, so that operators do not blame the host or the network.
+//! Detects that the application has blocked the node's runtime, so that operators do not blame the
+//! host or the network.
 
 use std::thread::{self, ThreadId};
 use std::time::Duration;
 
 use super::clock::thread_cpu_time;
 
-/// The minimum time between warnings. A round figure: a program that blocks once usually does so again, so less would fill the log,
-/// and with more an operator could not tell whether it still does.
+/// The minimum time between warnings. A round figure: a program that blocks once usually does so
+/// again, so less would fill the log, and with more an operator could not tell whether it still
+/// does.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
-/// A delay counts from this fraction of the heartbeat interval on. A smaller part would report harmless jitter, and with a larger
-/// one the node could be suspected without a warning that says why.
+/// A delay counts from this fraction of the heartbeat interval on. A smaller part would report
+/// harmless jitter, and with a larger one the node could be suspected without a warning that says
+/// why.
 const LATE_DIVISOR: u32 = 2;
-/// A thread has caused a delay if it was busy for this fraction of it. A larger part would miss a thread that shares its CPU, and
-/// a smaller one would blame a thread that was starved.
+/// A thread has caused a delay if it was busy for this fraction of it. A larger part would miss a
+/// thread that shares its CPU, and a smaller one would blame a thread that was starved.
 const BUSY_DIVISOR: u32 = 4;
 
 /// Compares the task's wake-up delay with the CPU time that its thread used meanwhile.
@@ -34,7 +37,8 @@ impl BlockDetector {
         self.wait_start = thread_cpu_time().map(|busy| (thread::current().id(), busy));
     }
 
-    /// Logs a warning if the runtime was blocked. The task was due to wake at `due`, and woke at `now`.
+    /// Logs a warning if the runtime was blocked. The task was due to wake at `due`, and woke at
+    /// `now`.
     pub(super) fn woken(&mut self, due: Duration, now: Duration) {
         let late = now.saturating_sub(due);
         let Some((thread, before)) = self.wait_start.take() else { return };
@@ -58,8 +62,9 @@ impl BlockDetector {
     }
 }
 
-/// Whether a thread that used `busy` of CPU time caused the delay itself. On a loaded machine it gets only a share of the CPU. A
-/// stopped or starved thread uses none; neither does a sleeping one, which is therefore not detected.
+/// Whether a thread that used `busy` of CPU time caused the delay itself. On a loaded machine it
+/// gets only a share of the CPU. A stopped or starved thread uses none; neither does a sleeping
+/// one, which is therefore not detected.
 fn caused_delay(late: Duration, busy: Duration) -> bool {
     busy >= late / BUSY_DIVISOR
 }

@@ -9,7 +9,8 @@ use crate::core::types::time::{Moment, Now};
 
 pub(super) use system::thread_cpu_time;
 
-/// Reads the clocks relative to an origin, which clones share. This keeps datagrams small, and hides the host's uptime.
+/// Reads the clocks relative to an origin, which clones share. This keeps datagrams small, and
+/// hides the host's uptime.
 #[derive(Debug, Clone)]
 pub(crate) struct Clocks {
     /// A reading of the host's own clocks.
@@ -19,8 +20,9 @@ pub(crate) struct Clocks {
 }
 
 impl Clocks {
-    /// How often `now` tries to read all clocks without being interrupted. With fewer attempts, a busy host would more often go
-    /// without a wall clock reading. With more, a host whose clocks are always slow to read would waste CPU time.
+    /// How often `now` tries to read all clocks without being interrupted. With fewer attempts, a
+    /// busy host would more often go without a wall clock reading. With more, a host whose clocks
+    /// are always slow to read would waste CPU time.
     const ATTEMPTS: u32 = 8;
 
     pub(crate) fn start() -> Self {
@@ -58,7 +60,8 @@ impl Clocks {
         system::boot().saturating_sub(self.origin.boot)
     }
 
-    /// The wall clock alone. Unlike [`now`](Self::now), this also has it on a host that is too busy to read all clocks together.
+    /// The wall clock alone. Unlike [`now`](Self::now), this also has it on a host that is too busy
+    /// to read all clocks together.
     pub(super) fn wall(&self) -> Option<Duration> {
         self.with_fault(SystemTime::now()).duration_since(UNIX_EPOCH).ok()
     }
@@ -69,13 +72,17 @@ impl Clocks {
     }
 
     fn since_start(&self, Moment { boot, raw }: Moment) -> Moment {
-        Moment { boot: boot.saturating_sub(self.origin.boot), raw: raw.saturating_sub(self.origin.raw) }
+        Moment {
+            boot: boot.saturating_sub(self.origin.boot),
+            raw: raw.saturating_sub(self.origin.raw),
+        }
     }
 
     /// Reads all clocks. Call this after receiving a datagram, and before sending one (V6).
     ///
-    /// The reads cannot be atomic, so they are repeated if the process was interrupted between them. The wall clock is read
-    /// first, so that no datagram appears to have arrived earlier than it did.
+    /// The reads cannot be atomic, so they are repeated if the process was interrupted between
+    /// them. The wall clock is read first, so that no datagram appears to have arrived earlier than
+    /// it did.
     pub(crate) fn now(&self) -> Now {
         let mut before = system::boot();
         for _ in 0..Self::ATTEMPTS {
@@ -84,11 +91,16 @@ impl Clocks {
             let boot = system::boot();
             if boot.saturating_sub(before) <= READ_TIME_MAX {
                 let Moment { boot, raw } = self.since_start(Moment { boot, raw });
-                return Now { boot, raw, wall: self.with_fault(wall).duration_since(UNIX_EPOCH).ok() };
+                return Now {
+                    boot,
+                    raw,
+                    wall: self.with_fault(wall).duration_since(UNIX_EPOCH).ok(),
+                };
             }
             before = boot;
         }
-        // Leases need only the monotonic clocks. A wall clock reading that may not match them would distort the clock offsets.
+        // Leases need only the monotonic clocks. A wall clock reading that may not match them would
+        // distort the clock offsets.
         let Moment { boot, raw } = self.moment();
         Now { boot, raw, wall: None }
     }
@@ -121,7 +133,8 @@ fn shifted(wall: SystemTime, by: i64) -> SystemTime {
     if by < 0 { wall.checked_sub(length) } else { wall.checked_add(length) }.unwrap_or(wall)
 }
 
-/// The longest that reading the clocks may take. The bounds on clock offsets allow for this much error, and no more.
+/// The longest that reading the clocks may take. The bounds on clock offsets allow for this much
+/// error, and no more.
 const READ_TIME_MAX: Duration = Duration::from_micros(READ_TIME_MAX_US as u64);
 
 /// The host's two monotonic clocks, which count from its own origin.
@@ -153,8 +166,8 @@ mod system {
     }
 }
 
-/// Other systems use [`std::time::Instant`] for both clocks. It may stop while the host sleeps, as on macOS, and leases then do
-/// not expire during the sleep.
+/// Other systems use [`std::time::Instant`] for both clocks. It may stop while the host sleeps, as
+/// on macOS, and leases then do not expire during the sleep.
 #[cfg(not(target_os = "linux"))]
 mod system {
     use std::sync::OnceLock;
@@ -188,6 +201,9 @@ mod tests {
             last = now;
         }
         assert!(last.raw > first.raw);
-        assert!(last.boot < Duration::from_secs(60), "counted from the start, not from the boot of the host");
+        assert!(
+            last.boot < Duration::from_secs(60),
+            "counted from the start, not from the boot of the host"
+        );
     }
 }

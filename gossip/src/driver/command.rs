@@ -41,7 +41,8 @@ pub(crate) enum Command {
     HandOver(Duration, oneshot::Sender<Option<Handover>>),
     /// Return the leases inherited from the previous process.
     Inherited(oneshot::Sender<Vec<OwnedLease>>),
-    /// Stop immediately. `Handles::shutdown` signals the same while the task is not reading commands.
+    /// Stop immediately. `Handles::shutdown` signals the same while the task is not reading
+    /// commands.
     Shutdown,
 }
 
@@ -64,7 +65,8 @@ impl OwnedLease {
         self.wake_task();
     }
 
-    /// Wakes the task to reconcile the handles. If the queue is full, the task is about to run and does so anyway.
+    /// Wakes the task to reconcile the handles. If the queue is full, the task is about to run and
+    /// does so anyway.
     fn wake_task(&self) {
         if let Some(commands) = self.commands.upgrade() {
             _ = commands.try_send(Command::Reconcile(None));
@@ -126,8 +128,8 @@ pub(crate) enum KeyRequest {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct KeysInUse {
-    /// The node's key list, newest first. Each entry has the members whose latest datagram to this node used it. A removed entry
-    /// is listed last for as long as that is true of any member.
+    /// The node's key list, newest first. Each entry has the members whose latest datagram to this
+    /// node used it. A removed entry is listed last for as long as that is true of any member.
     pub entries: Vec<(Entry, Vec<NodeId>)>,
     /// Members whose current incarnation has sent nothing to this node's current incarnation.
     pub unheard: Vec<NodeId>,
@@ -135,7 +137,8 @@ pub struct KeysInUse {
     pub problem: Option<KeyFileError>,
 }
 
-/// Sends a command to the task, and waits for the answer. `None` means that the task has ended, or is about to.
+/// Sends a command to the task, and waits for the answer. `None` means that the task has ended, or
+/// is about to.
 pub(crate) async fn ask<R>(
     commands: &mpsc::Sender<Command>,
     command: impl FnOnce(oneshot::Sender<R>) -> Command,
@@ -145,9 +148,12 @@ pub(crate) async fn ask<R>(
     wait(commands, answered).await
 }
 
-/// Waits for a reply until the channel closes. A command sent while the task ends may stay in the channel until the last sender
-/// is dropped, so waiting only for the reply could hang.
-async fn wait<R>(commands: &mpsc::Sender<Command>, mut answered: oneshot::Receiver<R>) -> Option<R> {
+/// Waits for a reply until the channel closes. A command sent while the task ends may stay in the
+/// channel until the last sender is dropped, so waiting only for the reply could hang.
+async fn wait<R>(
+    commands: &mpsc::Sender<Command>,
+    mut answered: oneshot::Receiver<R>,
+) -> Option<R> {
     tokio::select! {
         biased;
         answer = &mut answered => answer.ok(),
@@ -160,7 +166,8 @@ async fn wait<R>(commands: &mpsc::Sender<Command>, mut answered: oneshot::Receiv
 mod tests {
     use super::*;
 
-    /// The task may close the channel after a handle has reserved a slot, but before it has sent its command.
+    /// The task may close the channel after a handle has reserved a slot, but before it has sent
+    /// its command.
     #[tokio::test]
     async fn a_command_sent_while_the_task_ends_does_not_hang() {
         let (commands, read) = mpsc::channel(1);
@@ -181,7 +188,8 @@ mod tests {
             }
             drop(read);
         };
-        let (answer, ()) = tokio::join!(ask(&commands, |done| Command::Reconcile(Some(done))), task);
+        let (answer, ()) =
+            tokio::join!(ask(&commands, |done| Command::Reconcile(Some(done))), task);
         assert_eq!(answer, Some(()));
     }
 }

@@ -1,6 +1,7 @@
 //! A thread for blocking disk I/O, which exists for as long as the storage is open.
 //!
-//! tokio's blocking pool spawns threads on demand and panics if that fails. A running node must not depend on it.
+//! tokio's blocking pool spawns threads on demand and panics if that fails. A running node must not
+//! depend on it.
 
 use std::io;
 use std::sync::mpsc;
@@ -28,7 +29,8 @@ impl Worker {
         Ok(Self { work })
     }
 
-    /// Runs a job on the thread. The receiver fails if the job panics. If the receiver is dropped, the thread drops the result.
+    /// Runs a job on the thread. The receiver fails if the job panics. If the receiver is dropped,
+    /// the thread drops the result.
     pub(crate) fn run<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
@@ -47,7 +49,8 @@ mod tests {
     #[tokio::test]
     async fn jobs_run_on_one_thread_and_a_panic_yields_no_result() {
         let worker = Worker::start().expect("a thread");
-        let (first, second) = (worker.run(|| thread::current().id()), worker.run(|| thread::current().id()));
+        let (first, second) =
+            (worker.run(|| thread::current().id()), worker.run(|| thread::current().id()));
         assert_eq!(first.await.expect("done"), second.await.expect("done"), "one thread for all");
         assert!(worker.run(|| panic!("on purpose")).await.is_err());
         assert!(worker.run(|| ()).await.is_err(), "and no later one");

@@ -1,10 +1,11 @@
 //! Resolves host names on a few dedicated threads.
 //!
-//! The system's resolver cannot be interrupted, and may take half a minute if its servers are silent. A runtime that shuts down would
-//! wait that long for tokio's blocking threads, and tokio panics if the system refuses to start one.
+//! The system's resolver cannot be interrupted, and may take half a minute if its servers are
+//! silent. A runtime that shuts down would wait that long for tokio's blocking threads, and tokio
+//! panics if the system refuses to start one.
 //!
-//! There is no timeout here. The resolver has its own (by default 5 s for each name server, after which it asks the next), and its
-//! answer is published however late it comes.
+//! There is no timeout here. The resolver has its own (by default 5 s for each name server, after
+//! which it asks the next), and its answer is published however late it comes.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::{SocketAddr, ToSocketAddrs as _};
@@ -14,12 +15,13 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 
-/// How many lookups of one node can run at once. Others wait in a queue. A round figure: with fewer, some hanging names
-/// would hold up the rest, and each one costs a thread.
+/// How many lookups of one node can run at once. Others wait in a queue. A round figure: with
+/// fewer, some hanging names would hold up the rest, and each one costs a thread.
 const THREADS_MAX: usize = 8;
 
-/// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is far faster. With less, a
-/// server that has moved would first be tried at its old address. With more, a silent name server would delay every connection.
+/// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is
+/// far faster. With less, a server that has moved would first be tried at its old address. With
+/// more, a silent name server would delay every connection.
 const FRESH_ANSWER_WAIT: Duration = Duration::from_millis(250);
 
 type LookUp = fn(&str) -> Vec<SocketAddr>;
@@ -59,7 +61,10 @@ impl Default for Names {
 impl Names {
     pub(super) fn with(look_up: LookUp) -> Self {
         let (sender, answers) = watch::channel(Answers::new());
-        Self { shared: Arc::new(Shared { look_up, queue: Mutex::default(), answers: sender }), answers }
+        Self {
+            shared: Arc::new(Shared { look_up, queue: Mutex::default(), answers: sender }),
+            answers,
+        }
     }
 
     /// The answers so far, and a way to wait for more.
@@ -75,7 +80,10 @@ impl Names {
         }
         if queue.threads < queue.unfinished.len().min(THREADS_MAX) {
             let shared = self.shared.clone();
-            match thread::Builder::new().name("gossip-names".to_owned()).spawn(move || shared.work()) {
+            match thread::Builder::new()
+                .name("gossip-names".to_owned())
+                .spawn(move || shared.work())
+            {
                 Ok(_) => queue.threads += 1,
                 // The name stays in the queue, for a running thread or for the next request.
                 Err(error) => tracing::warn!(%error, name, "gossip.lookup_thread_refused"),
@@ -86,8 +94,8 @@ impl Names {
 
 /// Resolves the name of a store's server, in the way in which a node resolves its seeds.
 ///
-/// A lookup runs on a thread of its own and is never abandoned, so a slow name server delays only the first connection. Later ones
-/// use the last good answer while a lookup is unfinished or fails.
+/// A lookup runs on a thread of its own and is never abandoned, so a slow name server delays only
+/// the first connection. Later ones use the last good answer while a lookup is unfinished or fails.
 #[derive(Debug)]
 pub struct Resolver {
     name: String,
@@ -101,7 +109,8 @@ impl Resolver {
         Self { name: name.into(), names: Names::default(), known: Vec::new() }
     }
 
-    /// Looks the name up, and returns its addresses. Empty if the lookup has failed, and none has succeeded before.
+    /// Looks the name up, and returns its addresses. Empty if the lookup has failed, and none has
+    /// succeeded before.
     ///
     /// # Cancel safety
     ///
@@ -143,7 +152,8 @@ impl Shared {
             // The lookup may block for a long time, and requests must not wait for it.
             drop(queue);
             let addrs = (self.look_up)(&name);
-            // Under the lock, so that a request made in reaction to this answer starts a new lookup.
+            // Under the lock, so that a request made in reaction to this answer starts a new
+            // lookup.
             queue = self.lock();
             queue.unfinished.remove(&name);
             self.answers.send_modify(|answers| _ = answers.insert(name, addrs));
@@ -216,7 +226,8 @@ mod tests {
     #[tokio::test]
     async fn more_names_than_threads_are_all_answered() {
         let names = Names::with(found);
-        let wanted: Answers = (0..30).map(|n| "x".repeat(n)).map(|x| (x.clone(), found(&x))).collect();
+        let wanted: Answers =
+            (0..30).map(|n| "x".repeat(n)).map(|x| (x.clone(), found(&x))).collect();
         wanted.keys().for_each(|name| names.request(name));
         let mut answers = names.answers();
         assert_eq!(*answers.wait_for(|all| all.len() == wanted.len()).await.expect("open"), wanted);

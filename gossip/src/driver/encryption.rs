@@ -1,4 +1,5 @@
-//! The task's use of the cluster's keys: it encrypts and decrypts datagrams, applies new keys, and reports which are in use.
+//! The task's use of the cluster's keys: it encrypts and decrypts datagrams, applies new keys, and
+//! reports which are in use.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -35,7 +36,8 @@ pub(super) struct Encryption {
 }
 
 impl Encryption {
-    /// The minimum time between reports of an unknown key. Any host can cause one, so less would let it fill the log.
+    /// The minimum time between reports of an unknown key. Any host can cause one, so less would
+    /// let it fill the log.
     const REPORT_INTERVAL: Duration = Duration::from_secs(60);
 
     pub(super) fn new(config: &Config, keys: Keys, identity: &Identity, reader: Reader) -> Self {
@@ -54,7 +56,8 @@ impl Encryption {
         self.sealer.continue_after(counts);
     }
 
-    /// Decrypts a datagram in place. A rejected datagram is counted, and an unknown key is also reported, with a rate limit.
+    /// Decrypts a datagram in place. A rejected datagram is counted, and an unknown key is also
+    /// reported, with a rate limit.
     pub(super) fn open<'a>(
         &mut self,
         core: &mut Core,
@@ -131,7 +134,8 @@ impl Encryption {
 
     fn in_use(&self, core: &Core) -> KeysInUse {
         let heard: BTreeMap<InstanceId, Entry> = self.sealer.heard().collect();
-        let mut entries: Vec<_> = self.sealer.keys().entries().map(|entry| (entry, Vec::new())).collect();
+        let mut entries: Vec<_> =
+            self.sealer.keys().entries().map(|entry| (entry, Vec::new())).collect();
         let mut unheard = Vec::new();
         for Member { record, .. } in core.members() {
             if record.identity == *core.identity() {

@@ -1,4 +1,5 @@
-//! The errors of a running or starting node. Each message says what failed and what to do, and `source` holds the OS error.
+//! The errors of a running or starting node. Each message says what failed and what to do, and
+//! `source` holds the OS error.
 
 use std::io;
 use std::net::SocketAddr;
@@ -31,7 +32,8 @@ pub enum StartError {
     },
     /// A seed is neither an address nor a name with a port.
     #[error(
-        "seed \"{seed}\" is not HOST:PORT: write for instance 10.0.0.7:7001, [fd00::7]:7001 or db-1.internal:7001"
+        "seed \"{seed}\" is not HOST:PORT: write for instance 10.0.0.7:7001, [fd00::7]:7001 or \
+         db-1.internal:7001"
     )]
     Seed {
         /// The seed that was given.
@@ -39,8 +41,8 @@ pub enum StartError {
     },
     /// A seed has an address of the other family, to which this node's socket cannot send.
     #[error(
-        "seed {seed} cannot be called from {bound}, because a node uses one address family: give the seed's {family} address, or bind an \
-         address of the seed's family"
+        "seed {seed} cannot be called from {bound}, because a node uses one address family: give \
+         the seed's {family} address, or bind an address of the seed's family"
     )]
     SeedFamily {
         /// The seed that was given.
@@ -52,8 +54,8 @@ pub enum StartError {
     },
     /// A seed name resolves only to addresses of the other family, and no other seed is usable.
     #[error(
-        "seed \"{seed}\" has only {theirs} addresses, such as {found}, and this node listens on {ours}, at {bound}: bind an \
-         {theirs} address, or give that host an {ours} address"
+        "seed \"{seed}\" has only {theirs} addresses, such as {found}, and this node listens on \
+         {ours}, at {bound}: bind an {theirs} address, or give that host an {ours} address"
     )]
     SeedNameFamily {
         /// The seed that was given.
@@ -75,8 +77,9 @@ pub enum StartError {
     },
     /// Other hosts could reach the node, and it would not authenticate them.
     #[error(
-        "refusing to listen on {addr}: any host that reaches it could join, or forge updates. Give all nodes a `key_file` that does not \
-         list `plain`, bind a loopback address, or set `insecure` on a network that you trust"
+        "refusing to listen on {addr}: any host that reaches it could join, or forge updates. \
+         Give all nodes a `key_file` that does not list `plain`, bind a loopback address, or set \
+         `insecure` on a network that you trust"
     )]
     Insecure {
         /// The address to listen on.
@@ -84,8 +87,8 @@ pub enum StartError {
     },
     /// The socket buffer size is out of range.
     #[error(
-        "socket buffers of {bytes} bytes are outside {min}..={max}: 4 MiB suit most nodes, and smaller buffers may drop what \
-         arrives while the process is paused"
+        "socket buffers of {bytes} bytes are outside {min}..={max}: 4 MiB suit most nodes, and \
+         smaller buffers may drop what arrives while the process is paused"
     )]
     SocketBuffer {
         /// The size that was given, in bytes.
@@ -107,8 +110,9 @@ pub enum StartError {
     },
     /// An initial voter has no data directory for its hard state.
     #[error(
-        "node \"{name}\" is listed as a voter but has no data directory, and a voter that loses its state breaks the \
-         others' leases: give it one with `data_dir`, or leave it out of `voters` on all nodes"
+        "node \"{name}\" is listed as a voter but has no data directory, and a voter that loses \
+         its state breaks the others' leases: give it one with `data_dir`, or leave it out of \
+         `voters` on all nodes"
     )]
     Voter {
         /// The name of the node.
@@ -125,8 +129,8 @@ pub enum StartError {
     Random(#[source] io::Error),
     /// A thread could not be spawned.
     #[error(
-        "the system refuses the thread that is to {purpose}: raise the limits on processes and open files (on Linux `TasksMax` or \
-         `pids.max`, and `ulimit -u` and `-n`)"
+        "the system refuses the thread that is to {purpose}: raise the limits on processes and \
+         open files (on Linux `TasksMax` or `pids.max`, and `ulimit -u` and `-n`)"
     )]
     Thread {
         /// What the thread is for.
@@ -136,13 +140,14 @@ pub enum StartError {
     },
     /// There is no usable tokio runtime: it is missing, lacks I/O or timers, or is shutting down.
     #[error(
-        "a node needs a tokio runtime with I/O and timers that goes on running: build it with `enable_all`, or use `start_on_thread`, \
-         which needs none"
+        "a node needs a tokio runtime with I/O and timers that goes on running: build it with \
+         `enable_all`, or use `start_on_thread`, which needs none"
     )]
     Runtime,
 }
 
-/// Why a key file was rejected. A running node keeps its current keys, and never falls back to plain text.
+/// Why a key file was rejected. A running node keeps its current keys, and never falls back to
+/// plain text.
 #[derive(Clone, thiserror::Error)]
 #[non_exhaustive]
 pub enum KeyFileError {
@@ -163,7 +168,8 @@ pub enum KeyFileError {
         source: KeysError,
     },
     /// The file is too long.
-    #[error("the key file {} has more than {max} bytes, and eight keys need about 500: check its path", path.display())]
+    #[error("the key file {} has more than {max} bytes, and eight keys need about 500: check its \
+        path", path.display())]
     Length {
         /// The path of the file.
         path: PathBuf,
@@ -172,7 +178,8 @@ pub enum KeyFileError {
     },
     /// The file allows plain text, although other hosts can reach the node.
     #[error(
-        "the key file {} lists `plain`, and any host that reaches {addr} could join in plain text: remove that line, or restart the \
+        "the key file {} lists `plain`, and any host that reaches {addr} could join in plain text: \
+            remove that line, or restart the \
          node with `insecure` on a network that you trust", path.display()
     )]
     Plain {
@@ -197,17 +204,20 @@ impl KeyFileError {
 }
 
 /// What to do about a state file that can no longer be read.
-const START_OVER: &str = "Remove it to start without its state. A voter has no vote then until `change_voters` admits it \
-    again; if most voters lose theirs, nothing can ever be decided again";
+const START_OVER: &str = "Remove it to start without its state. A voter has no vote then until \
+                          `change_voters` admits it again; if most voters lose theirs, nothing \
+                          can ever be decided again";
 
-/// A problem with a node's data directory. The stored state is unchanged, unless the error is [`StorageError::Io`] with `sync the
-/// directory`: the new state is then in place, and a crash may leave either state.
+/// A problem with a node's data directory. The stored state is unchanged, unless the error is
+/// [`StorageError::Io`] with `sync the directory`: the new state is then in place, and a crash may
+/// leave either state.
 #[derive(thiserror::Error)]
 #[non_exhaustive]
 pub enum StorageError {
     /// A file operation failed.
     #[error(
-        "cannot {action} {}: a node has to be able to read and write its data directory, and needs half a megabyte there",
+        "cannot {action} {}: a node has to be able to read and write its data directory, and needs \
+            half a megabyte there",
         path.display()
     )]
     Io {
@@ -219,7 +229,8 @@ pub enum StorageError {
         source: io::Error,
     },
     /// Another process uses the same data directory.
-    #[error("{} is locked: another process uses this data directory. Stop it, or give this node its own", path.display())]
+    #[error("{} is locked: another process uses this data directory. Stop it, or give this node \
+        its own", path.display())]
     Locked {
         /// The lock file.
         path: PathBuf,
@@ -232,7 +243,8 @@ pub enum StorageError {
     },
     /// The file was written by another release.
     #[error(
-        "{} has format version {found}, this release reads 2 to {known}: use a release that reads version {found}", path.display()
+        "{} has format version {found}, this release reads 2 to {known}: use a release that reads \
+            version {found}", path.display()
     )]
     Version {
         /// The path of the file.
@@ -264,7 +276,8 @@ pub enum StorageError {
     },
     /// The file is intact, but contains data that this release does not know.
     #[error(
-        "{} is undamaged, but this release cannot read all of it: another release has written it. Use that one, or a later one",
+        "{} is undamaged, but this release cannot read all of it: another release has written it. \
+            Use that one, or a later one",
         path.display()
     )]
     Unknown {
@@ -273,7 +286,8 @@ pub enum StorageError {
     },
     /// The file belongs to another node or another cluster.
     #[error(
-        "{} belongs to {what} \"{found}\", not \"{wanted}\": every node needs a data directory of its own",
+        "{} belongs to {what} \"{found}\", not \"{wanted}\": every node needs a data directory of \
+            its own",
         path.display()
     )]
     Foreign {
@@ -288,7 +302,8 @@ pub enum StorageError {
     },
     /// The bootstrap cannot be aborted, because it has completed.
     #[error(
-        "{} belongs to a cluster whose bootstrap has completed and cannot be aborted. Start the node without `abandon_founding`; to \
+        "{} belongs to a cluster whose bootstrap has completed and cannot be aborted. Start the \
+            node without `abandon_founding`; to \
          replace voters, use `change_voters`", path.display()
     )]
     #[doc(alias = "Bootstrapped")]
@@ -297,7 +312,8 @@ pub enum StorageError {
         path: PathBuf,
     },
     /// The incarnation is at its maximum, which only a corrupt value can reach.
-    #[error("{}: incarnation {incarnation} is out of range, so a stored or received value is corrupt", path.display())]
+    #[error("{}: incarnation {incarnation} is out of range, so a stored or received value is \
+        corrupt", path.display())]
     Exhausted {
         /// The path of the file.
         path: PathBuf,
@@ -340,23 +356,28 @@ pub enum StopReason {
         incarnation: Incarnation,
     },
     /// The node was declared dead, and was configured to stop in that case.
-    #[error("it is on record as dead{}: start it again", epoch.map(|e| format!(" since view {e}")).unwrap_or_default())]
+    #[error("it is on record as dead{}: start it again", epoch.map(|e| format!(" since view \
+        {e}")).unwrap_or_default())]
     Evicted {
-        /// The epoch of the view that declared it dead. `None` if the node only learned of that view from a refusal.
+        /// The epoch of the view that declared it dead. `None` if the node only learned of that
+        /// view from a refusal.
         epoch: Option<Epoch>,
     },
-    /// The record in the node's [store](crate::store) was deleted and created anew, so it belongs to another cluster id.
+    /// The record in the node's [store](crate::store) was deleted and created anew, so it belongs
+    /// to another cluster id.
     #[error(
-        "the record in its store now belongs to cluster {cluster_id}: start it again to join that one, and reset the fencing gates"
+        "the record in its store now belongs to cluster {cluster_id}: start it again to join that \
+         one, and reset the fencing gates"
     )]
     StoreReplaced {
         /// The cluster id in the record.
         cluster_id: crate::core::view::ClusterId,
     },
-    /// The node has joined a cluster that does not use the node's [store](crate::store). It has written nothing about that cluster.
+    /// The node has joined a cluster that does not use the node's [store](crate::store). It has
+    /// written nothing about that cluster.
     #[error(
-        "it has met cluster {cluster_id}, which is not in its store: give it the store and the key of the other members, or no store if \
-         they have named voters"
+        "it has met cluster {cluster_id}, which is not in its store: give it the store and the \
+         key of the other members, or no store if they have named voters"
     )]
     WrongStore {
         /// The id of that cluster.

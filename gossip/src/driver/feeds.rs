@@ -1,7 +1,8 @@
-//! The task's side of pools and of watches on lease holders: it keeps their values current, so that handles read them without asking.
+//! The task's side of pools and of watches on lease holders: it keeps their values current, so that
+//! handles read them without asking.
 //!
-//! While there are none, a round of the task costs one comparison here. Otherwise the members are read when they have changed, with a
-//! pause between two readings that grows with their number.
+//! While there are none, a round of the task costs one comparison here. Otherwise the members are
+//! read when they have changed, with a pause between two readings that grows with their number.
 
 use std::time::Duration;
 
@@ -13,13 +14,15 @@ use crate::core::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
 use crate::core::view::{ClusterId, Epoch, LeaseName};
 
-/// The pause after reading the members: this much for each member, within the bounds below. These are round figures: shorter
-/// pauses spend more CPU time on scans while the cluster changes, and longer ones leave a failed member in a pool for longer.
+/// The pause after reading the members: this much for each member, within the bounds below. These
+/// are round figures: shorter pauses spend more CPU time on scans while the cluster changes, and
+/// longer ones leave a failed member in a pool for longer.
 const PAUSE_PER_MEMBER: Duration = Duration::from_micros(25);
 const PAUSE_MIN: Duration = Duration::from_millis(5);
 const PAUSE_MAX: Duration = Duration::from_millis(250);
-/// In heartbeat intervals: how long pools keep their members while a new incarnation of this node rejoins. With less, a pool
-/// would empty before the member list has arrived. With more, it would offer members that have failed meanwhile.
+/// In heartbeat intervals: how long pools keep their members while a new incarnation of this node
+/// rejoins. With less, a pool would empty before the member list has arrived. With more, it would
+/// offer members that have failed meanwhile.
 const REJOIN_INTERVALS: u32 = 10;
 
 /// What a handle asks of the feeds.
@@ -39,7 +42,8 @@ pub(super) struct Feeds {
     holders: Vec<(LeaseName, watch::Sender<Option<Holder>>)>,
     /// The state of the core that was last published.
     published: Option<Stamp>,
-    /// The newest view that holders were read from. A new incarnation without a disk starts with no view, or with an older one.
+    /// The newest view that holders were read from. A new incarnation without a disk starts with no
+    /// view, or with an older one.
     view: Option<(ClusterId, Epoch)>,
     pause_until: Duration,
 }
@@ -52,7 +56,8 @@ fn stamp(core: &Core) -> Stamp {
 }
 
 impl Feeds {
-    /// A failed send means that the caller has stopped waiting. Its feed is dropped with the next request or change.
+    /// A failed send means that the caller has stopped waiting. Its feed is dropped with the next
+    /// request or change.
     pub(super) fn handle(&mut self, core: &Core, now: Duration, request: Request) {
         self.drop_unused();
         match request {
@@ -85,7 +90,8 @@ impl Feeds {
             return Some(self.pause_until);
         }
         // The core has not changed, so only the end of a hold time can change a pool.
-        let hold_ends = self.pools.iter().filter_map(|(tracker, _)| tracker.poll_timeout()).min()?;
+        let hold_ends =
+            self.pools.iter().filter_map(|(tracker, _)| tracker.poll_timeout()).min()?;
         Some(hold_ends.max(self.pause_until))
     }
 
@@ -100,7 +106,8 @@ impl Feeds {
         self.published = Some(stamp(core));
         let members_read = self.refresh_pools(core, now);
         let members_read = u32::try_from(members_read).unwrap_or(u32::MAX);
-        self.pause_until = now + PAUSE_PER_MEMBER.saturating_mul(members_read).clamp(PAUSE_MIN, PAUSE_MAX);
+        self.pause_until =
+            now + PAUSE_PER_MEMBER.saturating_mul(members_read).clamp(PAUSE_MIN, PAUSE_MAX);
         self.refresh_holders(core);
     }
 
@@ -153,8 +160,9 @@ impl Feeds {
     /// Returns false if the core has no view, or an older one than holders were read from.
     fn note_view(&mut self, core: &Core) -> bool {
         let Some(view) = core.quorum().view() else { return false };
-        let older =
-            self.view.is_some_and(|(cluster_id, epoch)| cluster_id == view.genesis && view.epoch < epoch);
+        let older = self
+            .view
+            .is_some_and(|(cluster_id, epoch)| cluster_id == view.genesis && view.epoch < epoch);
         if !older {
             self.view = Some((view.genesis, view.epoch));
         }
@@ -252,7 +260,8 @@ mod tests {
     }
 
     #[test]
-    fn a_change_each_millisecond_among_thousands_is_published_in_batches_and_the_last_is_not_lost() {
+    fn a_change_each_millisecond_among_thousands_is_published_in_batches_and_the_last_is_not_lost()
+    {
         let (mut feeds, mut core) = (Feeds::default(), core(4000));
         let mut snapshots = pool(&mut feeds, &core);
         let mut published = 0;
@@ -265,7 +274,10 @@ mod tests {
         assert_eq!(feeds.due(&core), Some(1000 * MS));
         feeds.refresh(&core, || 1000 * MS);
         let snapshot = snapshots.borrow().clone();
-        assert_eq!(snapshot.get(&core.identity().id).and_then(|own| own.value("step")), Some("999"));
+        assert_eq!(
+            snapshot.get(&core.identity().id).and_then(|own| own.value("step")),
+            Some("999")
+        );
     }
 
     #[test]

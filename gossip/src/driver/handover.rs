@@ -7,7 +7,8 @@
 //! checksum    u32, little-endian: CRC-32C of everything before it
 //! ```
 //!
-//! The reader is usually a later release than the writer. To change the body, add a format, and keep reading this one.
+//! The reader is usually a later release than the writer. To change the body, add a format, and
+//! keep reading this one.
 
 use std::time::Duration;
 
@@ -20,13 +21,16 @@ use crate::{Config, NodeId, core, wire};
 
 /// The magic bytes and the format, 1.
 const HEAD: &[u8; 10] = b"handover\x01\x00";
-/// By how much the wall clock and the `boot` clock may disagree about the time since the handover. With less, a small correction
-/// of the wall clock would cost the leases. It must stay well below the time that a reboot takes.
+/// By how much the wall clock and the `boot` clock may disagree about the time since the handover.
+/// With less, a small correction of the wall clock would cost the leases. It must stay well below
+/// the time that a reboot takes.
 const CLOCK_TOLERANCE: Duration = Duration::from_secs(1);
 
-/// The state with which another process on this host continues a node, with its leases and their tokens.
+/// The state with which another process on this host continues a node, with its leases and their
+/// tokens.
 ///
-/// [`Node::hand_over`](crate::Node::hand_over) makes it, and [`Builder::start_from`](crate::Builder::start_from) takes it.
+/// [`Node::hand_over`](crate::Node::hand_over) makes it, and
+/// [`Builder::start_from`](crate::Builder::start_from) takes it.
 #[derive(Debug)]
 #[must_use = "without it, the leases end"]
 pub struct Handover(pub(crate) Box<Parts>);
@@ -53,14 +57,16 @@ pub struct HandoverError;
 impl Handover {
     /// Encodes the handover for the next process. It contains no keys.
     ///
-    /// **Make sure that the bytes are used at most once**: delete the file before you start a node from it.
+    /// **Make sure that the bytes are used at most once**: delete the file before you start a node
+    /// from it.
     pub fn into_bytes(self) -> Vec<u8> {
         let mut bytes = [HEAD.as_slice(), &wire::pack(&self.0)].concat();
         bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());
         bytes
     }
 
-    /// Decodes what [`into_bytes`](Self::into_bytes) of this release or an earlier one has returned.
+    /// Decodes what [`into_bytes`](Self::into_bytes) of this release or an earlier one has
+    /// returned.
     ///
     /// # Errors
     ///
@@ -80,18 +86,24 @@ impl Handover {
         Clocks::since(Moment { boot, raw })
     }
 
-    /// Why a node with this name and configuration cannot continue now, as far as that is known without its storage.
+    /// Why a node with this name and configuration cannot continue now, as far as that is known
+    /// without its storage.
     pub(crate) fn obstacle(&self, config: &Config, id: &NodeId) -> Option<&'static str> {
-        let Parts { cluster, core, written: [written_boot, written_wall], until: [boot, raw], .. } = &*self.0;
+        let Parts {
+            cluster, core, written: [written_boot, written_wall], until: [boot, raw], ..
+        } = &*self.0;
         let now = self.clocks().now();
-        // After a reboot or on another host, the `boot` clock counts from another moment, and the vouchers' expiry means nothing.
+        // After a reboot or on another host, the `boot` clock counts from another moment, and the
+        // vouchers' expiry means nothing.
         let by_wall = now.wall.map(|wall| wall.saturating_sub(*written_wall));
         let elapsed = now.boot.checked_sub(*written_boot).zip(by_wall);
         if cluster != config.cluster() || core.identity().id != *id || config.abandoned.is_some() {
             Some("it is for another cluster or node name")
         } else if wire::Minor::announced(core.identity().boot) > wire::Minor::OURS {
             Some("it is from a later release, whose wire version this one cannot go on announcing")
-        } else if elapsed.is_none_or(|(by_boot, by_wall)| by_boot.abs_diff(by_wall) > CLOCK_TOLERANCE) {
+        } else if elapsed
+            .is_none_or(|(by_boot, by_wall)| by_boot.abs_diff(by_wall) > CLOCK_TOLERANCE)
+        {
             Some("the host was rebooted since, or its wall clock was set")
         } else if (Moment { boot: *boot, raw: *raw }).passed_on_either(now.into()) {
             Some("its leases have run out")
@@ -103,5 +115,9 @@ impl Handover {
 
 /// Logs why a node starts a new incarnation although it was given a handover.
 pub(crate) fn warn_unused(reason: &str) {
-    tracing::warn!(reason, advice = "the leases of the previous process are lost", "gossip.handover_unused");
+    tracing::warn!(
+        reason,
+        advice = "the leases of the previous process are lost",
+        "gossip.handover_unused"
+    );
 }

@@ -1,4 +1,5 @@
-//! The cluster's key file. A dedicated thread rereads it periodically, because a mounted file system may hang.
+//! The cluster's key file. A dedicated thread rereads it periodically, because a mounted file
+//! system may hang.
 
 use std::fs::{self, File};
 use std::hash::{BuildHasher, RandomState};
@@ -17,15 +18,18 @@ use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
 use crate::core::crypto::{Entry, Keys};
 
-/// How often the file is read again. A round figure: less wakes an idle process more often, and more slows each step of a rotation.
+/// How often the file is read again. A round figure: less wakes an idle process more often, and
+/// more slows each step of a rotation.
 const READ_INTERVAL: Duration = Duration::from_secs(10);
-/// A changed file is used once it has been stable for this long, because a partly written file may be a valid list. A round
-/// figure: less may fall between two writes, and more delays every reload.
+/// A changed file is used once it has been stable for this long, because a partly written file may
+/// be a valid list. A round figure: less may fall between two writes, and more delays every reload.
 const SETTLE_TIME: Duration = Duration::from_millis(100);
-/// A file that keeps changing is used as it is after this many reads, so that a reload always gets an answer. A round figure:
-/// fewer would give up on a slow writer, and more would keep the caller waiting.
+/// A file that keeps changing is used as it is after this many reads, so that a reload always gets
+/// an answer. A round figure: fewer would give up on a slow writer, and more would keep the caller
+/// waiting.
 const SETTLE_ATTEMPTS_MAX: u32 = 50;
-/// The maximum file size in bytes. Eight keys need about 500, and the rest is for comments. Every read allocates and zeroes this much.
+/// The maximum file size in bytes. Eight keys need about 500, and the rest is for comments. Every
+/// read allocates and zeroes this much.
 const LEN_MAX: usize = 16 << 10;
 
 /// The location of the key file, and the constraints on its contents.
@@ -47,8 +51,8 @@ impl KeyFile {
 
     fn keys(&self, text: &Text) -> KeyFileResult {
         let path = || self.path.clone();
-        let keys =
-            Keys::parse(text, &self.cluster).map_err(|source| KeyFileError::Keys { path: path(), source })?;
+        let keys = Keys::parse(text, &self.cluster)
+            .map_err(|source| KeyFileError::Keys { path: path(), source })?;
         match self.exposed {
             Some(addr) if !keys.is_closed() => Err(KeyFileError::Plain { path: path(), addr }),
             _ => Ok(keys),
@@ -82,7 +86,8 @@ impl KeyFile {
         text
     }
 
-    /// Warns if the file is world-readable. This is not an error, because mounted secrets often are.
+    /// Warns if the file is world-readable. This is not an error, because mounted secrets often
+    /// are.
     #[cfg(unix)]
     pub(crate) fn warn_if_open(&self) {
         use std::os::unix::fs::MetadataExt;
@@ -128,7 +133,8 @@ pub(crate) struct Reader {
 }
 
 impl Reader {
-    /// Spawns the thread, which sends the task a command whenever the file changes. `keys` are the task's current keys.
+    /// Spawns the thread, which sends the task a command whenever the file changes. `keys` are the
+    /// task's current keys.
     pub(crate) fn start(
         file: KeyFile,
         keys: &Keys,
@@ -196,7 +202,12 @@ type Fingerprint = Result<u64, String>;
 
 impl ChangeTracker {
     fn new(keys: &Keys) -> Self {
-        Self { secret: RandomState::new(), last: None, entries: keys.entries().collect(), shorter: None }
+        Self {
+            secret: RandomState::new(),
+            last: None,
+            entries: keys.entries().collect(),
+            shorter: None,
+        }
     }
 
     fn fingerprint(&self, text: &Result<Text, KeyFileError>) -> Fingerprint {
@@ -207,8 +218,8 @@ impl ChangeTracker {
         self.last.as_ref() == Some(&self.fingerprint(text))
     }
 
-    /// Whether to send this result to the task. A list that lacks entries may be partly written, so two consecutive reads must
-    /// agree on it, unless a handle has `asked` for this one.
+    /// Whether to send this result to the task. A list that lacks entries may be partly written, so
+    /// two consecutive reads must agree on it, unless a handle has `asked` for this one.
     fn should_report(
         &mut self,
         text: &Result<Text, KeyFileError>,
@@ -293,7 +304,10 @@ mod tests {
         };
         assert!(reports(&both, false) && !reports(&both, false));
         assert!(!reports(KEY, false) && !reports(&both, false), "it was half written");
-        assert!(!reports(KEY, false) && reports(KEY, false) && !reports(KEY, false), "it stays like that");
+        assert!(
+            !reports(KEY, false) && reports(KEY, false) && !reports(KEY, false),
+            "it stays like that"
+        );
         assert!(reports(&both, false) && reports(KEY, true), "an explicit reload applies at once");
         assert!(reports("password", false) && !reports("password", false) && reports(KEY, false));
     }

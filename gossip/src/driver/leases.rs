@@ -1,7 +1,8 @@
 //! The task's side of leases: pending requests and the handles of granted leases.
 //!
-//! In each iteration, before anything is sent, the task reconciles the core's leases with the handles. It invalidates the handle
-//! of a lease that has ended before the release request is sent (T1), and releases a lease whose handle is invalid.
+//! In each iteration, before anything is sent, the task reconciles the core's leases with the
+//! handles. It invalidates the handle of a lease that has ended before the release request is sent
+//! (T1), and releases a lease whose handle is invalid.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -51,7 +52,8 @@ impl Leases {
 
     /// Passes the handles of the inherited leases to the user.
     pub(super) fn send_inherited(&mut self, answer: oneshot::Sender<Vec<OwnedLease>>) {
-        // If the caller has stopped waiting, keep the handles, because dropping them would release the leases.
+        // If the caller has stopped waiting, keep the handles, because dropping them would release
+        // the leases.
         if let Err(unsent) = answer.send(std::mem::take(&mut self.inherited)) {
             self.inherited = unsent;
         }
@@ -82,7 +84,11 @@ impl Leases {
     }
 
     /// Releases a lease by name. The handle is invalidated before the core is told.
-    pub(super) fn release(&mut self, core: &mut Core, lease: &LeaseName) -> Result<bool, CommandError> {
+    pub(super) fn release(
+        &mut self,
+        core: &mut Core,
+        lease: &LeaseName,
+    ) -> Result<bool, CommandError> {
         if let Some(cell) = self.cells.remove(lease) {
             cell.invalidate();
         }
@@ -92,7 +98,8 @@ impl Leases {
         core.release(self.status.now(), lease)
     }
 
-    /// Handles a voter's refusal of a lease. If the core still wants the lease, the refusal was about an earlier request.
+    /// Handles a voter's refusal of a lease. If the core still wants the lease, the refusal was
+    /// about an earlier request.
     pub(super) fn on_denied(&mut self, core: &Core, lease: &LeaseName, denial: Denial) {
         if !self.barred
             && wanted(core, lease).is_none()
@@ -120,7 +127,8 @@ impl Leases {
 
     /// Reconciles the handles with the core's leases, and publishes the lease deadline.
     pub(super) fn reconcile(&mut self, core: &mut Core) {
-        // One change to the core may cause another, so repeat. This terminates, because no step undoes another.
+        // One change to the core may cause another, so repeat. This terminates, because no step
+        // undoes another.
         while self.remove_ended(core)
             || self.cancel_abandoned(core)
             || self.deliver_grants(core)
@@ -131,7 +139,8 @@ impl Leases {
         self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
     }
 
-    /// Invalidates handles whose lease has ended, and releases leases whose handle is invalid. Returns whether the core changed.
+    /// Invalidates handles whose lease has ended, and releases leases whose handle is invalid.
+    /// Returns whether the core changed.
     fn remove_ended(&mut self, core: &mut Core) -> bool {
         let mut changed = false;
         // Most leases have no watchdog, and then the clocks are not read.
@@ -186,7 +195,8 @@ impl Leases {
         for lease in names {
             match (core.quorum().holds(&lease), wanted(core, &lease)) {
                 (Some(token), _) => self.deliver(core, lease, token),
-                // The grant came too late to be used. The core is releasing it, and must request the lease again.
+                // The grant came too late to be used. The core is releasing it, and must request
+                // the lease again.
                 (None, Some(Wanted::Return { again: false, .. })) => {
                     let is_new = core.acquire(self.status.now(), &lease);
                     changed |= is_new == Ok(true);
@@ -198,16 +208,21 @@ impl Leases {
     }
 
     fn deliver(&mut self, core: &Core, lease: LeaseName, token: Epoch) {
-        let (Some(answer), Some(view)) = (self.waiting.remove(&lease), core.quorum().view()) else { return };
+        let (Some(answer), Some(view)) = (self.waiting.remove(&lease), core.quorum().view()) else {
+            return;
+        };
         // The deadline must be published before the owner can check the handle.
         self.status.publish(core.quorum().quorum_status(), core.quorum().lease_until());
-        let cell = Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.genesis));
+        let cell =
+            Arc::new(LeaseCell::new(self.status.clone(), lease.clone(), token, view.genesis));
         self.cells.insert(lease, cell.clone());
-        // If the caller has stopped waiting, the handle is dropped here, and the next iteration releases the lease.
+        // If the caller has stopped waiting, the handle is dropped here, and the next iteration
+        // releases the lease.
         _ = answer.send(Ok(OwnedLease { cell, commands: self.commands.clone() }));
     }
 
-    /// Releases one lease that the core holds or requests without a handle or a caller, or while barred. True if it did.
+    /// Releases one lease that the core holds or requests without a handle or a caller, or while
+    /// barred. True if it did.
     fn release_stray(&mut self, core: &mut Core) -> bool {
         let stray = core.quorum().leases().find(|(lease, wanted)| {
             let returned = matches!(wanted, Wanted::Return { again: false, .. });
@@ -220,14 +235,16 @@ impl Leases {
         core.release(self.status.now(), &lease) == Ok(true)
     }
 
-    /// Invalidates the previous incarnation's handles, and repeats the pending requests in the new one.
+    /// Invalidates the previous incarnation's handles, and repeats the pending requests in the new
+    /// one.
     pub(super) fn handle_rejoin(&mut self, core: &mut Core) {
         self.invalidate_all();
         self.waiting.retain(|lease, _| core.acquire(self.status.now(), lease).is_ok());
         self.reconcile(core);
     }
 
-    /// Repeats pending requests that the core has dropped, in case the events that reported this were lost.
+    /// Repeats pending requests that the core has dropped, in case the events that reported this
+    /// were lost.
     pub(super) fn repeat_requests(&mut self, core: &mut Core) {
         for lease in self.waiting.keys() {
             if wanted(core, lease).is_none() {
@@ -245,7 +262,8 @@ impl Leases {
 
 impl Drop for Leases {
     fn drop(&mut self) {
-        // This runs however the task ends. Without the task, nothing would detect that a lease has ended.
+        // This runs however the task ends. Without the task, nothing would detect that a lease has
+        // ended.
         self.invalidate_all();
         self.status.close();
     }
@@ -301,7 +319,8 @@ mod tests {
         assert!(matches!(answered.try_recv(), Err(oneshot::error::TryRecvError::Empty)));
         assert!(matches!(wanted(&core, &name()), Some(Wanted::Grant { .. })));
 
-        // A denial of the current request: the core has already dropped the request when it reports the denial.
+        // A denial of the current request: the core has already dropped the request when it reports
+        // the denial.
         assert!(core.release(leases.status.now(), &name()).expect("runs"));
         leases.on_denied(&core, &name(), Denial::Full);
         assert!(matches!(answered.try_recv(), Ok(Err(AcquireError::Denied(Denial::Full)))));

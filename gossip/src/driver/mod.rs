@@ -1,7 +1,8 @@
 //! Runs one core on tokio.
 //!
-//! All I/O is here: sockets, clocks, DNS lookups, the state file and the key file. The driver passes commands, datagrams and time
-//! to the core, sends the core's datagrams, and publishes its events and status. All protocol decisions belong to the core.
+//! All I/O is here: sockets, clocks, DNS lookups, the state file and the key file. The driver
+//! passes commands, datagrams and time to the core, sends the core's datagrams, and publishes its
+//! events and status. All protocol decisions belong to the core.
 
 mod blocked_runtime;
 pub(crate) mod clock;

@@ -6,8 +6,9 @@ use crate::core::Node as Core;
 use crate::core::holder::LeaseWait;
 use crate::core::types::time::Now;
 
-/// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by then. With less, such a
-/// node would warn without cause, and with more, the user would wait longer for an explanation.
+/// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by
+/// then. With less, such a node would warn without cause, and with more, the user would wait longer
+/// for an explanation.
 const DELAY_INTERVALS: u32 = 10;
 
 /// Logs one warning each time that requests begin to wait for this reason.

@@ -14,11 +14,12 @@ use super::error::StartError;
 use crate::driver::dns::{Answers, Names};
 use crate::driver::net::socket::is_own;
 
-/// How long a starting node waits for slow names if it already has the address of another seed. With less, it would often
-/// start without some seeds. With more, one silent name server would delay every start.
+/// How long a starting node waits for slow names if it already has the address of another seed.
+/// With less, it would often start without some seeds. With more, one silent name server would
+/// delay every start.
 const ALL_NAMES_WAIT: Duration = Duration::from_secs(1);
-/// The pause between lookups at the start doubles within these bounds: a name that is about to appear is found soon, and a long
-/// outage does not load the name servers.
+/// The pause between lookups at the start doubles within these bounds: a name that is about to
+/// appear is found soon, and a long outage does not load the name servers.
 const RETRY_MIN: Duration = Duration::from_millis(250);
 const RETRY_MAX: Duration = Duration::from_secs(10);
 
@@ -63,14 +64,16 @@ pub(crate) struct Seeds {
 }
 
 impl Seeds {
-    /// The seeds of a node that is bound to `bound` and reachable at `advertised`. Fails with [`StartError::SeedFamily`] if a
-    /// seed has the other address family, because a node that ignored it might start a new cluster.
+    /// The seeds of a node that is bound to `bound` and reachable at `advertised`. Fails with
+    /// [`StartError::SeedFamily`] if a seed has the other address family, because a node that
+    /// ignored it might start a new cluster.
     pub(crate) fn new(
         seeds: Vec<Seed>,
         bound: SocketAddr,
         advertised: SocketAddr,
     ) -> Result<Self, StartError> {
-        let seeds = Self { seeds, bound, advertised, answers: Arc::default(), names: Names::default() };
+        let seeds =
+            Self { seeds, bound, advertised, answers: Arc::default(), names: Names::default() };
         for seed in &seeds.seeds {
             if let Seed::Addr(addr) = seed
                 && !seeds.can_reach(addr)
@@ -96,16 +99,19 @@ impl Seeds {
         self.seeds.iter().any(|s| matches!(s, Seed::Name(_)))
     }
 
-    /// Resolves the seeds until at least one has an address, so that a resolver outage does not make the node start a new
-    /// cluster. The result is empty if the node's only seed is itself. Fails with [`StartError::SeedNameFamily`] if all other
-    /// seeds resolve only to the other address family.
+    /// Resolves the seeds until at least one has an address, so that a resolver outage does not
+    /// make the node start a new cluster. The result is empty if the node's only seed is itself.
+    /// Fails with [`StartError::SeedNameFamily`] if all other seeds resolve only to the other
+    /// address family.
     pub(crate) async fn resolve_some(&self) -> Result<Vec<SocketAddr>, StartError> {
         self.look_up();
-        let mut resolved = self.wait_until(ALL_NAMES_WAIT, |resolved| resolved.pending.is_empty()).await;
+        let mut resolved =
+            self.wait_until(ALL_NAMES_WAIT, |resolved| resolved.pending.is_empty()).await;
         let mut pause = RETRY_MIN;
         while !resolved.decides_start() {
             resolved.warn();
-            tracing::warn!(waiting_for = ?resolved.pending, retry_in = ?pause, "no seed can be resolved");
+            tracing::warn!(waiting_for = ?resolved.pending, retry_in = ?pause, "no seed can be \
+                resolved");
             resolved = self.wait_until(pause, Resolved::decides_start).await;
             if !resolved.decides_start() {
                 self.look_up();
@@ -125,8 +131,13 @@ impl Seeds {
         }
     }
 
-    /// Sends the addresses of the seeds to the node's task whenever an answer changes them. `sent` is what the task has now.
-    pub(crate) async fn forward_changes(self, mut sent: Vec<SocketAddr>, task: WeakSender<Command>) {
+    /// Sends the addresses of the seeds to the node's task whenever an answer changes them. `sent`
+    /// is what the task has now.
+    pub(crate) async fn forward_changes(
+        self,
+        mut sent: Vec<SocketAddr>,
+        task: WeakSender<Command>,
+    ) {
         let mut answers = self.names.answers();
         let mut logged = Vec::new();
         loop {
@@ -135,7 +146,8 @@ impl Seeds {
                 resolved.warn();
                 logged = resolved.failed;
             }
-            // A name that many nodes share may briefly resolve to this node only. That is no reason to forget the others.
+            // A name that many nodes share may briefly resolve to this node only. That is no reason
+            // to forget the others.
             if !resolved.others.is_empty() && resolved.others != sent {
                 sent = resolved.others;
                 let Some(task) = task.upgrade() else { return };
@@ -161,14 +173,18 @@ impl Seeds {
         self.learn(answers.borrow().clone())
     }
 
-    /// Merges the latest answers. A name that fails to resolve keeps its addresses, because the host has probably not moved.
+    /// Merges the latest answers. A name that fails to resolve keeps its addresses, because the
+    /// host has probably not moved.
     fn learn(&self, mut answers: Answers) -> Resolved {
-        let pending = self.host_names().filter(|name| !answers.contains_key(*name)).cloned().collect();
-        let foreign = answers.iter().filter_map(|(name, addrs)| self.foreign(name, addrs)).collect();
+        let pending =
+            self.host_names().filter(|name| !answers.contains_key(*name)).cloned().collect();
+        let foreign =
+            answers.iter().filter_map(|(name, addrs)| self.foreign(name, addrs)).collect();
         for addrs in answers.values_mut() {
             addrs.retain(|addr| self.can_reach(addr));
         }
-        let failed = answers.extract_if(.., |_, addrs| addrs.is_empty()).map(|(name, _)| name).collect();
+        let failed =
+            answers.extract_if(.., |_, addrs| addrs.is_empty()).map(|(name, _)| name).collect();
         let mut known = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         known.extend(answers);
         let fixed = self.seeds.iter().filter_map(|seed| match seed {
@@ -188,7 +204,13 @@ impl Seeds {
             return None;
         }
         let (seed, found, bound) = (seed.to_owned(), *addrs.first()?, self.bound);
-        Some(StartError::SeedNameFamily { seed, found, theirs: family(&found), bound, ours: family(&bound) })
+        Some(StartError::SeedNameFamily {
+            seed,
+            found,
+            theirs: family(&found),
+            bound,
+            ours: family(&bound),
+        })
     }
 }
 
@@ -199,7 +221,8 @@ fn family(addr: &SocketAddr) -> &'static str {
 /// What the lookups have found so far.
 #[derive(Debug)]
 struct Resolved {
-    /// Addresses of nodes other than this one. For names whose latest lookup failed, they are from earlier lookups.
+    /// Addresses of nodes other than this one. For names whose latest lookup failed, they are from
+    /// earlier lookups.
     others: Vec<SocketAddr>,
     /// Names whose first lookup has not finished.
     pending: Vec<String>,
@@ -210,9 +233,11 @@ struct Resolved {
 }
 
 impl Resolved {
-    /// Whether a starting node can stop waiting: it has another node's address, or more lookups would not find one.
+    /// Whether a starting node can stop waiting: it has another node's address, or more lookups
+    /// would not find one.
     fn decides_start(&self) -> bool {
-        !self.others.is_empty() || (self.pending.is_empty() && self.failed.len() == self.foreign.len())
+        !self.others.is_empty()
+            || (self.pending.is_empty() && self.failed.len() == self.foreign.len())
     }
 
     /// Logs the seeds that cannot be used.

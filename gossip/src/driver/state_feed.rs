@@ -33,7 +33,8 @@ impl StateFeed {
             if state.status() == Status::Stale
                 && old.of(member).is_none_or(|state| state.status() != Status::Stale)
             {
-                let advice = "its state does not fit: raise state_member_max or state_total_max on this node";
+                let advice = "its state does not fit: raise state_member_max or state_total_max \
+                              on this node";
                 tracing::warn!(%member, advice, "gossip.state_stale");
             }
         }

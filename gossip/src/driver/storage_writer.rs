@@ -93,7 +93,10 @@ impl StorageWriter {
         self.poll_outcome(cx).map(|outcome| outcome.is_ok())
     }
 
-    fn poll_outcome(&mut self, cx: &mut Context<'_>) -> Poll<Result<Option<Incarnation>, StopReason>> {
+    fn poll_outcome(
+        &mut self,
+        cx: &mut Context<'_>,
+    ) -> Poll<Result<Option<Incarnation>, StopReason>> {
         let StorageSlot::Writing(write) = &mut self.state else { return Poll::Pending };
         let Ok((storage, outcome)) = ready!(Pin::new(write).poll(cx)) else {
             // The disk thread panicked while it owned the storage.
@@ -116,8 +119,9 @@ impl StorageWriter {
         }
     }
 
-    /// Starts an incarnation above `seen`, and persists it if there is a storage. Rolled-back storage also gets a new id (I3). If
-    /// the future is dropped, the write continues, and the next call returns that incarnation.
+    /// Starts an incarnation above `seen`, and persists it if there is a storage. Rolled-back
+    /// storage also gets a new id (I3). If the future is dropped, the write continues, and the next
+    /// call returns that incarnation.
     pub(super) async fn next_incarnation(
         &mut self,
         seen: Incarnation,
@@ -136,7 +140,8 @@ impl StorageWriter {
             false => storage.next_incarnation(seen.get()).map(Some),
         });
         if !begun {
-            // The incarnation cannot be recorded. The next start would repeat it, and the storage would look rolled back (I3).
+            // The incarnation cannot be recorded. The next start would repeat it, and the storage
+            // would look rolled back (I3).
             return Err(StopReason::Lost);
         }
         let begun = self.outcome().await?;

@@ -1,4 +1,5 @@
-//! Runs the requests to an external store on a thread of their own, so that TLS, JSON or a blocking client delay no heartbeat.
+//! Runs the requests to an external store on a thread of their own, so that TLS, JSON or a blocking
+//! client delay no heartbeat.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -108,7 +109,8 @@ async fn serve(
     let failed = |message: fmt::Arguments<'_>| StoreReply::Failed(StoreError::new(message));
     while let Some(request) = requests.recv().await {
         // In a task of its own, a panic of the store fails only this request.
-        let call = tokio::spawn(tokio::time::timeout(timeout, store.clone().call(request, timeout)));
+        let call =
+            tokio::spawn(tokio::time::timeout(timeout, store.clone().call(request, timeout)));
         let reply = tokio::select! {
             outcome = call => match outcome {
                 Ok(Ok(reply)) => reply,

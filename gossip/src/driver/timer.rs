@@ -1,7 +1,7 @@
 //! The timer that wakes the task, on the `boot` clock.
 //!
-//! On Linux this is a timerfd. Other systems use a tokio timer, which wakes the thread more often: periodically to advance the
-//! timer wheel, and whenever an earlier deadline is set.
+//! On Linux this is a timerfd. Other systems use a tokio timer, which wakes the thread more often:
+//! periodically to advance the timer wheel, and whenever an earlier deadline is set.
 
 use std::io;
 use std::task::{Context, Poll};
@@ -35,7 +35,8 @@ mod system {
             Ok(Self { timer: crate::driver::net::readable::watch(timer)? })
         }
 
-        /// Sets the alarm to fire at `at`, or immediately if that has passed. This replaces any earlier deadline.
+        /// Sets the alarm to fire at `at`, or immediately if that has passed. This replaces any
+        /// earlier deadline.
         pub(in super::super) fn set(&mut self, at: Duration, clocks: &Clocks) -> io::Result<()> {
             const NEVER: Timespec = Timespec { tv_sec: 0, tv_nsec: 0 };
             // A time of zero would disarm the timer.
@@ -45,7 +46,8 @@ mod system {
             Ok(())
         }
 
-        /// Ready when the alarm fires. It may be spuriously ready after a reset, so callers must check the clock.
+        /// Ready when the alarm fires. It may be spuriously ready after a reset, so callers must
+        /// check the clock.
         pub(in super::super) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
             // The timer need not be read: setting it again clears it.
             self.timer.poll_read_ready(cx).map_ok(|mut guard| guard.clear_ready())

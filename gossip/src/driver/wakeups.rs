@@ -1,26 +1,30 @@
 //! Decides whether each heartbeat wakes the task, or stays queued until something else does.
 //!
-//! An idle node receives only heartbeats, and waking for each is most of its CPU cost. Reading them in a batch when the node
-//! sends its own changes no decision: the kernel timestamps each arrival, and the task reads all pending heartbeats before it
-//! handles a timer. As soon as the node exchanges anything but heartbeats, every datagram wakes the task again.
+//! An idle node receives only heartbeats, and waking for each is most of its CPU cost. Reading them
+//! in a batch when the node sends its own changes no decision: the kernel timestamps each arrival,
+//! and the task reads all pending heartbeats before it handles a timer. As soon as the node
+//! exchanges anything but heartbeats, every datagram wakes the task again.
 
 use std::time::Duration;
 
-/// After a burst, every datagram wakes the task for this many intervals. A round figure: with less, the next burst could overflow
-/// the buffer while the task sleeps, and more only costs wake-ups.
+/// After a burst, every datagram wakes the task for this many intervals. A round figure: with less,
+/// the next burst could overflow the buffer while the task sleeps, and more only costs wake-ups.
 const BURST_INTERVALS: u32 = 5;
 
-/// How far a timestamp may precede the last poll, since the two come from different clocks. With less, good timestamps would be
-/// discarded, and with more, a larger step of the wall clock would go unnoticed.
+/// How far a timestamp may precede the last poll, since the two come from different clocks. With
+/// less, good timestamps would be discarded, and with more, a larger step of the wall clock would
+/// go unnoticed.
 const STAMP_SLACK: Duration = Duration::from_millis(1);
 
 /// When the task last polled the socket, and what it found.
 #[derive(Debug)]
 pub(super) struct Wakeups {
     interval: Duration,
-    /// The receive buffer's minimum capacity in datagrams. More than half of that between two polls counts as a burst.
+    /// The receive buffer's minimum capacity in datagrams. More than half of that between two polls
+    /// counts as a burst.
     capacity: usize,
-    /// Whether the latest datagram had a timestamp. Some systems accept the socket option but provide none.
+    /// Whether the latest datagram had a timestamp. Some systems accept the socket option but
+    /// provide none.
     stamped: bool,
     /// All heartbeats that arrived before this time have been received.
     polled: Duration,
@@ -33,7 +37,8 @@ impl Wakeups {
         Self { interval, capacity, stamped: false, polled: Duration::ZERO, burst: None }
     }
 
-    /// Records a poll that started at `began` and received `received` heartbeats. `all` says whether it emptied the queues.
+    /// Records a poll that started at `began` and received `received` heartbeats. `all` says
+    /// whether it emptied the queues.
     pub(super) fn polled(&mut self, began: Duration, received: usize, all: bool) {
         // Datagrams that are still queued may have arrived before this poll.
         if all {
@@ -44,15 +49,17 @@ impl Wakeups {
         }
     }
 
-    /// The arrival time of a datagram that is read `now` and whose timestamp, if any, is `ago` old. It is never before the last
-    /// poll: such a timestamp means that the wall clock was set, and `now` is used instead.
+    /// The arrival time of a datagram that is read `now` and whose timestamp, if any, is `ago` old.
+    /// It is never before the last poll: such a timestamp means that the wall clock was set, and
+    /// `now` is used instead.
     pub(super) fn arrived(&mut self, now: Duration, ago: Option<Duration>) -> Duration {
         self.stamped = ago.is_some();
         let stamped = now.saturating_sub(ago.unwrap_or_default());
         if stamped + STAMP_SLACK < self.polled { now } else { stamped.max(self.polled).min(now) }
     }
 
-    /// Whether heartbeats may stay queued until the next poll. `can_wait` says whether the rest of the node allows it.
+    /// Whether heartbeats may stay queued until the next poll. `can_wait` says whether the rest of
+    /// the node allows it.
     pub(super) fn may_defer(&self, now: Duration, can_wait: bool) -> bool {
         let burst = self.burst.is_some_and(|at| now < at + BURST_INTERVALS * self.interval);
         can_wait && self.stamped && !burst
@@ -84,7 +91,8 @@ mod tests {
         assert!(wakeups.may_defer(LATER + 5 * INTERVAL, true));
     }
 
-    /// gVisor accepts the timestamp option but provides none, so a queued datagram would appear to arrive when it is read.
+    /// gVisor accepts the timestamp option but provides none, so a queued datagram would appear to
+    /// arrive when it is read.
     #[test]
     fn heartbeats_are_deferred_only_with_timestamps() {
         let mut wakeups = Wakeups::new(INTERVAL, CAPACITY);

@@ -2,19 +2,23 @@
 
 use std::time::Duration;
 
-/// What a node does with its leases while its wall clock is known to be wrong ([`Event::ClockOff`](crate::Event::ClockOff)).
+/// What a node does with its leases while its wall clock is known to be wrong
+/// ([`Event::ClockOff`](crate::Event::ClockOff)).
 ///
-/// Leases do not depend on wall clocks. Choose [`StepDown`](Self::StepDown) if your work does, for example to timestamp writes.
+/// Leases do not depend on wall clocks. Choose [`StepDown`](Self::StepDown) if your work does, for
+/// example to timestamp writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 #[non_exhaustive]
 pub enum OnWrongClock {
     /// The node keeps its leases, and only reports the clock in events.
     #[default]
     Report,
-    /// The node releases its leases, and [`acquire`](crate::Node::acquire) waits until the clock has been right for 10 s.
+    /// The node releases its leases, and [`acquire`](crate::Node::acquire) waits until the clock
+    /// has been right for 10 s.
     ///
-    /// This has no effect while the voters' clocks disagree ([`Event::ClocksDisagree`](crate::Event::ClocksDisagree)), because it
-    /// is then unknown which clock is wrong.
+    /// This has no effect while the voters' clocks disagree
+    /// ([`Event::ClocksDisagree`](crate::Event::ClocksDisagree)), because it is then unknown which
+    /// clock is wrong.
     StepDown,
 }
 
@@ -27,7 +31,8 @@ pub(super) struct WrongClock {
 }
 
 impl WrongClock {
-    /// A round figure. With less, a clock near the limit would move leases back and forth. More keeps a good node without leases.
+    /// A round figure. With less, a clock near the limit would move leases back and forth. More
+    /// keeps a good node without leases.
     const RECOVERY_TIME: Duration = Duration::from_secs(10);
 
     pub(super) fn new(policy: OnWrongClock) -> Self {

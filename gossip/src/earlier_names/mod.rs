@@ -1,7 +1,9 @@
-//! The names and paths that items had in earlier releases. Programs that use them keep compiling, and nothing else uses them.
+//! The names and paths that items had in earlier releases. Programs that use them keep compiling,
+//! and nothing else uses them.
 //!
-//! They are hidden instead of deprecated, because a warning breaks programs that deny warnings. A type that was renamed within a public
-//! module is re-exported at the end of that module, since a path can only be defined there.
+//! They are hidden instead of deprecated, because a warning breaks programs that deny warnings. A
+//! type that was renamed within a public module is re-exported at the end of that module, since a
+//! path can only be defined there.
 
 mod core_node;
 #[cfg(feature = "tokio")]
@@ -19,21 +21,25 @@ pub use crate::error::{
 pub use crate::lease::{
     ClusterId, ClusterId as GenesisId, Denial, Epoch, Holder, LeaseName, LeaseState, LeaseWait,
 };
-pub use crate::member::{BootId, Link, MetadataChange, Pause, Refusal, StorageId, SuspicionReason, Version};
+pub use crate::member::{
+    BootId, Link, MetadataChange, Pause, Refusal, StorageId, SuspicionReason, Version,
+};
 pub use crate::metrics::Counters;
 #[cfg(feature = "stream")]
 pub use crate::pool::ChangeStream;
 #[cfg(feature = "tower")]
 pub use crate::pool::Discover;
 pub use crate::voters::{
-    ClusterVersion, ClusterVersion as ViewLevel, QuorumStatus, QuorumStatus as Standing, StorageState, View,
-    VoterCondition, VoterHealth as Votes,
+    ClusterVersion, ClusterVersion as ViewLevel, QuorumStatus, QuorumStatus as Standing,
+    StorageState, View, VoterCondition, VoterHealth as Votes,
 };
 #[cfg(feature = "tokio")]
 pub use crate::{
     clock::{Clock, OnWrongClock},
     crypto::KeysInUse,
-    error::{HandoverError, KeyFileError, NodeError, StartError, StopReason, Stopped, StorageError},
+    error::{
+        HandoverError, KeyFileError, NodeError, StartError, StopReason, Stopped, StorageError,
+    },
     exit::Handover,
     handle::LeaveOutcome as Farewell,
     lease::{Expired, HolderWatch, Lease, Permit},

@@ -12,17 +12,20 @@ use crate::driver::{OnEviction, OnWrongClock};
 use crate::store::Store;
 use crate::{Config, ConfigBuilder, Metadata};
 
-/// The default length of a subscriber's event queue. A round figure: with less, a subscriber loses events in smaller bursts, and
-/// more costs memory from the start.
+/// The default length of a subscriber's event queue. A round figure: with less, a subscriber loses
+/// events in smaller bursts, and more costs memory from the start.
 const EVENT_BUFFER_DEFAULT: usize = 1024;
-/// The longest event queue. It is allocated at the start, so an unlimited length could exhaust the memory.
+/// The longest event queue. It is allocated at the start, so an unlimited length could exhaust the
+/// memory.
 const EVENT_BUFFER_MAX: usize = 1 << 20;
-/// The default size of the socket buffers. A round figure: smaller buffers drop datagrams during a shorter pause of the process.
+/// The default size of the socket buffers. A round figure: smaller buffers drop datagrams during a
+/// shorter pause of the process.
 const SOCKET_BUFFER_DEFAULT: usize = 4 << 20;
 /// The DSCP field has six bits.
 const DSCP_MAX: u8 = 63;
 
-/// Configures and starts a node. Created by [`Node::builder`](crate::Node::builder). Options are validated at the start.
+/// Configures and starts a node. Created by [`Node::builder`](crate::Node::builder). Options are
+/// validated at the start.
 ///
 /// | subject | most used |
 /// | --- | --- |
@@ -86,28 +89,34 @@ impl Builder {
 impl Builder {
     /// Sets the address to listen on. Default: 127.0.0.1, with a port that the OS chooses.
     ///
-    /// A node uses one address family: if it listens on an IPv6 address, it reaches only IPv6 members.
+    /// A node uses one address family: if it listens on an IPv6 address, it reaches only IPv6
+    /// members.
     ///
-    /// Members do not exchange the scope ids of IPv6 link-local addresses. On hosts with several interfaces, either avoid such
-    /// addresses (here, in [`advertise`](Self::advertise) and in each [`seed`](Self::seed)), or bind every node to its link-local
-    /// address with the scope id (`[fe80::7%2]:7001`) instead of `[::]`.
+    /// Members do not exchange the scope ids of IPv6 link-local addresses. On hosts with several
+    /// interfaces, either avoid such addresses (here, in [`advertise`](Self::advertise) and in each
+    /// [`seed`](Self::seed)), or bind every node to its link-local address with the scope id
+    /// (`[fe80::7%2]:7001`) instead of `[::]`.
     pub fn bind(mut self, addr: SocketAddr) -> Self {
         self.socket.bind = addr;
         self
     }
 
-    /// Sets the address to which other nodes send. Default: the bound address or, if its IP is unspecified (0.0.0.0), the address
-    /// seen by the first member that replies. Port 0 means the bound port.
+    /// Sets the address to which other nodes send. Default: the bound address or, if its IP is
+    /// unspecified (0.0.0.0), the address seen by the first member that replies. Port 0 means the
+    /// bound port.
     pub fn advertise(mut self, addr: SocketAddr) -> Self {
         self.advertise = Some(addr);
         self
     }
 
-    /// Adds a node to send join requests to, as `HOST:PORT`, where the host is an IP address or a DNS name.
+    /// Adds a node to send join requests to, as `HOST:PORT`, where the host is an IP address or a
+    /// DNS name.
     ///
-    /// All nodes can have the same list, because each skips itself. A node with no other seed starts a new cluster.
+    /// All nodes can have the same list, because each skips itself. A node with no other seed
+    /// starts a new cluster.
     ///
-    /// An IP address must have the family of [`bind`](Self::bind). A name's addresses of the other family are ignored.
+    /// An IP address must have the family of [`bind`](Self::bind). A name's addresses of the other
+    /// family are ignored.
     pub fn seed(mut self, seed: impl Into<String>) -> Self {
         self.seeds.push(seed.into());
         self
@@ -122,7 +131,8 @@ impl Builder {
 
 /// # Metadata and readiness
 ///
-/// Readiness, zone, host and weight are reserved [`Metadata`] entries, which take no room while they have their defaults.
+/// Readiness, zone, host and weight are reserved [`Metadata`] entries, which take no room while
+/// they have their defaults.
 impl Builder {
     /// Adds an entry to the node's initial metadata.
     pub fn metadata(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
@@ -130,8 +140,8 @@ impl Builder {
         self
     }
 
-    /// Sets whether the node starts ready for work. Default true. A node that has to load data first starts with false, and
-    /// calls [`Node::set_ready`](crate::Node::set_ready) later.
+    /// Sets whether the node starts ready for work. Default true. A node that has to load data
+    /// first starts with false, and calls [`Node::set_ready`](crate::Node::set_ready) later.
     pub fn ready(self, ready: bool) -> Self {
         self.reserved(Metadata::READY, ready_value(ready))
     }
@@ -144,13 +154,15 @@ impl Builder {
         self.reserved(Metadata::ZONE, non_empty(zone.into()))
     }
 
-    /// Sets the machine that the node runs on, so that [automatically chosen](crate::ConfigBuilder::auto_voters) voters do not
-    /// share one. Default: none, and the node counts as alone on its host.
+    /// Sets the machine that the node runs on, so that [automatically
+    /// chosen](crate::ConfigBuilder::auto_voters) voters do not share one. Default: none, and the
+    /// node counts as alone on its host.
     pub fn host(self, host: impl Into<String>) -> Self {
         self.reserved(Metadata::HOST, non_empty(host.into()))
     }
 
-    /// Sets the node's share of the keys, relative to other members. Default 1. With 0, it is in pools but gets no keys.
+    /// Sets the node's share of the keys, relative to other members. Default 1. With 0, it is in
+    /// pools but gets no keys.
     pub fn weight(self, weight: u32) -> Self {
         self.reserved(Metadata::WEIGHT, weight_value(weight))
     }
@@ -167,8 +179,9 @@ impl Builder {
 
 /// # Encryption
 impl Builder {
-    /// Sets the file with the cluster's keys. Only nodes that have one of the keys can then join, read the traffic or send valid
-    /// datagrams. Default: none, so datagrams are neither encrypted nor authenticated.
+    /// Sets the file with the cluster's keys. Only nodes that have one of the keys can then join,
+    /// read the traffic or send valid datagrams. Default: none, so datagrams are neither encrypted
+    /// nor authenticated.
     ///
     /// The file lists up to eight entries, one per line, newest first:
     ///
@@ -178,18 +191,21 @@ impl Builder {
     /// plain        # only while a running cluster moves to encryption
     /// ```
     ///
-    /// A key is 32 bytes in base64, as printed by `openssl rand -base64 32`. A `#` starts a comment.
+    /// A key is 32 bytes in base64, as printed by `openssl rand -base64 32`. A `#` starts a
+    /// comment.
     ///
-    /// The node accepts every listed entry, and sends to each member with the newest entry that both have. It rereads the file
-    /// every ten seconds and on [`reload_keys`](crate::Node::reload_keys). To rotate keys without downtime, add the new key at
-    /// the top of each file, wait until no member uses the old one ([`keys`](crate::Node::keys)), and remove the old one.
+    /// The node accepts every listed entry, and sends to each member with the newest entry that
+    /// both have. It rereads the file every ten seconds and on
+    /// [`reload_keys`](crate::Node::reload_keys). To rotate keys without downtime, add the new key
+    /// at the top of each file, wait until no member uses the old one
+    /// ([`keys`](crate::Node::keys)), and remove the old one.
     pub fn key_file(mut self, path: impl Into<PathBuf>) -> Self {
         self.key_file = Some(path.into());
         self
     }
 
-    /// Allows the node to listen on a non-loopback address without authentication. Default: false. Not needed with a
-    /// [`key_file`](Self::key_file) that does not list `plain`.
+    /// Allows the node to listen on a non-loopback address without authentication. Default: false.
+    /// Not needed with a [`key_file`](Self::key_file) that does not list `plain`.
     pub fn insecure(mut self, allowed: bool) -> Self {
         self.socket.insecure = allowed;
         self
@@ -198,61 +214,71 @@ impl Builder {
 
 /// # Voters and leases
 impl Builder {
-    /// Names the initial voters, which bootstrap the cluster. Each of them needs the same list and a
-    /// [`data_dir`](Self::data_dir). See [`ConfigBuilder::voters`].
+    /// Names the initial voters, which bootstrap the cluster. Each of them needs the same list and
+    /// a [`data_dir`](Self::data_dir). See [`ConfigBuilder::voters`].
     pub fn voters(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.config = self.config.voters(names);
         self
     }
 
-    /// Sets the directory in which the node stores its incarnation and, if it votes, its hard state.
+    /// Sets the directory in which the node stores its incarnation and, if it votes, its hard
+    /// state.
     ///
-    /// The node creates the directory if necessary and locks it while it runs. Give each node its own, on a local file system.
+    /// The node creates the directory if necessary and locks it while it runs. Give each node its
+    /// own, on a local file system.
     ///
-    /// A node without a data directory can vote only if it has a store. Its incarnation is the wall clock time in milliseconds.
-    /// If that clock goes back across a restart, the node learns its last incarnation from the members and picks a higher one.
+    /// A node without a data directory can vote only if it has a store. Its incarnation is the wall
+    /// clock time in milliseconds. If that clock goes back across a restart, the node learns its
+    /// last incarnation from the members and picks a higher one.
     pub fn data_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.data_dir = Some(dir.into());
         self
     }
 
-    /// Decides verdicts and leases in an external [store](crate::store), such as etcd or the Kubernetes API. The node then needs no
-    /// seeds, and takes neither [initial voters](Self::voters) nor a [data directory](Self::data_dir).
+    /// Decides verdicts and leases in an external [store](crate::store), such as etcd or the
+    /// Kubernetes API. The node then needs no seeds, and takes neither [initial
+    /// voters](Self::voters) nor a [data directory](Self::data_dir).
     ///
-    /// Give all nodes of the cluster the same store. Other nodes find this one at the address that it writes there, so
-    /// [`bind`](Self::bind) or [`advertise`](Self::advertise) must name it. The start does not wait for the store, but
-    /// [`ready`](crate::Node::ready) does.
+    /// Give all nodes of the cluster the same store. Other nodes find this one at the address that
+    /// it writes there, so [`bind`](Self::bind) or [`advertise`](Self::advertise) must name it. The
+    /// start does not wait for the store, but [`ready`](crate::Node::ready) does.
     ///
-    /// Stop the node with [`leave`](crate::Node::leave), which passes its vote on. If a majority of the voters stops in any other
-    /// way, no lease is granted for the [grace period](ConfigBuilder::store_grace).
+    /// Stop the node with [`leave`](crate::Node::leave), which passes its vote on. If a majority of
+    /// the voters stops in any other way, no lease is granted for the [grace
+    /// period](ConfigBuilder::store_grace).
     pub fn store(mut self, store: impl Store) -> Self {
         self.store = Some(SharedStore::new(store));
         self
     }
 
-    /// Sets the lease length: how long a voter's voucher for a node lasts. See [`ConfigBuilder::lease`].
+    /// Sets the lease length: how long a voter's voucher for a node lasts. See
+    /// [`ConfigBuilder::lease`].
     pub fn lease(mut self, length: Duration) -> Self {
         self.config = self.config.lease(length);
         self
     }
 
-    /// Sets what the node does after the voters have declared it dead. Default: it rejoins with a higher incarnation.
+    /// Sets what the node does after the voters have declared it dead. Default: it rejoins with a
+    /// higher incarnation.
     pub fn on_eviction(mut self, what: OnEviction) -> Self {
         self.on_eviction = what;
         self
     }
 
-    /// Sets what the node does with its leases while its wall clock is known to be wrong. Default: it keeps them.
+    /// Sets what the node does with its leases while its wall clock is known to be wrong. Default:
+    /// it keeps them.
     pub fn on_wrong_clock(mut self, what: OnWrongClock) -> Self {
         self.on_wrong_clock = what;
         self
     }
 
-    /// Aborts a bootstrap that can never complete, by giving the data directory a new storage id. Default: false.
+    /// Aborts a bootstrap that can never complete, by giving the data directory a new storage id.
+    /// Default: false.
     ///
-    /// A bootstrap is stuck if an initial voter lost its storage before all had agreed, or if the initial voters stored different
-    /// lists ([`Event::FoundersDiffer`](crate::Event::FoundersDiffer)). Set this on every initial voter, for one start. The start
-    /// fails if the bootstrap has already completed.
+    /// A bootstrap is stuck if an initial voter lost its storage before all had agreed, or if the
+    /// initial voters stored different lists
+    /// ([`Event::FoundersDiffer`](crate::Event::FoundersDiffer)). Set this on every initial voter,
+    /// for one start. The start fails if the bootstrap has already completed.
     pub fn abandon_founding(mut self, abandon: bool) -> Self {
         self.abandon_founding = abandon;
         self
@@ -263,24 +289,28 @@ impl Builder {
 impl Builder {
     /// Declares that all work under this node's leases ends with this process. Default: false.
     ///
-    /// If its host then [reports the exit](crate::exit), the voters free the leases at once, however long they are. The node's next
-    /// start from the same [`data_dir`](Self::data_dir) reports it too. Without this, a report only raises suspicion.
+    /// If its host then [reports the exit](crate::exit), the voters free the leases at once,
+    /// however long they are. The node's next start from the same [`data_dir`](Self::data_dir)
+    /// reports it too. Without this, a report only raises suspicion.
     ///
-    /// **Child processes and requests in flight outlive a process, and the next holder may start milliseconds later.** Opt in only if
-    /// there are none, or if the resource checks fencing tokens. See also [`Node::begin_external_work`](crate::Node::begin_external_work). The program must not close
-    /// file descriptors that it does not own, because a file lock shows that it runs.
+    /// **Child processes and requests in flight outlive a process, and the next holder may start
+    /// milliseconds later.** Opt in only if there are none, or if the resource checks fencing
+    /// tokens. See also [`Node::begin_external_work`](crate::Node::begin_external_work). The
+    /// program must not close file descriptors that it does not own, because a file lock shows that
+    /// it runs.
     ///
-    /// This has no effect on a node that [continues another process](Self::start_from), or on systems other than Linux.
+    /// This has no effect on a node that [continues another process](Self::start_from), or on
+    /// systems other than Linux.
     pub fn release_on_exit(mut self, release: bool) -> Self {
         self.exit.release = release;
         self
     }
 
-    /// Sets a directory in which the node keeps a file from which a supervisor can [report its exit](crate::exit). Default: the
-    /// environment variable `GOSSIP_EXIT_DIR`, or else none.
+    /// Sets a directory in which the node keeps a file from which a supervisor can [report its
+    /// exit](crate::exit). Default: the environment variable `GOSSIP_EXIT_DIR`, or else none.
     ///
-    /// The directory need not survive a reboot, and nodes may share it. If the file cannot be created, the node logs
-    /// `gossip.exit_file_unusable` and runs without it.
+    /// The directory need not survive a reboot, and nodes may share it. If the file cannot be
+    /// created, the node logs `gossip.exit_file_unusable` and runs without it.
     pub fn exit_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.exit.dir = Some(dir.into());
         self
@@ -304,29 +334,36 @@ impl Builder {
         self
     }
 
-    /// Sets how many events are queued for each subscriber before the oldest are dropped. Default: 1024.
+    /// Sets how many events are queued for each subscriber before the oldest are dropped.
+    /// Default: 1024.
     ///
-    /// The value is clamped to 1..=1,048,576 and rounded up to a power of two. The node allocates the queue when it starts.
+    /// The value is clamped to 1..=1,048,576 and rounded up to a power of two. The node allocates
+    /// the queue when it starts.
     ///
-    /// Above about a thousand members, the node may emit up to [`events_max`](ConfigBuilder::events_max) events at once. With a
-    /// buffer of that size, a subscriber that reads promptly loses none.
+    /// Above about a thousand members, the node may emit up to
+    /// [`events_max`](ConfigBuilder::events_max) events at once. With a buffer of that size, a
+    /// subscriber that reads promptly loses none.
     pub fn event_buffer(mut self, events: usize) -> Self {
         self.event_buffer = events.clamp(1, EVENT_BUFFER_MAX);
         self
     }
 
-    /// Sets the size of the socket buffers in bytes. Default: 4 MiB. The start fails unless it is 4 KiB to 2 GiB − 1.
+    /// Sets the size of the socket buffers in bytes. Default: 4 MiB. The start fails unless it is
+    /// 4 KiB to 2 GiB − 1.
     ///
-    /// Choose a size that holds everything that arrives during the longest process pause that should go unnoticed. The OS may
-    /// grant less (on Linux, see `net.core.rmem_max`). On Linux, heartbeats have a second buffer of this size.
+    /// Choose a size that holds everything that arrives during the longest process pause that
+    /// should go unnoticed. The OS may grant less (on Linux, see `net.core.rmem_max`). On Linux,
+    /// heartbeats have a second buffer of this size.
     pub fn socket_buffer(mut self, bytes: usize) -> Self {
         self.socket.buffer = bytes;
         self
     }
 
-    /// Sets the DSCP of all outgoing datagrams, 0 to 63; larger values count as 63. Default: that of the OS.
+    /// Sets the DSCP of all outgoing datagrams, 0 to 63; larger values count as 63. Default: that
+    /// of the OS.
     ///
-    /// Heartbeats are small and sensitive to delay, so 46 (expedited forwarding) suits them if the network honours it.
+    /// Heartbeats are small and sensitive to delay, so 46 (expedited forwarding) suits them if the
+    /// network honours it.
     pub fn dscp(mut self, code_point: u8) -> Self {
         self.socket.dscp = Some(code_point.min(DSCP_MAX));
         self

@@ -13,11 +13,13 @@ use crate::core::pool::{Change, Peer};
 use crate::driver::error::Stopped;
 
 impl Pool {
-    /// The pool as a [`tower::discover::Discover`], with one service for each member, keyed by its name.
+    /// The pool as a [`tower::discover::Discover`], with one service for each member, keyed by its
+    /// name.
     ///
-    /// `connect` makes the service of a member when it is added, and again when it is [updated](Change::Updated); the new service
-    /// replaces the old one. It must not block, so return a service that connects lazily. When the node stops, all services are
-    /// removed and the balancer gets [`Stopped`] as its error.
+    /// `connect` makes the service of a member when it is added, and again when it is
+    /// [updated](Change::Updated); the new service replaces the old one. It must not block, so
+    /// return a service that connects lazily. When the node stops, all services are removed and the
+    /// balancer gets [`Stopped`] as its error.
     ///
     /// ```
     /// use gossip::Node;
@@ -27,12 +29,17 @@ impl Pool {
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), tower::BoxError> {
-    /// let node = Node::builder("demo", "n1").metadata("url", "http://10.0.0.1:8080").start_on_thread().await?;
+    /// let node = Node::builder("demo", "n1")
+    ///     .metadata("url", "http://10.0.0.1:8080")
+    ///     .start_on_thread()
+    ///     .await?;
     /// let pool = node.pool().with_key("url").build().await?;
     /// let backends = pool.discover(|peer| {
     ///     let url = peer.value("url").unwrap_or_default().to_owned();
     ///     // Your HTTP or gRPC client goes here.
-    ///     service_fn(move |path: &str| std::future::ready(Ok::<_, tower::BoxError>(format!("{url}{path}"))))
+    ///     service_fn(move |path: &str| {
+    ///         std::future::ready(Ok::<_, tower::BoxError>(format!("{url}{path}")))
+    ///     })
     /// });
     /// let balancer = Balance::new(Constant::new(backends, 0));
     /// assert_eq!(balancer.oneshot("/users").await?, "http://10.0.0.1:8080/users");
@@ -65,7 +72,8 @@ impl<S, F: FnMut(&Peer) -> S> Stream for Discover<F> {
                 Some(Ok(discover::Change::Insert(peer.id().clone(), (self.connect)(&peer))))
             }
             Some(Change::Removed(peer)) => Some(Ok(discover::Change::Remove(peer.id().clone()))),
-            // A balancer takes the end of the stream for a pool that no longer changes, so return an error first.
+            // A balancer takes the end of the stream for a pool that no longer changes, so return
+            // an error first.
             None => self.node.take().map(|node| Err(node.why_stopped())),
         })
     }

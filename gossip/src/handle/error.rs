@@ -1,7 +1,8 @@
 //! The error of requests to a running node.
 
 use crate::error::{
-    BroadcastError, CommandError, ConfigError, IdError, KeyFileError, MetadataError, SetError, Stopped,
+    BroadcastError, CommandError, ConfigError, IdError, KeyFileError, MetadataError, SetError,
+    Stopped,
 };
 use crate::input_error::shown_as_messages;
 use crate::lease::{Denial, LeaseName};
@@ -31,7 +32,8 @@ pub enum NodeError {
     Name(#[from] IdError),
     /// This node already has a handle to the lease, or is waiting for one.
     #[error(
-        "this node holds lease \"{lease}\" already, or asks for it: share that handle, or release it first"
+        "this node holds lease \"{lease}\" already, or asks for it: share that handle, or release \
+         it first"
     )]
     Held {
         /// The name of the lease.
@@ -39,7 +41,8 @@ pub enum NodeError {
     },
     /// This node already holds or asks for as many leases as it may.
     #[error(
-        "this node holds or asks for {max} leases already: release some, or cover several resources with one lease"
+        "this node holds or asks for {max} leases already: release some, or cover several \
+         resources with one lease"
     )]
     Leases {
         /// The maximum number of leases per node.
@@ -53,13 +56,18 @@ pub enum NodeError {
         /// The reason for the denial.
         reason: Denial,
     },
-    /// The lease was released by name, with [`Node::release`](crate::Node::release), before it was granted.
-    #[error("lease \"{lease}\" was released before it was granted: acquire it again if it is still wanted")]
+    /// The lease was released by name, with [`Node::release`](crate::Node::release), before it was
+    /// granted.
+    #[error(
+        "lease \"{lease}\" was released before it was granted: acquire it again if it is still \
+         wanted"
+    )]
     Released {
         /// The name of the lease.
         lease: LeaseName,
     },
-    /// The write to the key/value state exceeds a limit, or the node is leaving. Nothing was written.
+    /// The write to the key/value state exceeds a limit, or the node is leaving. Nothing was
+    /// written.
     #[error(transparent)]
     State(#[from] WriteError),
     /// The node no longer runs.

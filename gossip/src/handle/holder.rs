@@ -22,13 +22,14 @@ impl HolderWatch {
         Self { node, holders }
     }
 
-    /// The holder at this moment. `None` if the lease is free, if the node has no view yet, or if it has stopped.
+    /// The holder at this moment. `None` if the lease is free, if the node has no view yet, or if
+    /// it has stopped.
     pub fn current(&self) -> Option<Holder> {
         self.holders.borrow().clone()
     }
 
-    /// Returns the holder: at once the first time, and afterwards when the holder, its token, its address or its metadata has changed.
-    /// A slow reader misses only the states in between.
+    /// Returns the holder: at once the first time, and afterwards when the holder, its token, its
+    /// address or its metadata has changed. A slow reader misses only the states in between.
     ///
     /// # Cancel safety
     ///

@@ -7,15 +7,18 @@ use crate::driver::error::Stopped;
 
 /// # Encryption
 impl Node {
-    /// This node's keys, newest first, and the members that use each. `None` without a [`key_file`](crate::Builder::key_file).
+    /// This node's keys, newest first, and the members that use each. `None` without a
+    /// [`key_file`](crate::Builder::key_file).
     ///
-    /// An old key can be removed from this node's file once no member uses it. `unheard` members are down or send only to other
-    /// nodes, as most do in a cluster larger than a full mesh, so query each node about its own neighbours.
+    /// An old key can be removed from this node's file once no member uses it. `unheard` members
+    /// are down or send only to other nodes, as most do in a cluster larger than a full mesh, so
+    /// query each node about its own neighbours.
     pub async fn keys(&self) -> Result<Option<KeysInUse>, Stopped> {
         self.request(|answer| Command::Keys(KeyRequest::InUse(answer))).await
     }
 
-    /// Rereads the key file now, which the node otherwise does every ten seconds. Dropping the future does not cancel this.
+    /// Rereads the key file now, which the node otherwise does every ten seconds. Dropping the
+    /// future does not cancel this.
     ///
     /// # Errors
     ///

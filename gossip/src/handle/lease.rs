@@ -15,19 +15,22 @@ use crate::lease::{ClusterId, Epoch, Holder, LeaseName, LeaseWait};
 ///
 /// Leases need voters or a store. The module [`lease`](crate::lease) explains them.
 impl Node {
-    /// Requests a lease, and waits until a majority of the voters has granted it. Use a timeout, because the call waits while
+    /// Requests a lease, and waits until a majority of the voters has granted it. Use a timeout,
+    /// because the call waits while
     ///
     /// - another node holds the lease (see [`holder`](Self::holder));
     /// - no majority of the voters is reachable (see [`quorum_status`](Self::quorum_status));
-    /// - there are no voters, because no [`voters`](crate::ConfigBuilder::voters) are configured or not all have started.
-    ///   There is then no [`view`](Self::view), and [`Event::FoundersMissing`](crate::Event::FoundersMissing) names the missing
-    ///   ones after about ten seconds.
+    /// - there are no voters, because no [`voters`](crate::ConfigBuilder::voters) are configured or
+    ///   not all have started. There is then no [`view`](Self::view), and
+    ///   [`Event::FoundersMissing`](crate::Event::FoundersMissing) names the missing ones after
+    ///   about ten seconds.
     ///
-    /// [`why_waiting`](Self::why_waiting) tells which case applies. A node that knows of neither voters nor initial voters also
-    /// logs `gossip.lease_needs_voters` after ten heartbeat intervals.
+    /// [`why_waiting`](Self::why_waiting) tells which case applies. A node that knows of neither
+    /// voters nor initial voters also logs `gossip.lease_needs_voters` after ten heartbeat
+    /// intervals.
     ///
-    /// Any node can hold leases, voter or not. A lease name has 1 to 64 bytes, and a node has at most one handle per lease. If
-    /// the node is evicted and rejoins, it repeats the request.
+    /// Any node can hold leases, voter or not. A lease name has 1 to 64 bytes, and a node has at
+    /// most one handle per lease. If the node is evicted and rejoins, it repeats the request.
     ///
     /// ```
     /// use gossip::Node;
@@ -36,7 +39,11 @@ impl Node {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
     /// // A cluster of one, which is its own majority.
-    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let node = Node::builder("demo", "n1")
+    ///     .voters(["n1"])
+    ///     .data_dir(disk.path())
+    ///     .start_on_thread()
+    ///     .await?;
     /// let lease = node.acquire("orders/leader").await?;
     /// let permit = lease.check()?;
     /// println!("{permit}");
@@ -50,12 +57,14 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the name is invalid, if this node already holds or requests the lease or has too many leases, if the
-    /// lease was denied or released by name, or if the node is leaving or has stopped.
+    /// [`NodeError`] if the name is invalid, if this node already holds or requests the lease or
+    /// has too many leases, if the lease was denied or released by name, or if the node is leaving
+    /// or has stopped.
     ///
     /// # Cancel safety
     ///
-    /// Dropping the future withdraws the request, and releases the lease if it was granted in the meantime.
+    /// Dropping the future withdraws the request, and releases the lease if it was granted in the
+    /// meantime.
     pub async fn acquire(&self, name: impl AsRef<str>) -> Result<Lease, NodeError> {
         let lease = LeaseName::new(name)?;
         match self.request(|answer| Command::Acquire(lease.clone(), answer)).await? {
@@ -66,24 +75,28 @@ impl Node {
 
     /// Releases a lease by name, or withdraws the request for it. Returns whether there was either.
     ///
-    /// Finish all work under the lease first, because the next holder may start a few milliseconds later. The [`Lease`] becomes
-    /// invalid before any other node is told, and a pending [`acquire`](Self::acquire) fails with [`NodeError::Released`].
+    /// Finish all work under the lease first, because the next holder may start a few milliseconds
+    /// later. The [`Lease`] becomes invalid before any other node is told, and a pending
+    /// [`acquire`](Self::acquire) fails with [`NodeError::Released`].
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the name is invalid, or if the node is leaving or has stopped, in which case the lease has already ended.
+    /// [`NodeError`] if the name is invalid, or if the node is leaving or has stopped, in which
+    /// case the lease has already ended.
     pub async fn release(&self, name: impl AsRef<str>) -> Result<bool, NodeError> {
         let lease = LeaseName::new(name)?;
         Ok(self.request(|answer| Command::Release(lease, answer)).await??)
     }
 
-    /// Why [`acquire`](Self::acquire) waits for this lease, or would. `None` if this node holds it or knows of no obstacle.
+    /// Why [`acquire`](Self::acquire) waits for this lease, or would. `None` if this node holds it
+    /// or knows of no obstacle.
     ///
-    /// A wait that [`on_wrong_clock`](crate::Builder::on_wrong_clock) imposes is reported by [`Event::ClockOff`](crate::Event::ClockOff).
+    /// A wait that [`on_wrong_clock`](crate::Builder::on_wrong_clock) imposes is reported by
+    /// [`Event::ClockOff`](crate::Event::ClockOff).
     ///
     /// ```
-    /// use gossip::lease::LeaseWait;
     /// use gossip::Node;
+    /// use gossip::lease::LeaseWait;
     ///
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -119,7 +132,11 @@ impl Node {
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # let disk = tempfile::tempdir()?;
-    /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
+    /// let node = Node::builder("demo", "n1")
+    ///     .voters(["n1"])
+    ///     .data_dir(disk.path())
+    ///     .start_on_thread()
+    ///     .await?;
     /// let mut leader = node.watch_holder("leader").await?;
     /// assert_eq!(leader.next().await?, None);
     ///
@@ -127,6 +144,7 @@ impl Node {
     /// let holder = leader.next().await?.ok_or("the lease is free")?;
     /// assert_eq!((holder.id(), holder.token), (node.id(), lease.token()));
     /// assert_eq!(leader.current(), Some(holder)); // no `await`
+    ///     
     /// # Ok(())
     /// # }
     /// ```
@@ -153,12 +171,14 @@ fn acquire_error(lease: LeaseName, error: AcquireError) -> NodeError {
 
 /// A lease that a majority of the voters has granted to this process. Created by [`Node::acquire`].
 ///
-/// The lease expires as soon as this node's own clocks show that it no longer has vouchers from a majority. Expiry is final:
-/// [`acquire`](crate::Node::acquire) the lease again to get a higher token.
+/// The lease expires as soon as this node's own clocks show that it no longer has vouchers from a
+/// majority. Expiry is final: [`acquire`](crate::Node::acquire) the lease again to get a higher
+/// token.
 ///
-/// A process may be paused for any time between a check and an action. So **check the lease at the moment of use, and have the
-/// resource check the token too**, for example with the crate `fencing-gate`. Where clocks stop while the host sleeps, the token
-/// check is the only protection ([platforms](crate::lease#platforms)).
+/// A process may be paused for any time between a check and an action. So **check the lease at the
+/// moment of use, and have the resource check the token too**, for example with the crate
+/// `fencing-gate`. Where clocks stop while the host sleeps, the token check is the only protection
+/// ([platforms](crate::lease#platforms)).
 ///
 /// Dropping the lease releases it in the background. A lease does not keep the node running.
 ///
@@ -181,7 +201,8 @@ pub struct Lease {
     owned: OwnedLease,
 }
 
-/// Proof that the lease was held at the last check. Do not keep it: check the lease again before each action.
+/// Proof that the lease was held at the last check. Do not keep it: check the lease again before
+/// each action.
 #[derive(Debug)]
 #[must_use = "it carries the token to present to the resource"]
 pub struct Permit<'a> {
@@ -192,7 +213,8 @@ pub struct Permit<'a> {
 /// The lease has ended permanently.
 #[derive(Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "lease \"{lease}\" with token {token} has ended: step down; acquire it again, and get a higher token"
+    "lease \"{lease}\" with token {token} has ended: step down; acquire it again, and get a \
+     higher token"
 )]
 pub struct Expired {
     /// The name of the lease.
@@ -208,10 +230,12 @@ impl Lease {
         Self { owned }
     }
 
-    /// Checks whether the lease is held right now, by comparing this node's clocks with the expiry of its vouchers.
+    /// Checks whether the lease is held right now, by comparing this node's clocks with the expiry
+    /// of its vouchers.
     ///
-    /// The check contacts no other node, and records only that the lease has ended. It reads the clocks itself, because a time
-    /// that the caller read before a pause could permit an action after the lease has expired.
+    /// The check contacts no other node, and records only that the lease has ended. It reads the
+    /// clocks itself, because a time that the caller read before a pause could permit an action
+    /// after the lease has expired.
     ///
     /// # Errors
     ///
@@ -224,12 +248,15 @@ impl Lease {
         }
     }
 
-    /// From now on, releases the lease if [`check`](Self::check) is not called at least once every `within`.
+    /// From now on, releases the lease if [`check`](Self::check) is not called at least once every
+    /// `within`.
     ///
-    /// A node on [its own thread](crate::Builder::start_on_thread) keeps its leases even if the application hangs. This watchdog
-    /// lets another node take over: the lease is released, the next `check` fails, and the node logs `gossip.lease_neglected`.
+    /// A node on [its own thread](crate::Builder::start_on_thread) keeps its leases even if the
+    /// application hangs. This watchdog lets another node take over: the lease is released, the
+    /// next `check` fails, and the node logs `gossip.lease_neglected`.
     ///
-    /// Choose a time well above the longest normal gap between checks. A later call replaces it; [`Duration::MAX`] disables it.
+    /// Choose a time well above the longest normal gap between checks. A later call replaces it;
+    /// [`Duration::MAX`] disables it.
     ///
     /// ```
     /// # use std::time::Duration;
@@ -255,7 +282,8 @@ impl Lease {
 
     /// Waits until the lease has ended. This is cancel safe.
     ///
-    /// If the process is paused, the call may return long after the end, so use [`check`](Self::check) before you act.
+    /// If the process is paused, the call may return long after the end, so use
+    /// [`check`](Self::check) before you act.
     pub async fn expired(&self) -> Expired {
         self.owned.cell().ended().await;
         self.expired_error()
@@ -276,12 +304,15 @@ impl Lease {
         self.owned.cell().cluster_id()
     }
 
-    /// Releases the lease. Finish all work under it first, because the next holder may start a few milliseconds later.
+    /// Releases the lease. Finish all work under it first, because the next holder may start a few
+    /// milliseconds later.
     ///
-    /// The lease becomes invalid locally before any other node is told. The call returns once the node has the request, and other
-    /// nodes can acquire the lease once the voters have decided. If the node's disk hangs, the request waits for the disk.
+    /// The lease becomes invalid locally before any other node is told. The call returns once the
+    /// node has the request, and other nodes can acquire the lease once the voters have decided. If
+    /// the node's disk hangs, the request waits for the disk.
     ///
-    /// Dropping the lease or this future also releases it, without waiting. If the node has stopped, the lease has already ended.
+    /// Dropping the lease or this future also releases it, without waiting. If the node has
+    /// stopped, the lease has already ended.
     pub async fn release(self) {
         self.owned.release().await;
     }
@@ -303,10 +334,12 @@ impl Permit<'_> {
         self.cell.lease()
     }
 
-    /// How long after the check the lease remains valid even if no further voucher arrives. Only this node can end it earlier, by
-    /// releasing it or because of a wrong clock ([`OnWrongClock`](crate::clock::OnWrongClock)).
+    /// How long after the check the lease remains valid even if no further voucher arrives. Only
+    /// this node can end it earlier, by releasing it or because of a wrong clock
+    /// ([`OnWrongClock`](crate::clock::OnWrongClock)).
     ///
-    /// Use this to plan, such as whether to start a job, and still check before each step. New vouchers extend the lease.
+    /// Use this to plan, such as whether to start a job, and still check before each step. New
+    /// vouchers extend the lease.
     pub fn good_for(&self) -> Duration {
         self.good_for
     }

@@ -9,15 +9,18 @@ use crate::error::{StopReason, Stopped};
 impl Node {
     /// Returns a builder for a node called `name` in the cluster called `cluster`.
     ///
-    /// Both names have 1 to 64 bytes. The node's name must be unique in the cluster and stay the same across restarts.
+    /// Both names have 1 to 64 bytes. The node's name must be unique in the cluster and stay the
+    /// same across restarts.
     pub fn builder(cluster: impl Into<String>, name: impl Into<String>) -> Builder {
         Builder::new(cluster.into(), name.into())
     }
 
-    /// Waits until the node has synchronised its member list with another node, or knows that it is the first.
+    /// Waits until the node has synchronised its member list with another node, or knows that it is
+    /// the first.
     ///
-    /// If no seed replies, the call waits forever, so use a timeout. It covers only the first incarnation: after a rejoin
-    /// ([`rejoined`](Self::rejoined)) it returns at once, whereas [`Event::Ready`](crate::Event::Ready) is emitted in every incarnation.
+    /// If no seed replies, the call waits forever, so use a timeout. It covers only the first
+    /// incarnation: after a rejoin ([`rejoined`](Self::rejoined)) it returns at once, whereas
+    /// [`Event::Ready`](crate::Event::Ready) is emitted in every incarnation.
     pub async fn ready(&self) -> Result<(), Stopped> {
         let mut status = self.shared.status.clone();
         match status.wait_for(|s| s.ready || s.stopped.is_some()).await {
@@ -28,11 +31,13 @@ impl Node {
 
     /// Waits until this node's incarnation is higher than `before`, and returns it.
     ///
-    /// The node starts a new incarnation by itself when other nodes know a higher one than its own, or when it has been declared
-    /// dead ([`OnEviction::Return`](crate::voters::OnEviction::Return)).
+    /// The node starts a new incarnation by itself when other nodes know a higher one than its own,
+    /// or when it has been declared dead
+    /// ([`OnEviction::Return`](crate::voters::OnEviction::Return)).
     pub async fn rejoined(&self, before: Incarnation) -> Result<Incarnation, Stopped> {
         let mut status = self.shared.status.clone();
-        if let Ok(status) = status.wait_for(|s| s.stopped.is_some() || s.incarnation > Some(before)).await
+        if let Ok(status) =
+            status.wait_for(|s| s.stopped.is_some() || s.incarnation > Some(before)).await
             && status.stopped.is_none()
             && let Some(incarnation) = status.incarnation
         {
@@ -43,13 +48,17 @@ impl Node {
 
     /// Leaves the cluster gracefully and stops the node, so that the other nodes do not suspect it.
     ///
-    /// The node first releases its leases and has the voters, if any, record that it left. (A voter remains a voter until it is
-    /// replaced.) It then notifies the other nodes, and waits until at least half of them acknowledge; the result has the counts.
-    /// Each of the two steps is limited to [`leave_timeout`](crate::ConfigBuilder::leave_timeout). Finally the call waits for any
-    /// write to the data directory that is in progress, without a limit, so use a timeout if the disk may hang.
+    /// The node first releases its leases and has the voters, if any, record that it left. (A voter
+    /// remains a voter until it is replaced.) It then notifies the other nodes, and waits until at
+    /// least half of them acknowledge; the result has the counts. Each of the two steps is limited
+    /// to [`leave_timeout`](crate::ConfigBuilder::leave_timeout). Finally the call waits for any
+    /// write to the data directory that is in progress, without a limit, so use a timeout if the
+    /// disk may hang.
     ///
-    /// With a [store](crate::store) or [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter first hands its vote to another
-    /// member, which takes at most eight lease lengths more. If it cannot, it reports [`Event::VoteNotHandedOver`](crate::Event::VoteNotHandedOver), and still leaves.
+    /// With a [store](crate::store) or [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter
+    /// first hands its vote to another member, which takes at most eight lease lengths more. If it
+    /// cannot, it reports [`Event::VoteNotHandedOver`](crate::Event::VoteNotHandedOver), and still
+    /// leaves.
     ///
     /// A second call waits for the same leave. Dropping the future does not cancel it.
     ///
@@ -57,7 +66,8 @@ impl Node {
     ///
     /// [`Stopped`] if the node stops, or had already stopped, for another reason.
     pub async fn leave(&self) -> Result<LeaveOutcome, Stopped> {
-        // This fails only if the node is already leaving or has stopped, and the next line covers both cases.
+        // This fails only if the node is already leaving or has stopped, and the next line covers
+        // both cases.
         _ = self.ask(|core, now| core.leave(now)).await;
         match self.stopped().await {
             StopReason::Left { acknowledged, told } => Ok(LeaveOutcome { acknowledged, told }),
@@ -67,17 +77,20 @@ impl Node {
 
     /// Stops the node immediately without notifying the other nodes, which see a crash.
     ///
-    /// The call returns once the socket is closed and then the data directory is unlocked. Unlocking waits, without a limit, for
-    /// any write that is in progress or that stopping requires.
+    /// The call returns once the socket is closed and then the data directory is unlocked.
+    /// Unlocking waits, without a limit, for any write that is in progress or that stopping
+    /// requires.
     pub async fn shutdown(&self) -> StopReason {
-        // The flag reaches the task even while it reads no commands, as during a rejoin. The command wakes it otherwise.
+        // The flag reaches the task even while it reads no commands, as during a rejoin. The
+        // command wakes it otherwise.
         self.shared.shutdown.send_replace(true);
         // Sending fails only if the task has ended.
         _ = self.shared.commands.send(Command::Shutdown).await;
         self.stopped().await
     }
 
-    /// Waits until the node has stopped, and returns the reason. By then its socket is closed and its storage is unlocked.
+    /// Waits until the node has stopped, and returns the reason. By then its socket is closed and
+    /// its storage is unlocked.
     pub async fn stopped(&self) -> StopReason {
         let mut status = self.shared.status.clone();
         // This fails if the task has ended without stating a reason, which `why_stopped` covers.

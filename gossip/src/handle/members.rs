@@ -9,7 +9,8 @@ use crate::{Member, NodeId};
 
 /// # Members and pools
 impl Node {
-    /// All members that this node knows, itself included, in an order that is the same on all nodes.
+    /// All members that this node knows, itself included, in an order that is the same on all
+    /// nodes.
     pub async fn members(&self) -> Result<Vec<Member>, Stopped> {
         self.ask(|core, _| core.members().collect()).await
     }
@@ -20,41 +21,51 @@ impl Node {
         self.ask(move |core, _| core.member(&id)).await
     }
 
-    /// Yields the member list now and after each change of a member or an opinion. A slow subscriber skips intermediate states.
+    /// Yields the member list now and after each change of a member or an opinion. A slow
+    /// subscriber skips intermediate states.
     ///
-    /// A decision of the voters counts as a change. A [`verdict`](crate::Member::verdict) that moves between alive and undecided
-    /// does not, because it is only this node's local assessment; [`Event::Verdict`](crate::Event::Verdict) reports it.
+    /// A decision of the voters counts as a change. A [`verdict`](crate::Member::verdict) that
+    /// moves between alive and undecided does not, because it is only this node's local assessment;
+    /// [`Event::Verdict`](crate::Event::Verdict) reports it.
     pub fn watch(&self) -> Watch {
         Watch { node: self.clone(), status: self.shared.status.clone(), returned_revision: None }
     }
 
     /// Describes a [pool](crate::pool): the members that can take work, this node included.
     ///
-    /// A node that has not joined its cluster yet is alone in its pool, and owns every key. Wait for [`ready`](Self::ready), or for
-    /// enough members with [`Pool::wait_for`](crate::Pool::wait_for).
+    /// A node that has not joined its cluster yet is alone in its pool, and owns every key. Wait
+    /// for [`ready`](Self::ready), or for enough members with
+    /// [`Pool::wait_for`](crate::Pool::wait_for).
     pub fn pool(&self) -> PoolBuilder {
         PoolBuilder::new(self.clone())
     }
 
-    /// The other members that may be sent work ([`Member::takes_work`]). This does not need a majority of the voters.
+    /// The other members that may be sent work ([`Member::takes_work`]). This does not need a
+    /// majority of the voters.
     ///
-    /// The call scans all members, and ignores readiness and draining. To route requests, use a [`pool`](Self::pool).
+    /// The call scans all members, and ignores readiness and draining. To route requests, use a
+    /// [`pool`](Self::pool).
     pub async fn workers(&self) -> Result<Vec<Member>, Stopped> {
         let own = self.id().clone();
         self.ask(move |core, _| {
             let members = core.reachable_members();
-            members.filter(|member| member.takes_work() && member.record.identity.id != own).collect()
+            members
+                .filter(|member| member.takes_work() && member.record.identity.id != own)
+                .collect()
         })
         .await
     }
 
-    /// Forgets a crashed member now, instead of after [`forget_after`](crate::ConfigBuilder::forget_after), and tells the other members
-    /// to do the same ([`Event::Forgotten`](crate::Event::Forgotten)). A member that is alive rejoins by itself.
+    /// Forgets a crashed member now, instead of after
+    /// [`forget_after`](crate::ConfigBuilder::forget_after), and tells the other members to do the
+    /// same ([`Event::Forgotten`](crate::Event::Forgotten)). A member that is alive rejoins by
+    /// itself.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if no other member has this name, if the cluster has voters, if a reachable member runs a release before 0.3.0,
-    /// or if the node is leaving or has stopped. Nothing is changed then.
+    /// [`NodeError`] if no other member has this name, if the cluster has voters, if a reachable
+    /// member runs a release before 0.3.0, or if the node is leaving or has stopped. Nothing is
+    /// changed then.
     pub async fn forget(&self, name: impl AsRef<str>) -> Result<(), NodeError> {
         let id = NodeId::new(name)?;
         Ok(self.ask(move |core, now| core.forget(now, &id)).await??)
@@ -71,17 +82,23 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Returns the members: immediately on the first call, and then as soon as they have changed since the previous call.
+    /// Returns the members: immediately on the first call, and then as soon as they have changed
+    /// since the previous call.
     ///
-    /// This is cancel safe: the next call returns a change that was not returned. It fails once the node has stopped.
+    /// This is cancel safe: the next call returns a change that was not returned. It fails once the
+    /// node has stopped.
     pub async fn next(&mut self) -> Result<Vec<Member>, Stopped> {
         let returned = self.returned_revision;
-        let revision =
-            match self.status.wait_for(|s| s.stopped.is_some() || Some(s.revision) != returned).await {
-                Ok(status) => status.revision,
-                Err(_) => return Err(self.node.why_stopped()),
-            };
-        // Reading the members after the revision means that a change in between is returned twice instead of lost.
+        let revision = match self
+            .status
+            .wait_for(|s| s.stopped.is_some() || Some(s.revision) != returned)
+            .await
+        {
+            Ok(status) => status.revision,
+            Err(_) => return Err(self.node.why_stopped()),
+        };
+        // Reading the members after the revision means that a change in between is returned twice
+        // instead of lost.
         let members = self.node.members().await?;
         self.returned_revision = Some(revision);
         Ok(members)

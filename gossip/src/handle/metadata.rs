@@ -1,4 +1,5 @@
-//! What a node tells the others about itself: its identity, its metadata and its readiness for work.
+//! What a node tells the others about itself: its identity, its metadata and its readiness for
+//! work.
 
 use std::net::SocketAddr;
 
@@ -10,15 +11,17 @@ use crate::{Identity, Metadata, NodeId};
 
 /// # Identity, metadata and readiness
 ///
-/// [`set_ready`](Self::set_ready), [`set_draining`](Self::set_draining) and [`set_weight`](Self::set_weight) return true if they
-/// changed anything. When they return, this node's own pools show the change; other nodes learn of it within a few heartbeat intervals.
+/// [`set_ready`](Self::set_ready), [`set_draining`](Self::set_draining) and
+/// [`set_weight`](Self::set_weight) return true if they changed anything. When they return, this
+/// node's own pools show the change; other nodes learn of it within a few heartbeat intervals.
 impl Node {
     /// The name of this node.
     pub fn id(&self) -> &NodeId {
         &self.shared.id
     }
 
-    /// The address that the socket is bound to, with the port that the OS chose if port 0 was requested.
+    /// The address that the socket is bound to, with the port that the OS chose if port 0 was
+    /// requested.
     pub fn addr(&self) -> SocketAddr {
         self.shared.addr
     }
@@ -28,11 +31,13 @@ impl Node {
         self.ask(|core, _| core.identity().clone()).await
     }
 
-    /// Sets one metadata entry of this node and publishes it to all members. Returns whether the metadata changed.
+    /// Sets one metadata entry of this node and publishes it to all members. Returns whether the
+    /// metadata changed.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the entry exceeds a limit, or if the node is leaving or has stopped. Nothing is changed then.
+    /// [`NodeError`] if the entry exceeds a limit, or if the node is leaving or has stopped.
+    /// Nothing is changed then.
     pub async fn set_metadata(
         &self,
         key: impl Into<String>,
@@ -52,35 +57,43 @@ impl Node {
         Ok(self.ask(move |core, now| core.remove_metadata(now, &key)).await??)
     }
 
-    /// Says whether this node is ready for work. Pools leave it out while it is not. It stays a member and keeps its leases.
+    /// Says whether this node is ready for work. Pools leave it out while it is not. It stays a
+    /// member and keeps its leases.
     ///
-    /// This is the application's statement, and unrelated to [`ready`](Self::ready), which waits until the node has joined.
+    /// This is the application's statement, and unrelated to [`ready`](Self::ready), which waits
+    /// until the node has joined.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one more entry of 17 bytes.
+    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one
+    /// more entry of 17 bytes.
     pub async fn set_ready(&self, ready: bool) -> Result<bool, NodeError> {
         self.set_reserved(Metadata::READY, ready_value(ready)).await
     }
 
-    /// Says whether this node is draining. Pools leave it out while it is. It stays a member and keeps its leases.
+    /// Says whether this node is draining. Pools leave it out while it is. It stays a member and
+    /// keeps its leases.
     ///
-    /// Draining is separate from readiness, so a health check that calls [`set_ready`](Self::set_ready) does not undo it. To shut down
-    /// without failing requests: drain, serve until requests stop arriving, then [`leave`](Self::leave).
+    /// Draining is separate from readiness, so a health check that calls
+    /// [`set_ready`](Self::set_ready) does not undo it. To shut down without failing requests:
+    /// drain, serve until requests stop arriving, then [`leave`](Self::leave).
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one more entry of 19 bytes.
+    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one
+    /// more entry of 19 bytes.
     pub async fn set_draining(&self, draining: bool) -> Result<bool, NodeError> {
         let value = if draining { Some("true".into()) } else { None };
         self.set_reserved(Metadata::DRAINING, value).await
     }
 
-    /// Changes this node's [weight](crate::Builder::weight). Keys move only to this node or from it.
+    /// Changes this node's [weight](crate::Builder::weight). Keys move only to this node or from
+    /// it.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one more entry of up to 23 bytes.
+    /// [`NodeError`] if the node is leaving or has stopped, or if its metadata has no room for one
+    /// more entry of up to 23 bytes.
     pub async fn set_weight(&self, weight: u32) -> Result<bool, NodeError> {
         self.set_reserved(Metadata::WEIGHT, weight_value(weight)).await
     }
@@ -92,14 +105,16 @@ impl Node {
             None => self.remove_metadata(key).await?,
         };
         if changed {
-            // Pools collect changes for a while, but the caller must see its own change in them on return.
+            // Pools collect changes for a while, but the caller must see its own change in them on
+            // return.
             self.request(|answer| Command::Feeds(Request::Flush(answer))).await?;
         }
         Ok(changed)
     }
 }
 
-/// The value of the entry for readiness. The default has no entry, so that it takes no room in the metadata.
+/// The value of the entry for readiness. The default has no entry, so that it takes no room in the
+/// metadata.
 pub(super) fn ready_value(ready: bool) -> Option<String> {
     if ready { None } else { Some("false".into()) }
 }

@@ -1,8 +1,10 @@
-//! The async handle to a running node. It forwards requests to the node's task and contains no protocol logic.
+//! The async handle to a running node. It forwards requests to the node's task and contains no
+//! protocol logic.
 //!
 //! Each subject has one file, with one `impl Node` block.
 
-// The documentation shows `impl` blocks in the order of these modules. The blank lines keep rustfmt from sorting them.
+// The documentation shows `impl` blocks in the order of these modules. The blank lines keep rustfmt
+// from sorting them.
 mod start;
 
 mod builder;
@@ -70,10 +72,12 @@ use crate::driver::{Command, Status, ask};
 use crate::error::{StopReason, Stopped};
 use crate::{Event, NodeId};
 
-/// A handle to a running node. Clones refer to the same node. See the [crate documentation](crate) for an example.
+/// A handle to a running node. Clones refer to the same node. See the [crate documentation](crate)
+/// for an example.
 ///
-/// When the last handle is dropped, the node stops as if it had crashed, and the other nodes suspect it. Call
-/// [`leave`](Self::leave) first to avoid that. A [`Watch`], a [`Pool`] and a [`HolderWatch`] each hold a handle too.
+/// When the last handle is dropped, the node stops as if it had crashed, and the other nodes
+/// suspect it. Call [`leave`](Self::leave) first to avoid that. A [`Watch`], a [`Pool`] and a
+/// [`HolderWatch`] each hold a handle too.
 ///
 /// | subject | most used |
 /// | --- | --- |
@@ -93,11 +97,13 @@ use crate::{Event, NodeId};
 ///
 /// # Errors
 ///
-/// Once the node has stopped, fallible methods return [`Stopped`] or [`NodeError::Stopped`]. Each method lists its other errors.
+/// Once the node has stopped, fallible methods return [`Stopped`] or [`NodeError::Stopped`]. Each
+/// method lists its other errors.
 ///
 /// # Cancel safety
 ///
-/// Dropping a future never harms the node. Unless the method says otherwise, the requested change may or may not take effect.
+/// Dropping a future never harms the node. Unless the method says otherwise, the requested change
+/// may or may not take effect.
 #[derive(Debug, Clone)]
 pub struct Node {
     shared: Arc<Shared>,
@@ -121,7 +127,10 @@ struct Shared {
 
 impl Node {
     /// Sends a command to the task, and waits for the answer.
-    async fn request<R>(&self, command: impl FnOnce(oneshot::Sender<R>) -> Command) -> Result<R, Stopped> {
+    async fn request<R>(
+        &self,
+        command: impl FnOnce(oneshot::Sender<R>) -> Command,
+    ) -> Result<R, Stopped> {
         match ask(&self.shared.commands, command).await {
             Some(answer) => Ok(answer),
             // The task is ending, and publishes the reason only once it has stopped.
@@ -143,7 +152,8 @@ impl Node {
         .await
     }
 
-    /// The reason why the node has stopped. Call it only once the task has published one, or has ended.
+    /// The reason why the node has stopped. Call it only once the task has published one, or has
+    /// ended.
     fn why_stopped(&self) -> Stopped {
         Stopped(self.shared.status.borrow().stopped.clone().unwrap_or(StopReason::Lost))
     }

@@ -18,8 +18,9 @@ impl Node {
         self.ask(|core, _| core.counters()).await
     }
 
-    /// Converts one of this node's events to the JSON line that the `node` program prints. Returns `None` for an event without a
-    /// line: the end of a node is reported by [`Report::stopped`] once it has stopped.
+    /// Converts one of this node's events to the JSON line that the `node` program prints. Returns
+    /// `None` for an event without a line: the end of a node is reported by [`Report::stopped`]
+    /// once it has stopped.
     ///
     /// ```
     /// # use gossip::Node;
@@ -28,7 +29,8 @@ impl Node {
     /// let node = Node::builder("demo", "n1").start_on_thread().await?;
     /// let mut events = node.events();
     /// while let Some(event) = events.next().await {
-    ///     let line = serde_json::to_string(&node.report(&event).await?)?; // {"event":"started","node":"n1",…}
+    ///     // {"event":"started","node":"n1",…}
+    ///     let line = serde_json::to_string(&node.report(&event).await?)?;
     ///     # assert!(line.starts_with(r#"{"event":"started","node":"n1","incarnation":"#));
     ///     # break;
     /// }

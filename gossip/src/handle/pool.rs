@@ -52,15 +52,16 @@ impl PoolBuilder {
 
     /// Sets how long a suspected or suspended member stays in the pool. Default 500 ms.
     ///
-    /// A longer time moves fewer keys after a false suspicion, and sends requests to a crashed member for longer. Members that leave,
-    /// drain or are declared dead are removed at once.
+    /// A longer time moves fewer keys after a false suspicion, and sends requests to a crashed
+    /// member for longer. Members that leave, drain or are declared dead are removed at once.
     pub fn hold(self, hold: Duration) -> Self {
         Self { hold, ..self }
     }
 
     /// Makes the pool, which starts with the present members.
     ///
-    /// The node updates each pool until its last clone is dropped, so make one and clone it, rather than one for each request.
+    /// The node updates each pool until its last clone is dropped, so make one and clone it, rather
+    /// than one for each request.
     ///
     /// # Errors
     ///
@@ -69,20 +70,22 @@ impl PoolBuilder {
         let Self { node, filter, hold } = self;
         filter.check()?;
         let tracker = Box::new(Tracker::new(node.id().clone(), filter, hold));
-        let snapshots = node.request(|answer| Command::Feeds(Request::Pool(tracker, answer))).await?;
+        let snapshots =
+            node.request(|answer| Command::Feeds(Request::Pool(tracker, answer))).await?;
         Ok(Pool { node, snapshots })
     }
 }
 
-/// The members that can take work, kept current by the node. Created by [`Node::pool`]; the module [`pool`](crate::pool) has an example.
+/// The members that can take work, kept current by the node. Created by [`Node::pool`]; the module
+/// [`pool`](crate::pool) has an example.
 ///
 /// Clones are handles to the same pool. Like a [`Node`], each keeps the node running.
 ///
-/// The pool lasts through new incarnations of its node, and keeps its members for ten heartbeat intervals while the node rejoins.
-/// Once the node has stopped, the pool is empty.
+/// The pool lasts through new incarnations of its node, and keeps its members for ten heartbeat
+/// intervals while the node rejoins. Once the node has stopped, the pool is empty.
 ///
-/// After it has updated its pools, the node collects further changes for 25 µs a member (5 ms to 250 ms), so that a large cluster's
-/// churn does not delay heartbeats.
+/// After it has updated its pools, the node collects further changes for 25 µs a member (5 ms to
+/// 250 ms), so that a large cluster's churn does not delay heartbeats.
 #[derive(Debug, Clone)]
 pub struct Pool {
     node: Node,
@@ -97,7 +100,11 @@ impl Pool {
 
     /// Follows the pool: first [`Change::Added`] for each present member, then each change.
     pub fn changes(&self) -> Changes {
-        Changes { pool: self.clone(), reported: Snapshot::default(), pending: vec::IntoIter::default() }
+        Changes {
+            pool: self.clone(),
+            reported: Snapshot::default(),
+            pending: vec::IntoIter::default(),
+        }
     }
 
     /// Waits until the members meet a condition, which they may do already, and returns them.
@@ -107,7 +114,8 @@ impl Pool {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// # use gossip::Node;
     /// let one = Node::builder("demo", "one").start_on_thread().await?;
-    /// let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await?;
+    /// let two =
+    ///     Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await?;
     /// let pool = two.pool().build().await?;
     /// let members = pool.wait_for(|members| members.len() >= 2).await?;
     /// assert_eq!(members.rank(), Some(1));
@@ -118,7 +126,10 @@ impl Pool {
     /// # Errors
     ///
     /// [`Stopped`] if the node stops and the empty pool does not meet the condition.
-    pub async fn wait_for(&self, mut condition: impl FnMut(&Snapshot) -> bool) -> Result<Snapshot, Stopped> {
+    pub async fn wait_for(
+        &self,
+        mut condition: impl FnMut(&Snapshot) -> bool,
+    ) -> Result<Snapshot, Stopped> {
         let mut snapshots = self.snapshots.clone();
         loop {
             // The condition runs outside the lock, so that it cannot hold up the node.
@@ -132,7 +143,8 @@ impl Pool {
         }
     }
 
-    /// The node that the pool belongs to. If the pool is empty because the node has stopped, [`Node::stopped`] says why.
+    /// The node that the pool belongs to. If the pool is empty because the node has stopped,
+    /// [`Node::stopped`] says why.
     pub fn node(&self) -> &Node {
         &self.node
     }
@@ -140,8 +152,9 @@ impl Pool {
 
 /// The changes of a pool. Created by [`Pool::changes`].
 ///
-/// It never lags and never holds up the node. A slow reader gets the difference between what it was last told and the present members,
-/// and misses only the states in between. Applying the changes in order to an empty map gives the pool.
+/// It never lags and never holds up the node. A slow reader gets the difference between what it was
+/// last told and the present members, and misses only the states in between. Applying the changes
+/// in order to an empty map gives the pool.
 #[derive(Debug)]
 pub struct Changes {
     pool: Pool,
@@ -151,8 +164,8 @@ pub struct Changes {
 }
 
 impl Changes {
-    /// Waits for the next change. When the node stops, each member is [removed](Change::Removed), and then this returns `None`.
-    /// [`Node::stopped`] then says why, at once.
+    /// Waits for the next change. When the node stops, each member is [removed](Change::Removed),
+    /// and then this returns `None`. [`Node::stopped`] then says why, at once.
     ///
     /// # Cancel safety
     ///
@@ -169,7 +182,8 @@ impl Changes {
                 continue;
             }
             if self.pool.snapshots.changed().await.is_err() {
-                // The channel closes before the node has stopped. Wait, so that the caller can get the reason at once.
+                // The channel closes before the node has stopped. Wait, so that the caller can get
+                // the reason at once.
                 self.pool.node.stopped().await;
                 return None;
             }

@@ -34,44 +34,53 @@ use crate::{Config, Identity, Incarnation, Metadata, NodeId};
 
 /// The capacity of the command queue. Callers wait while it is full, so any round figure works.
 const COMMANDS_MAX: usize = 64;
-/// How often binding is retried while the address is in use. The retries take about a second in all: with less, a restart on a
-/// busy host may fail, and with more, a real conflict is reported later.
+/// How often binding is retried while the address is in use. The retries take about a second in
+/// all: with less, a restart on a busy host may fail, and with more, a real conflict is reported
+/// later.
 const BIND_RETRIES: u32 = 100;
-/// The delay before each retry. It is short, because the address is usually free as soon as a child process has called exec.
+/// The delay before each retry. It is short, because the address is usually free as soon as a child
+/// process has called exec.
 const BIND_RETRY_DELAY: Duration = Duration::from_millis(10);
 
 /// # Starting
 impl Builder {
     /// Starts the node on the current tokio runtime.
     ///
-    /// **The node stalls while anything blocks that runtime**, as a long computation, disk I/O or a lock does on a current-thread
-    /// runtime. It then loses its leases, and is declared dead after about two lease lengths. Use
-    /// [`start_on_thread`](Self::start_on_thread) unless you know that nothing blocks.
+    /// **The node stalls while anything blocks that runtime**, as a long computation, disk I/O or a
+    /// lock does on a current-thread runtime. It then loses its leases, and is declared dead after
+    /// about two lease lengths. Use [`start_on_thread`](Self::start_on_thread) unless you know that
+    /// nothing blocks.
     ///
-    /// The call returns once the node listens and one seed has an address; other seeds are resolved in the background, and
-    /// [`Node::ready`] waits for a reply. While no seed can be resolved, the call retries and logs warnings: use a timeout.
+    /// The call returns once the node listens and one seed has an address; other seeds are resolved
+    /// in the background, and [`Node::ready`] waits for a reply. While no seed can be resolved, the
+    /// call retries and logs warnings: use a timeout.
     ///
     /// # Errors
     ///
-    /// [`StartError`] if an option, the address, the data directory or the runtime is unusable. Nothing has been sent then.
+    /// [`StartError`] if an option, the address, the data directory or the runtime is unusable.
+    /// Nothing has been sent then.
     ///
-    /// tokio panics if the runtime lacks I/O or timers, and offers no way to check. The panic is caught and returned as
-    /// [`StartError::Runtime`], but a panic hook still sees it, and a program with `panic = "abort"` terminates.
+    /// tokio panics if the runtime lacks I/O or timers, and offers no way to check. The panic is
+    /// caught and returned as [`StartError::Runtime`], but a panic hook still sees it, and a
+    /// program with `panic = "abort"` terminates.
     ///
     /// # Cancel safety
     ///
-    /// Dropping the future starts nothing, though it may skip an incarnation number, which is harmless. The data directory stays
-    /// locked until pending disk I/O ends: retry a start that fails with [`StorageError::Locked`](crate::error::StorageError::Locked).
+    /// Dropping the future starts nothing, though it may skip an incarnation number, which is
+    /// harmless. The data directory stays locked until pending disk I/O ends: retry a start that
+    /// fails with [`StorageError::Locked`](crate::error::StorageError::Locked).
     pub async fn start(self) -> Result<Node, StartError> {
         let (node, _task) = self.launch(false, None).await?;
         Ok(node)
     }
 
-    /// Starts the node on a dedicated thread, which ends when the node stops or its last handle is dropped.
+    /// Starts the node on a dedicated thread, which ends when the node stops or its last handle is
+    /// dropped.
     ///
-    /// Blocking the caller's runtime then causes neither lost leases nor suspicions. If the whole process is paused, its leases
-    /// still expire by its own clock. The call needs no runtime, and the node and its leases work on any. Errors, timeouts and
-    /// cancellation are as for [`start`](Self::start).
+    /// Blocking the caller's runtime then causes neither lost leases nor suspicions. If the whole
+    /// process is paused, its leases still expire by its own clock. The call needs no runtime, and
+    /// the node and its leases work on any. Errors, timeouts and cancellation are as for
+    /// [`start`](Self::start).
     ///
     /// An application that hangs keeps its leases, unless it uses
     /// [`Lease::end_unless_checked`](crate::lease::Lease::end_unless_checked).
@@ -85,7 +94,8 @@ impl Builder {
     /// # let disk = tempfile::tempdir()?;
     /// let node = Node::builder("demo", "n1").voters(["n1"]).data_dir(disk.path()).start_on_thread().await?;
     /// let lease = node.acquire("orders/leader").await?;
-    /// std::thread::sleep(Duration::from_millis(1500)); // blocks the runtime for longer than a lease lasts
+    /// // blocks the runtime for longer than a lease lasts
+    /// std::thread::sleep(Duration::from_millis(1500));
     /// println!("{}", lease.check()?); // still held
     /// # Ok(())
     /// # }
@@ -98,12 +108,13 @@ impl Builder {
         self.spawn(None).await
     }
 
-    /// Starts the node on a thread of its own, like [`start_on_thread`](Self::start_on_thread), and continues the incarnation that
-    /// [`Node::hand_over`] has stopped. Fetch its leases with [`Node::inherited_leases`].
+    /// Starts the node on a thread of its own, like [`start_on_thread`](Self::start_on_thread), and
+    /// continues the incarnation that [`Node::hand_over`] has stopped. Fetch its leases with
+    /// [`Node::inherited_leases`].
     ///
-    /// Settings may differ from those of the previous process. The node starts a new incarnation without leases, and logs
-    /// `gossip.handover_unused` with the reason, if cluster, name or data directory differ, if the leases have run out, or if the host
-    /// was rebooted.
+    /// Settings may differ from those of the previous process. The node starts a new incarnation
+    /// without leases, and logs `gossip.handover_unused` with the reason, if cluster, name or data
+    /// directory differ, if the leases have run out, or if the host was rebooted.
     ///
     /// # Errors
     ///
@@ -124,7 +135,8 @@ impl Builder {
         replied.await.unwrap_or(Err(StartError::Runtime))
     }
 
-    /// Starts the node, sends its handle to the caller, and runs until it stops. Aborts the start if the caller stops waiting.
+    /// Starts the node, sends its handle to the caller, and runs until it stops. Aborts the start
+    /// if the caller stops waiting.
     async fn run_on_thread(
         self,
         mut reply: oneshot::Sender<Result<Node, StartError>>,
@@ -136,7 +148,8 @@ impl Builder {
         };
         match started {
             Ok((node, task)) => {
-                // If the caller has stopped waiting, the only handle is dropped here, and the node stops.
+                // If the caller has stopped waiting, the only handle is dropped here, and the node
+                // stops.
                 drop(reply.send(Ok(node)));
                 _ = task.await;
             }
@@ -144,19 +157,22 @@ impl Builder {
         }
     }
 
-    /// Starts the node on the current runtime, which runs nothing else if `own_thread` is set. Also returns the task's handle.
+    /// Starts the node on the current runtime, which runs nothing else if `own_thread` is set. Also
+    /// returns the task's handle.
     async fn launch(
         self,
         own_thread: bool,
         handover: Option<Handover>,
     ) -> Result<(Node, JoinHandle<()>), StartError> {
-        // Check the options first, so that a mistake in them is reported before the node takes its port or its directory.
+        // Check the options first, so that a mistake in them is reported before the node takes its
+        // port or its directory.
         let runtime = usable_runtime().ok_or(StartError::Runtime)?;
         let config = self.config.sealed(self.key_file.is_some()).build()?;
         let id = NodeId::new(&self.name)?;
         if self.store.is_some() {
-            let has_addr =
-                !self.socket.bind.ip().is_unspecified() || self.advertise.is_some() || !self.seeds.is_empty();
+            let has_addr = !self.socket.bind.ip().is_unspecified()
+                || self.advertise.is_some()
+                || !self.seeds.is_empty();
             check_store(&config, self.data_dir.is_some(), has_addr)?;
         }
         if self.data_dir.is_none() && config.voters().contains(&id) {
@@ -170,7 +186,8 @@ impl Builder {
 
         let exit_dirs = self.exit.dirs(self.data_dir.as_ref());
         let key_path = self.key_file.clone();
-        // The keys come before the socket, because they decide which addresses the node may listen on.
+        // The keys come before the socket, because they decide which addresses the node may listen
+        // on.
         let (keys, options) = match self.key_file {
             Some(path) => {
                 let file = KeyFile { path, cluster: config.cluster().to_owned(), exposed: None };
@@ -186,7 +203,8 @@ impl Builder {
         let addr = advertised(self.advertise, bound)?;
         let seeds = Seeds::new(seeds, bound, addr)?;
         let capacity = Capacity::of(&socket);
-        let heartbeats = driver::net::heartbeat_filter::heartbeats_of(&socket).map(Udp::new).transpose();
+        let heartbeats =
+            driver::net::heartbeat_filter::heartbeats_of(&socket).map(Udp::new).transpose();
         let heartbeats = heartbeats.map_err(fail("hand tokio the"))?;
         let socket = Udp::new(socket).map_err(fail("hand tokio the"))?;
 
@@ -278,14 +296,16 @@ fn check_store(config: &Config, has_data_dir: bool, has_addr: bool) -> Result<()
     } else if config.abandoned.is_some() {
         "replaces lost voters by a takeover: remove abandon_history from its options"
     } else if !has_addr {
-        "publishes its address there, and listens on an unspecified one: set the address to advertise"
+        "publishes its address there, and listens on an unspecified one: set the address to \
+         advertise"
     } else {
         return Ok(());
     };
     Err(StartError::Store { problem })
 }
 
-/// Reads the cluster's keys. If they exclude plain text, the node may listen on any address, and `plain` must not be added later.
+/// Reads the cluster's keys. If they exclude plain text, the node may listen on any address, and
+/// `plain` must not be added later.
 async fn read_keys(
     file: KeyFile,
     mut options: SocketOptions,
@@ -296,7 +316,8 @@ async fn read_keys(
         file.warn_if_open();
         file.read().map(|keys| (keys, file))
     });
-    let (keys, mut file) = read.await.map_err(|_| fail(std::io::Error::other("it has panicked")))??;
+    let (keys, mut file) =
+        read.await.map_err(|_| fail(std::io::Error::other("it has panicked")))??;
     file.exposed = (!options.bind.ip().is_loopback() && !options.insecure).then_some(options.bind);
     options.insecure |= keys.is_closed();
     Ok(((keys, file), options))
@@ -316,8 +337,8 @@ fn usable_runtime() -> Option<Handle> {
     if catch_unwind(probe).is_ok() { Some(runtime) } else { None }
 }
 
-/// Opens the socket, with retries. The address of a node that has just stopped may briefly remain in use, because a child process
-/// holds copies of its parent's sockets between fork and exec.
+/// Opens the socket, with retries. The address of a node that has just stopped may briefly remain
+/// in use, because a child process holds copies of its parent's sockets between fork and exec.
 async fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     for _ in 0..BIND_RETRIES {
         match socket::open(options) {
@@ -361,8 +382,9 @@ fn usable_handover(
     Some(handover)
 }
 
-/// Continues the handover's incarnation if it matches the storage, and returns the handover. Otherwise starts a new incarnation,
-/// numbered from the storage or, without one, from the wall clock.
+/// Continues the handover's incarnation if it matches the storage, and returns the handover.
+/// Otherwise starts a new incarnation, numbered from the storage or, without one, from the wall
+/// clock.
 async fn identify(
     data_dir: Option<PathBuf>,
     abandon_founding: bool,
@@ -401,13 +423,18 @@ async fn identify(
         let identity = Identity { id, storage: storage.id(), incarnation, boot };
         Ok::<_, StartError>((storage, identity, None))
     });
-    let Ok(opened) = opened.await else { return Err(fail(std::io::Error::other("it has panicked"))) };
+    let Ok(opened) = opened.await else {
+        return Err(fail(std::io::Error::other("it has panicked")));
+    };
     let (storage, identity, handover) = opened?;
     Ok((Some(Opened { storage, worker }), identity, handover))
 }
 
 /// The handover and its identity, if the storage is as the previous process left it.
-fn continued(handover: Option<Handover>, storage: Option<&Storage>) -> Option<(Identity, Handover)> {
+fn continued(
+    handover: Option<Handover>,
+    storage: Option<&Storage>,
+) -> Option<(Identity, Handover)> {
     let handover = handover?;
     let identity = handover.0.core.identity().clone();
     let (same_storage, view) = match storage {
@@ -428,7 +455,8 @@ fn random<const LEN: usize>() -> Result<[u8; LEN], StartError> {
     Ok(bytes)
 }
 
-/// The wall clock in milliseconds. Two starts are more than 1 ms apart, and the value stays in range for thousands of years.
+/// The wall clock in milliseconds. Two starts are more than 1 ms apart, and the value stays in
+/// range for thousands of years.
 fn incarnation_from_wall_clock() -> Incarnation {
     let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let Ok(millis) = u64::try_from(since_epoch.as_millis()) else { return Incarnation::FIRST };
@@ -450,13 +478,18 @@ mod tests {
             for insecure in [false, true] {
                 for (list, closed) in [(KEY.to_owned(), true), (format!("{KEY}\nplain"), false)] {
                     std::fs::write(&path, &list).expect("writable");
-                    let file = KeyFile { path: path.clone(), cluster: "golden".to_owned(), exposed: None };
+                    let file =
+                        KeyFile { path: path.clone(), cluster: "golden".to_owned(), exposed: None };
                     let bind = bind.parse().expect("an address");
                     let options = SocketOptions { bind, buffer: 1 << 20, dscp: None, insecure };
                     let ((_, file), options) = read_keys(file, options).await.expect("readable");
                     assert_eq!(options.insecure, insecure || closed, "{bind} {insecure} {list}");
                     // `plain` must not be added later either.
-                    assert_eq!(file.exposed.is_some(), exposed && !insecure, "{bind} {insecure} {list}");
+                    assert_eq!(
+                        file.exposed.is_some(),
+                        exposed && !insecure,
+                        "{bind} {insecure} {list}"
+                    );
                 }
             }
         }

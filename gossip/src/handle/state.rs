@@ -17,14 +17,17 @@ impl Node {
         State { node: self.clone() }
     }
 
-    /// Sends a small best-effort message to all members, for example to invalidate a cache entry. Each receives it at most once
-    /// as [`Event::Told`](crate::Event::Told), in no particular order, within a few heartbeat intervals.
+    /// Sends a small best-effort message to all members, for example to invalidate a cache entry.
+    /// Each receives it at most once as [`Event::Told`](crate::Event::Told), in no particular
+    /// order, within a few heartbeat intervals.
     ///
-    /// **A member may miss it** if it is partitioned, paused or starting, or if the cluster broadcasts many messages at once.
-    /// Packet loss has little effect (see `docs/measured.md`). Put state that every member needs into
-    /// [metadata](Self::set_metadata), and send larger payloads over your own connection.
+    /// **A member may miss it** if it is partitioned, paused or starting, or if the cluster
+    /// broadcasts many messages at once. Packet loss has little effect (see `docs/measured.md`).
+    /// Put state that every member needs into [metadata](Self::set_metadata), and send larger
+    /// payloads over your own connection.
     ///
-    /// The topic has 1 to 32 bytes, and topic and body together at most 256. A node may broadcast eight messages per second.
+    /// The topic has 1 to 32 bytes, and topic and body together at most 256. A node may broadcast
+    /// eight messages per second.
     ///
     /// ```
     /// use gossip::{Event, Node};
@@ -41,7 +44,8 @@ impl Node {
     /// two.broadcast("cache", b"user/7").await?;
     /// while let Some(event) = events.next().await {
     ///     if let Event::Told { from, topic, body } = event {
-    ///         println!("{from} says of {topic}: {}", String::from_utf8_lossy(&body)); // drop user/7
+    ///         // drop user/7
+    ///         println!("{from} says of {topic}: {}", String::from_utf8_lossy(&body));
     ///         break;
     ///     }
     /// }
@@ -51,30 +55,33 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the message exceeds a limit, or if the node is leaving or has stopped. Nothing is sent then.
+    /// [`NodeError`] if the message exceeds a limit, or if the node is leaving or has stopped.
+    /// Nothing is sent then.
     pub async fn broadcast(&self, topic: &str, body: &[u8]) -> Result<(), NodeError> {
         let (topic, body) = (topic.to_owned(), body.to_vec());
         Ok(self.ask(move |core, now| core.broadcast(now, &topic, &body)).await??)
     }
 }
 
-/// Writes this node's key/value state, and reads that of all members. Created by [`Node::state`]; the module [`state`](crate::state)
-/// has an example.
+/// Writes this node's key/value state, and reads that of all members. Created by [`Node::state`];
+/// the module [`state`](crate::state) has an example.
 ///
-/// Like a [`Node`], it keeps the node running. Reading never involves the node's task, and after the node has stopped it returns what
-/// the node had last.
+/// Like a [`Node`], it keeps the node running. Reading never involves the node's task, and after
+/// the node has stopped it returns what the node had last.
 #[derive(Debug, Clone)]
 pub struct State {
     node: Node,
 }
 
 impl State {
-    /// Applies a batch atomically, and returns the [version](MemberState::version) of this node's state. Readers on this node see the
-    /// batch when this returns, and other nodes get it in the background.
+    /// Applies a batch atomically, and returns the [version](MemberState::version) of this node's
+    /// state. Readers on this node see the batch when this returns, and other nodes get it in the
+    /// background.
     ///
     /// # Errors
     ///
-    /// [`NodeError::State`] if the batch exceeds a limit or the node is leaving. Nothing is written then.
+    /// [`NodeError::State`] if the batch exceeds a limit or the node is leaving. Nothing is written
+    /// then.
     pub async fn write(&self, batch: Batch) -> Result<u64, NodeError> {
         let shared = self.node.shared.shared_status.clone();
         let written = self.node.ask(move |core, now| {
@@ -87,11 +94,16 @@ impl State {
     }
 
     /// [Writes](Self::write) one key.
-    pub async fn set(&self, key: impl Into<String>, value: impl Into<Vec<u8>>) -> Result<u64, NodeError> {
+    pub async fn set(
+        &self,
+        key: impl Into<String>,
+        value: impl Into<Vec<u8>>,
+    ) -> Result<u64, NodeError> {
         self.write(Batch::new().set(key, value)).await
     }
 
-    /// [Writes](Self::write) one key that this node removes after `ttl`, unless it is set again before.
+    /// [Writes](Self::write) one key that this node removes after `ttl`, unless it is set again
+    /// before.
     pub async fn set_with_ttl(
         &self,
         key: impl Into<String>,
@@ -111,24 +123,34 @@ impl State {
         self.node.shared.shared_status.state.0.borrow().snapshot.clone()
     }
 
-    /// The state of one member at this moment, which may be this node. `None` if it has written none, or none has arrived yet.
+    /// The state of one member at this moment, which may be this node. `None` if it has written
+    /// none, or none has arrived yet.
     pub fn of(&self, member: &NodeId) -> Option<MemberState> {
         self.snapshot().of(member).cloned()
     }
 
-    /// Follows the keys that start with `prefix`, of all members and this node: first those that exist, then each change.
+    /// Follows the keys that start with `prefix`, of all members and this node: first those that
+    /// exist, then each change.
     pub fn subscribe(&self, prefix: impl Into<String>) -> Subscription {
-        Subscription { node: self.node.clone(), published: self.published(), cursor: Cursor::new(prefix) }
+        Subscription {
+            node: self.node.clone(),
+            published: self.published(),
+            cursor: Cursor::new(prefix),
+        }
     }
 
-    /// Waits until the node has joined, and has a copy of each member's state that the cluster had then. A state that exceeds this
-    /// node's limits is not waited for. A node without seeds has nobody to wait for.
+    /// Waits until the node has joined, and has a copy of each member's state that the cluster had
+    /// then. A state that exceeds this node's limits is not waited for. A node without seeds has
+    /// nobody to wait for.
     pub async fn caught_up(&self) -> Result<(), Stopped> {
         self.wait(|published| published.caught_up).await.map(drop)
     }
 
     /// Waits until the state meets a condition, which it may do already, and returns it.
-    pub async fn wait_for(&self, mut condition: impl FnMut(&Snapshot) -> bool) -> Result<Snapshot, Stopped> {
+    pub async fn wait_for(
+        &self,
+        mut condition: impl FnMut(&Snapshot) -> bool,
+    ) -> Result<Snapshot, Stopped> {
         self.wait(|published| condition(&published.snapshot)).await
     }
 
@@ -137,7 +159,10 @@ impl State {
         self.node.ask(|core, _| core.state_stats()).await
     }
 
-    async fn wait(&self, mut condition: impl FnMut(&Published) -> bool) -> Result<Snapshot, Stopped> {
+    async fn wait(
+        &self,
+        mut condition: impl FnMut(&Published) -> bool,
+    ) -> Result<Snapshot, Stopped> {
         let mut published = self.published();
         loop {
             // The condition runs outside the lock, so that it cannot hold up the node.
@@ -168,8 +193,9 @@ async fn changed(node: &Node, published: &mut watch::Receiver<Published>) -> Res
 
 /// The changes of the keys with one prefix. Created by [`State::subscribe`].
 ///
-/// It never lags and never holds up the node. A slow reader gets the difference between what it was last told and the present state,
-/// and misses only the values in between. Applying the changes in order to an empty map gives the state.
+/// It never lags and never holds up the node. A slow reader gets the difference between what it was
+/// last told and the present state, and misses only the values in between. Applying the changes in
+/// order to an empty map gives the state.
 #[derive(Debug)]
 pub struct Subscription {
     node: Node,
@@ -178,7 +204,8 @@ pub struct Subscription {
 }
 
 impl Subscription {
-    /// Waits for the next change. Returns `None` once the node has stopped and all changes are reported.
+    /// Waits for the next change. Returns `None` once the node has stopped and all changes are
+    /// reported.
     ///
     /// # Cancel safety
     ///

@@ -63,20 +63,26 @@ impl Events {
     /// # }
     /// ```
     pub fn stream(self) -> EventStream {
-        EventStream(Unfold::new(self, |mut events| Box::pin(async move { (events.next().await, events) })))
+        EventStream(Unfold::new(self, |mut events| {
+            Box::pin(async move { (events.next().await, events) })
+        }))
     }
 }
 
 impl Watch {
-    /// The member list as a stream, which yields it now and after each change. Like the `Watch`, it keeps the node running. It
-    /// ends when the node has stopped, and [`Node::stopped`](crate::Node::stopped) gives the reason.
+    /// The member list as a stream, which yields it now and after each change. Like the `Watch`, it
+    /// keeps the node running. It ends when the node has stopped, and
+    /// [`Node::stopped`](crate::Node::stopped) gives the reason.
     pub fn stream(self) -> MemberStream {
-        MemberStream(Unfold::new(self, |mut watch| Box::pin(async move { (watch.next().await.ok(), watch) })))
+        MemberStream(Unfold::new(self, |mut watch| {
+            Box::pin(async move { (watch.next().await.ok(), watch) })
+        }))
     }
 }
 
 impl Changes {
-    /// These changes as a stream, which ends when the node has stopped. Like the pool, it keeps the node running.
+    /// These changes as a stream, which ends when the node has stopped. Like the pool, it keeps the
+    /// node running.
     pub fn stream(self) -> ChangeStream {
         ChangeStream(Unfold::new(self, |mut changes| {
             Box::pin(async move { (changes.next().await, changes) })

@@ -8,33 +8,40 @@ use crate::{NodeId, Opinion, Suspicion};
 
 /// # Suspicion
 impl Node {
-    /// Every observer's opinion of `target`, or none if it is not a member. This node's own φ is computed during the call.
+    /// Every observer's opinion of `target`, or none if it is not a member. This node's own φ is
+    /// computed during the call.
     pub async fn suspicion(&self, target: &NodeId) -> Result<Vec<Suspicion>, Stopped> {
         let target = target.clone();
         self.ask(move |core, now| core.suspicion(&target, now.boot)).await
     }
 
-    /// The opinions that `observer` holds of the nodes that it observes. The call scans all members once.
+    /// The opinions that `observer` holds of the nodes that it observes. The call scans all members
+    /// once.
     pub async fn opinions(&self, observer: &NodeId) -> Result<Vec<HeldOpinion>, Stopped> {
         let observer = observer.clone();
         self.ask(move |core, now| {
             let opinions = core.opinions(&observer, now.boot);
-            opinions.into_iter().map(|(target, suspicion)| HeldOpinion::new(target, suspicion)).collect()
+            opinions
+                .into_iter()
+                .map(|(target, suspicion)| HeldOpinion::new(target, suspicion))
+                .collect()
         })
         .await
     }
 
     /// Every observer's opinion of every node that it observes, sorted by target.
     ///
-    /// For small clusters and dashboards. The call blocks the node, which with thousands of members may cause suspicions.
+    /// For small clusters and dashboards. The call blocks the node, which with thousands of members
+    /// may cause suspicions.
     pub async fn matrix(&self) -> Result<Vec<HeldOpinion>, Stopped> {
         self.ask(|core, now| matrix(core, now)).await
     }
 
     /// Tells this node's observers to expect no heartbeats for up to `max`.
     ///
-    /// The pause ends on [`resume`](Self::resume), when the node detects that it has been paused, or after `max`. `max` is capped
-    /// at 1 h, and each observer tolerates at most its own [`pause_max`](crate::ConfigBuilder::pause_max).
+    /// The pause ends on [`resume`](Self::resume), when the node detects that it has been paused,
+    /// or after `max`. `max` is capped at 1 h, and each observer tolerates at most its own
+    /// [`pause_max`](crate::ConfigBuilder::pause_max).
     ///
     /// # Errors
     ///
@@ -68,7 +75,12 @@ pub struct HeldOpinion {
 
 impl HeldOpinion {
     fn new(target: NodeId, suspicion: Suspicion) -> Self {
-        Self { observer: suspicion.observer, target, opinion: suspicion.opinion, phi: suspicion.phi }
+        Self {
+            observer: suspicion.observer,
+            target,
+            opinion: suspicion.opinion,
+            phi: suspicion.phi,
+        }
     }
 }
 

@@ -16,7 +16,9 @@ const CLUSTER: &str = "handle-test";
 
 /// Fails the test if the future takes 30 s.
 async fn with_timeout<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(30), future).await.unwrap_or_else(|_| panic!("{what} took 30 s"))
+    tokio::time::timeout(Duration::from_secs(30), future)
+        .await
+        .unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
 fn builder() -> Builder {
@@ -30,7 +32,8 @@ fn silent_socket() -> (UdpSocket, SocketAddr) {
     (socket, addr)
 }
 
-/// Delivers one refusal of the current incarnation per reason, all in one iteration of the task's loop.
+/// Delivers one refusal of the current incarnation per reason, all in one iteration of the task's
+/// loop.
 async fn refuse(node: &Node, reasons: impl IntoIterator<Item = Refusal>) {
     let config = Config::builder(CLUSTER).build().expect("valid");
     let reasons: Vec<Refusal> = reasons.into_iter().collect();
@@ -39,7 +42,8 @@ async fn refuse(node: &Node, reasons: impl IntoIterator<Item = Refusal>) {
         let to = core.identity().instance_id().tag();
         for reason in reasons {
             let mut buf = [0; DATAGRAM_MAX];
-            let len = Encoder::new(&config, &mut buf, InstanceId(7), to, &Head::Refused(reason)).finish();
+            let len =
+                Encoder::new(&config, &mut buf, InstanceId(7), to, &Head::Refused(reason)).finish();
             core.handle_datagram(now, by, &buf[..len]);
         }
     };
@@ -60,7 +64,8 @@ async fn a_refusal_ends_the_incarnation_even_if_its_event_is_dropped() {
     assert!(with_timeout("the rejoin", node.rejoined(before)).await.expect("runs") > highest);
 }
 
-/// A refusal that names the node's own incarnation means eviction if the node has joined, and otherwise a low number.
+/// A refusal that names the node's own incarnation means eviction if the node has joined, and
+/// otherwise a low number.
 #[tokio::test]
 async fn a_refusal_evicts_only_a_node_that_has_joined() {
     let alone = || builder().on_eviction(OnEviction::Stop);
@@ -191,9 +196,11 @@ async fn differing_initial_voters_are_logged() {
     let mut nodes: Vec<Node> = Vec::new();
     for (index, name) in ["n1", "n2"].into_iter().enumerate() {
         let interval = Duration::from_millis(50 * (index as u64 + 1));
-        let voter = Node::builder(CLUSTER, name).configure(|c| c.interval(interval)).voters(["n1", "n2"]);
         let voter =
-            voter.data_dir(disks[index].path()).seeds(nodes.iter().map(|node| node.addr().to_string()));
+            Node::builder(CLUSTER, name).configure(|c| c.interval(interval)).voters(["n1", "n2"]);
+        let voter = voter
+            .data_dir(disks[index].path())
+            .seeds(nodes.iter().map(|node| node.addr().to_string()));
         nodes.push(voter.start().await.expect("starts"));
     }
     warned(&warnings, "gossip.founders_differ", || ()).await;

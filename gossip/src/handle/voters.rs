@@ -14,22 +14,24 @@ use crate::{NodeId, Verdict};
 ///
 /// The module [`voters`](crate::voters) explains views, verdicts and vouchers.
 impl Node {
-    /// This node's stored view: the voters, the nodes that are suspended, dead or have left, and the lease holders. `None` until
-    /// this node has learned of the bootstrap.
+    /// This node's stored view: the voters, the nodes that are suspended, dead or have left, and
+    /// the lease holders. `None` until this node has learned of the bootstrap.
     pub async fn view(&self) -> Result<Option<Arc<View>>, Stopped> {
         self.ask(|core, _| core.quorum().view().cloned()).await
     }
 
-    /// The verdict on a current or former member. The voters decide *dead*, *left* and *suspended*, whereas *alive* and
-    /// *undecided* are this node's own assessment.
+    /// The verdict on a current or former member. The voters decide *dead*, *left* and *suspended*,
+    /// whereas *alive* and *undecided* are this node's own assessment.
     pub async fn verdict(&self, id: &NodeId) -> Result<Verdict, Stopped> {
         let id = id.clone();
         self.ask(move |core, _| core.verdict(&id)).await
     }
 
-    /// Waits for the first [`view`](Self::view), and returns the cluster id. Without voters it waits forever, so use a timeout.
+    /// Waits for the first [`view`](Self::view), and returns the cluster id. Without voters it
+    /// waits forever, so use a timeout.
     ///
-    /// The id never changes, even across restarts. A resource needs it to create its gate (see the crate `fencing-gate`).
+    /// The id never changes, even across restarts. A resource needs it to create its gate (see the
+    /// crate `fencing-gate`).
     pub async fn cluster_id(&self) -> Result<ClusterId, Stopped> {
         let mut status = self.shared.status.clone();
         if let Ok(status) = status.wait_for(|s| s.genesis.is_some() || s.stopped.is_some()).await
@@ -42,33 +44,37 @@ impl Node {
 
     /// This node's current quorum status, by its own clocks and without contacting another node.
     ///
-    /// Use it for display, or to stop accepting work. Only [`Lease::check`](crate::lease::Lease::check) tells whether you may act under a lease.
+    /// Use it for display, or to stop accepting work. Only
+    /// [`Lease::check`](crate::lease::Lease::check) tells whether you may act under a lease.
     pub fn quorum_status(&self) -> QuorumStatus {
         self.shared.shared_status.quorum_status()
     }
 
-    /// How long this node stays in quorum, by its own clocks, if no further voucher arrives. `None` if it is not in quorum. While
-    /// vouchers arrive, the value fluctuates below the lease length.
+    /// How long this node stays in quorum, by its own clocks, if no further voucher arrives. `None`
+    /// if it is not in quorum. While vouchers arrive, the value fluctuates below the lease length.
     pub fn quorum_left(&self) -> Option<Duration> {
         self.shared.shared_status.quorum_left()
     }
 
-    /// The health of the voters as seen from this node, and how many more may fail. `None` before the bootstrap.
-    /// [`Event::Votes`](crate::Event::Votes) reports each change.
+    /// The health of the voters as seen from this node, and how many more may fail. `None` before
+    /// the bootstrap. [`Event::Votes`](crate::Event::Votes) reports each change.
     pub async fn voter_health(&self) -> Result<Option<VoterHealth>, Stopped> {
         self.ask(|core, _| core.voter_health()).await
     }
 
     /// Whether this node has stable storage, and whether that has failed. After a failure, which
-    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes nor vouches until a restart.
+    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes
+    /// nor vouches until a restart.
     pub fn storage(&self) -> StorageState {
         self.shared.shared_status.storage()
     }
 
-    /// Requests that these 1 to 9 nodes become the voters. Each must be reachable and have a data directory.
+    /// Requests that these 1 to 9 nodes become the voters. Each must be reachable and have a data
+    /// directory.
     ///
-    /// The call returns once this node has recorded the request, which replaces any earlier one. The outcome is an
-    /// [`Event::View`](crate::Event::View) with the new voters, or [`Event::RequestDenied`](crate::Event::RequestDenied).
+    /// The call returns once this node has recorded the request, which replaces any earlier one.
+    /// The outcome is an [`Event::View`](crate::Event::View) with the new voters, or
+    /// [`Event::RequestDenied`](crate::Event::RequestDenied).
     ///
     /// # Errors
     ///
@@ -81,49 +87,59 @@ impl Node {
         Ok(self.ask(move |core, now| core.change_voters(now, &names)).await??)
     }
 
-    /// Asks the voters to change the lease length on all nodes. It must be whole milliseconds, from five of this node's intervals
-    /// up to ten minutes (see [`ConfigBuilder::lease`](crate::ConfigBuilder::lease)).
+    /// Asks the voters to change the lease length on all nodes. It must be whole milliseconds, from
+    /// five of this node's intervals up to ten minutes (see
+    /// [`ConfigBuilder::lease`](crate::ConfigBuilder::lease)).
     ///
-    /// The length is fixed at the bootstrap, and leases that are too short for the interval expire in a healthy cluster
-    /// ([`Event::LeaseLengthUnfit`](crate::Event::LeaseLengthUnfit)). So to raise the heartbeat interval:
+    /// The length is fixed at the bootstrap, and leases that are too short for the interval expire
+    /// in a healthy cluster ([`Event::LeaseLengthUnfit`](crate::Event::LeaseLengthUnfit)). So to
+    /// raise the heartbeat interval:
     ///
-    /// 1. Choose a length that suits both the old interval and the new one, such as 4 s for 100 ms and 800 ms.
+    /// 1. Choose a length that suits both the old interval and the new one, such as 4 s for 100 ms
+    ///    and 800 ms.
     /// 2. Change the length, and wait for the view that states it.
     /// 3. Restart the nodes one by one with the new interval.
     ///
-    /// The call returns once this node has recorded the request. The node asks the voters in turn, and a voter proposes the
-    /// change only if its own configuration allows it. An [`Event::View`](crate::Event::View) with the new
-    /// [`vouch_for`](View::vouch_for) confirms it.
+    /// The call returns once this node has recorded the request. The node asks the voters in turn,
+    /// and a voter proposes the change only if its own configuration allows it. An
+    /// [`Event::View`](crate::Event::View) with the new [`vouch_for`](View::vouch_for) confirms it.
     ///
-    /// A new request replaces the previous one. A request for the current length withdraws the previous one, unless a voter is
-    /// about to propose that, and results in [`Event::RequestDenied`](crate::Event::RequestDenied) (nothing to do).
+    /// A new request replaces the previous one. A request for the current length withdraws the
+    /// previous one, unless a voter is about to propose that, and results in
+    /// [`Event::RequestDenied`](crate::Event::RequestDenied) (nothing to do).
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if this node's configuration does not allow the length, or if the node is leaving or has stopped.
+    /// [`NodeError`] if this node's configuration does not allow the length, or if the node is
+    /// leaving or has stopped.
     pub async fn change_lease_length(&self, length: Duration) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.change_lease_length(now, length)).await??)
     }
 
     /// The cluster version, and the nodes that block a higher one. `None` before the bootstrap.
     ///
-    /// Check this during an upgrade: once the version is raised, no node can be downgraded to a release that does not support it.
+    /// Check this during an upgrade: once the version is raised, no node can be downgraded to a
+    /// release that does not support it.
     pub async fn cluster_version(&self) -> Result<Option<ClusterVersion>, Stopped> {
         self.ask(|core, _| core.cluster_version()).await
     }
 
-    /// Raises the cluster version now, without waiting for [`raise_after`](crate::ConfigBuilder::raise_after) or for non-voters.
+    /// Raises the cluster version now, without waiting for
+    /// [`raise_after`](crate::ConfigBuilder::raise_after) or for non-voters.
     ///
-    /// **This rules out a downgrade**: only releases that support the new version can then use the data directories. Members on
-    /// an earlier release remain, but can neither vote nor acquire leases ([`Event::Outdated`](crate::Event::Outdated)).
+    /// **This rules out a downgrade**: only releases that support the new version can then use the
+    /// data directories. Members on an earlier release remain, but can neither vote nor acquire
+    /// leases ([`Event::Outdated`](crate::Event::Outdated)).
     ///
-    /// The call returns once this node has recorded the request. An [`Event::View`](crate::Event::View) with the new
-    /// [`cluster_version`](View::cluster_version) confirms it. If the version is already the highest, nothing happens.
+    /// The call returns once this node has recorded the request. An
+    /// [`Event::View`](crate::Event::View) with the new [`cluster_version`](View::cluster_version)
+    /// confirms it. If the version is already the highest, nothing happens.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if a voter is unreachable or too old ([`CommandError::Behind`](crate::error::CommandError::Behind)), or if the node
-    /// is leaving or has stopped.
+    /// [`NodeError`] if a voter is unreachable or too old
+    /// ([`CommandError::Behind`](crate::error::CommandError::Behind)), or if the node is leaving or
+    /// has stopped.
     pub async fn raise_cluster_version(&self) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.raise_cluster_version(now)).await??)
     }
@@ -133,18 +149,21 @@ impl Node {
         self.ask(|core, now| core.store_status(now)).await
     }
 
-    /// Makes this node the only voter, without waiting for the [grace period](crate::ConfigBuilder::store_grace). All leases end.
+    /// Makes this node the only voter, without waiting for the [grace
+    /// period](crate::ConfigBuilder::store_grace). All leases end.
     ///
-    /// The call returns at once. The node still waits for the longest lease length since the last takeover, because work under a lease
-    /// can outlive the voters. [`Event::TakenOver`](crate::Event::TakenOver) follows then, unless the voters have changed or the store
-    /// fails for 30 s more.
+    /// The call returns at once. The node still waits for the longest lease length since the last
+    /// takeover, because work under a lease can outlive the voters.
+    /// [`Event::TakenOver`](crate::Event::TakenOver) follows then, unless the voters have changed
+    /// or the store fails for 30 s more.
     ///
-    /// **Call this only if you know that a majority of the voters has ended.** If they are merely cut off, they go on vouching for
-    /// their holders, and a lease can have two.
+    /// **Call this only if you know that a majority of the voters has ended.** If they are merely
+    /// cut off, they go on vouching for their holders, and a lease can have two.
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if the node has no [store](crate::store), hears a majority of the voters, is leaving or has stopped.
+    /// [`NodeError`] if the node has no [store](crate::store), hears a majority of the voters, is
+    /// leaving or has stopped.
     pub async fn force_takeover(&self) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.force_takeover(now)).await??)
     }

@@ -20,28 +20,43 @@ type CounterMetric = (&'static str, &'static str, fn(&Counters) -> u64);
 const COUNTERS: [CounterMetric; 19] = [
     ("gossip_suspicions_total", "Suspicions raised by this node", |c| c.suspicions),
     ("gossip_evictions_total", "Evictions of this node while it was running", |c| c.evictions),
-    ("gossip_leases_lost_total", "Leases of this node that expired or were lost", |c| c.leases_lost),
+    ("gossip_leases_lost_total", "Leases of this node that expired or were lost", |c| {
+        c.leases_lost
+    }),
     ("gossip_pauses_total", "Pauses of this process", |c| c.pauses),
     ("gossip_heartbeats_total", "Fresh heartbeats received", |c| c.heartbeats),
     ("gossip_heartbeats_stale_total", "Duplicate or reordered heartbeats", |c| c.heartbeats_stale),
     ("gossip_strangers_total", "Heartbeats from unknown incarnations", |c| c.strangers),
     ("gossip_senseless_total", "Messages that are invalid from their sender", |c| c.senseless),
-    ("gossip_members_refused_total", "New members refused at the member limit", |c| c.members_refused),
+    ("gossip_members_refused_total", "New members refused at the member limit", |c| {
+        c.members_refused
+    }),
     ("gossip_conflicts_total", "Records whose name belongs to another process", |c| c.conflicts),
     ("gossip_syncs_total", "Anti-entropy exchanges", |c| c.syncs),
     ("gossip_probes_total", "Direct probes sent, mostly to silent members", |c| c.probes),
-    ("gossip_news_dropped_total", "Updates dropped from the dissemination queue", |c| c.news_dropped),
+    ("gossip_news_dropped_total", "Updates dropped from the dissemination queue", |c| {
+        c.news_dropped
+    }),
     ("gossip_sends_dropped_total", "Datagrams that were not sent in time", |c| c.sends_dropped),
-    ("gossip_send_errors_total", "Datagrams that the operating system refused to send", |c| c.send_errors),
-    ("gossip_sends_throttled_total", "Datagrams dropped to spare the send buffer", |c| c.sends_throttled),
+    ("gossip_send_errors_total", "Datagrams that the operating system refused to send", |c| {
+        c.send_errors
+    }),
+    ("gossip_sends_throttled_total", "Datagrams dropped to spare the send buffer", |c| {
+        c.sends_throttled
+    }),
     ("gossip_refusals_total", "Datagrams refused with ICMP port unreachable", |c| c.refusals),
-    ("gossip_refusals_wrong_total", "Refusals after which the neighbour proved alive", |c| c.refusals_wrong),
-    ("gossip_refusals_unmatched_total", "Refusals that quote no datagram sent", |c| c.refusals_unmatched),
+    ("gossip_refusals_wrong_total", "Refusals after which the neighbour proved alive", |c| {
+        c.refusals_wrong
+    }),
+    ("gossip_refusals_unmatched_total", "Refusals that quote no datagram sent", |c| {
+        c.refusals_unmatched
+    }),
 ];
 
 const DATAGRAMS: (&str, &str) = ("gossip_datagrams_total", "Datagrams");
 const BYTES: (&str, &str) = ("gossip_bytes_total", "Bytes in datagrams, without their headers");
-const REJECTED: (&str, &str) = ("gossip_datagrams_rejected_total", "Datagrams rejected before processing");
+const REJECTED: (&str, &str) =
+    ("gossip_datagrams_rejected_total", "Datagrams rejected before processing");
 const QUORUM_STATUS: (&str, &str) = ("gossip_standing", "1 for this node's current quorum status");
 const STORAGE: (&str, &str) = ("gossip_storage", "1 for the current state of this node's storage");
 const CLOCK: (&str, &str) = (
@@ -80,7 +95,12 @@ impl Node {
             ("node", id.as_str()),
             ("version", env!("CARGO_PKG_VERSION")),
         ];
-        all.add(Kind::Gauge, ("gossip_info", "The cluster, name and version of this node"), &labels, 1.0);
+        all.add(
+            Kind::Gauge,
+            ("gossip_info", "The cluster, name and version of this node"),
+            &labels,
+            1.0,
+        );
         self.collect_members(&mut all, now);
         self.collect_quorum(&mut all, now);
         if let Some(status) = self.store_status(now) {
@@ -117,7 +137,11 @@ impl Node {
             usable.into(),
         );
         all.gauge("gossip_accusers", "Nodes that suspect this one", accusers as f64);
-        all.gauge("gossip_phi_max", "Highest suspicion level of a neighbour", self.phi_max(now.boot));
+        all.gauge(
+            "gossip_phi_max",
+            "Highest suspicion level of a neighbour",
+            self.phi_max(now.boot),
+        );
         rtts.sort_unstable();
         for (of, rtt) in [("median", rtts.get(rtts.len() / 2)), ("slowest", rtts.last())] {
             if let Some(rtt) = rtt {
@@ -135,7 +159,9 @@ impl Node {
             all.add(Kind::Gauge, members, &[("status", &status.to_string())], count as f64);
         }
         let own = snapshot.of(&self.identity().id).map_or((0, 0), |own| (own.len(), own.size()));
-        let total = snapshot.iter().fold((0, 0), |(keys, size), (_, of)| (keys + of.len(), size + of.size()));
+        let total = snapshot
+            .iter()
+            .fold((0, 0), |(keys, size), (_, of)| (keys + of.len(), size + of.size()));
         let limits = self.config();
         for (of, (keys, size), max) in
             [("own", own, limits.state_member_max), ("all", total, limits.state_total_max)]
@@ -150,7 +176,8 @@ impl Node {
         }
         let stats = self.state_stats();
         for (direction, bytes) in [("received", stats.received_bytes), ("sent", stats.sent_bytes)] {
-            let transferred = ("gossip_state_transfer_bytes_total", "Compressed bytes of key/value state");
+            let transferred =
+                ("gossip_state_transfer_bytes_total", "Compressed bytes of key/value state");
             all.add(Kind::Counter, transferred, &[("direction", direction)], bytes as f64);
         }
         all.counter(
@@ -174,14 +201,22 @@ impl Node {
         let quorum = self.quorum();
         let status = quorum.quorum_status();
         // Every status has a sample, so that a query need not deal with series that come and go.
-        for one in
-            [QuorumStatus::Unvoted, QuorumStatus::InQuorum, QuorumStatus::Isolated, QuorumStatus::Evicted]
-        {
+        for one in [
+            QuorumStatus::Unvoted,
+            QuorumStatus::InQuorum,
+            QuorumStatus::Isolated,
+            QuorumStatus::Evicted,
+        ] {
             let label = report::QuorumStatus::from(one).to_string();
             all.add(Kind::Gauge, QUORUM_STATUS, &[("standing", &label)], flag(one == status));
         }
         for one in [StorageState::None, StorageState::Good, StorageState::Failed] {
-            all.add(Kind::Gauge, STORAGE, &[("state", &one.to_string())], flag(one == quorum.storage()));
+            all.add(
+                Kind::Gauge,
+                STORAGE,
+                &[("state", &one.to_string())],
+                flag(one == quorum.storage()),
+            );
         }
         let left = match status {
             QuorumStatus::InQuorum => quorum.lease_until().boot.saturating_sub(now.boot),
@@ -200,7 +235,11 @@ impl Node {
         all.gauge("gossip_view_epoch", "The epoch of the newest view", view.epoch.get() as f64);
         let healthy = health.count(VoterCondition::Well);
         all.gauge("gossip_voters", "Nodes that vote", health.voters.len() as f64);
-        all.gauge("gossip_voters_in_touch", "Healthy voters, as seen from this node", healthy as f64);
+        all.gauge(
+            "gossip_voters_in_touch",
+            "Healthy voters, as seen from this node",
+            healthy as f64,
+        );
         for (lease, _) in quorum.leases() {
             let Some(token) = quorum.holds(lease) else { continue };
             let held = ("gossip_lease_token", "The fencing token of a lease that this node holds");
@@ -215,9 +254,10 @@ pub(super) fn collect_counters(all: &mut Collector, counters: &Counters) {
     }
     let paused = ("gossip_paused_seconds_total", "Total duration of this process's pauses");
     all.add(Kind::Counter, paused, &[], counters.paused_us as f64 / 1e6);
-    for (what, received, sent) in
-        [(DATAGRAMS, counters.received, counters.sent), (BYTES, counters.received_bytes, counters.sent_bytes)]
-    {
+    for (what, received, sent) in [
+        (DATAGRAMS, counters.received, counters.sent),
+        (BYTES, counters.received_bytes, counters.sent_bytes),
+    ] {
         all.add(Kind::Counter, what, &[("direction", "received")], received as f64);
         all.add(Kind::Counter, what, &[("direction", "sent")], sent as f64);
     }

@@ -12,8 +12,9 @@
 //! # }
 //! ```
 //!
-//! Push-based exporters retain the last value, so `gossip_lease_token` outlives a lease there. Use fixed lease names, and look up
-//! the current holders in the text above or in the [view](crate::Node::view).
+//! Push-based exporters retain the last value, so `gossip_lease_token` outlives a lease there. Use
+//! fixed lease names, and look up the current holders in the text above or in the
+//! [view](crate::Node::view).
 //!
 //! For the `metrics` facade, call this every few seconds:
 //!
@@ -22,23 +23,34 @@
 //!
 //! fn export(snapshot: &Metrics) {
 //!     for metric in snapshot {
-//!         let labels: Vec<_> = metric.labels.iter().map(|(key, of)| metrics::Label::new(*key, of.clone())).collect();
+//!         let labels: Vec<_> = metric
+//!             .labels
+//!             .iter()
+//!             .map(|(key, of)| metrics::Label::new(*key, of.clone()))
+//!             .collect();
 //!         match metric.kind {
-//!             Kind::Counter => metrics::counter!(metric.name, labels).absolute(metric.value as u64),
+//!             Kind::Counter => {
+//!                 metrics::counter!(metric.name, labels).absolute(metric.value as u64)
+//!             }
 //!             Kind::Gauge => metrics::gauge!(metric.name, labels).set(metric.value),
 //!         }
 //!     }
 //! }
 //! ```
 //!
-//! For OpenTelemetry, either let its collector scrape the text above, or export the metrics as gauges:
+//! For OpenTelemetry, either let its collector scrape the text above, or export the metrics as
+//! gauges:
 //!
 //! ```
 //! use opentelemetry::{KeyValue, metrics::Meter};
 //!
 //! fn export(snapshot: &gossip::metrics::Metrics, meter: &Meter) {
 //!     for metric in snapshot {
-//!         let labels: Vec<_> = metric.labels.iter().map(|(key, of)| KeyValue::new(*key, of.clone())).collect();
+//!         let labels: Vec<_> = metric
+//!             .labels
+//!             .iter()
+//!             .map(|(key, of)| KeyValue::new(*key, of.clone()))
+//!             .collect();
 //!         meter.f64_gauge(metric.name).build().record(metric.value, &labels);
 //!     }
 //! }
@@ -58,7 +70,8 @@ pub use crate::core::events::counters::Counters;
 
 /// All metrics of a node at one moment. Created by [`Node::metrics`](crate::Node::metrics).
 ///
-/// Their number depends on the node's own leases, not on the size of the cluster: no label names another node.
+/// Their number depends on the node's own leases, not on the size of the cluster: no label names
+/// another node.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Metrics(Vec<Metric>);
 
@@ -117,7 +130,8 @@ impl fmt::Display for Metrics {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut last = "";
         for Metric { name, help, kind, labels, value } in self {
-            // The format allows one header for each name, and samples of the same name are adjacent.
+            // The format allows one header for each name, and samples of the same name are
+            // adjacent.
             if *name != last {
                 let kind = match kind {
                     Kind::Counter => "counter",

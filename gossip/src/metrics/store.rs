@@ -18,7 +18,11 @@ pub(super) fn collect(all: &mut Collector, status: &StoreStatus) {
     }
     let help = "1 while the record in the store announces a takeover";
     all.gauge("gossip_store_takeover_pending", help, flag(status.takeover.is_some()));
-    all.gauge("gossip_store_record_bytes", "The size of the record in the store", status.record_len as f64);
+    all.gauge(
+        "gossip_store_record_bytes",
+        "The size of the record in the store",
+        status.record_len as f64,
+    );
     let counters = &status.counters;
     all.add(Kind::Counter, REQUESTS, &[("kind", "read")], counters.reads as f64);
     all.add(Kind::Counter, REQUESTS, &[("kind", "write")], counters.writes as f64);

@@ -59,9 +59,12 @@ fn every_counter_is_exported() {
     };
     let none = counted(&Counters::default());
     let names = format!("{:?}", Counters::default());
-    let fields: Vec<&str> =
-        names.split(['{', ',']).filter_map(|field| Some(field.split_once(": ")?.0.trim())).collect();
-    let exported = none.iter().filter(|metric| metric.name != "gossip_datagrams_rejected_total").count();
+    let fields: Vec<&str> = names
+        .split(['{', ','])
+        .filter_map(|field| Some(field.split_once(": ")?.0.trim()))
+        .collect();
+    let exported =
+        none.iter().filter(|metric| metric.name != "gossip_datagrams_rejected_total").count();
     assert_eq!(exported, fields.iter().filter(|field| **field != "rejected").count(), "{fields:?}");
     let mut every = Counters::default();
     crate::wire::Reject::ALL.into_iter().for_each(|reason| every.reject(reason));

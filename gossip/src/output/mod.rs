@@ -1,6 +1,7 @@
 //! Events and states as text, as JSON lines, and as warnings in the log.
 //!
-//! A new event needs its text and advice in `text/event.rs`, its line in `report/line.rs`, and the conversion in `report/event.rs`.
+//! A new event needs its text and advice in `text/event.rs`, its line in `report/line.rs`, and the
+//! conversion in `report/event.rs`.
 
 pub mod report;
 mod text;
@@ -22,7 +23,9 @@ fn sorted_names(voters: &Voters) -> Vec<NodeId> {
 /// The epoch of the view that decided a verdict, if a view did.
 fn deciding_epoch(verdict: Verdict) -> Option<Epoch> {
     match verdict {
-        Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => Some(epoch),
+        Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => {
+            Some(epoch)
+        }
         Verdict::Alive | Verdict::Undecided => None,
     }
 }

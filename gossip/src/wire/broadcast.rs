@@ -24,7 +24,8 @@ impl Hint {
     pub const TOPIC_LEN_MAX: usize = 32;
     /// The maximum length of topic and body together, in bytes.
     ///
-    /// The length of the body must fit in one byte, and a heartbeat must keep room for updates beside a broadcast.
+    /// The length of the body must fit in one byte, and a heartbeat must keep room for updates
+    /// beside a broadcast.
     pub const LEN_MAX: usize = 256;
 
     pub(super) const KIND: u16 = 2;
@@ -35,8 +36,14 @@ impl Hint {
     ///
     /// # Errors
     ///
-    /// [`BroadcastError`] if the topic or the whole message is too long, or the topic is empty or has control characters.
-    pub fn new(instance: InstanceId, number: u32, topic: &str, body: &[u8]) -> Result<Self, BroadcastError> {
+    /// [`BroadcastError`] if the topic or the whole message is too long, or the topic is empty or
+    /// has control characters.
+    pub fn new(
+        instance: InstanceId,
+        number: u32,
+        topic: &str,
+        body: &[u8],
+    ) -> Result<Self, BroadcastError> {
         let topic_len = topic.len();
         let len = topic_len + body.len();
         if !Self::is_valid_topic(topic) {
@@ -60,7 +67,8 @@ impl Hint {
         let lens = bytes.get(12..Self::HEAD_LEN)?;
         let topic_len = usize::from(lens[0]);
         let body_len = usize::from(lens[1]);
-        let topic = std::str::from_utf8(bytes.get(Self::HEAD_LEN..Self::HEAD_LEN + topic_len)?).ok()?;
+        let topic =
+            std::str::from_utf8(bytes.get(Self::HEAD_LEN..Self::HEAD_LEN + topic_len)?).ok()?;
         let whole = bytes.get(..Self::HEAD_LEN + topic_len + body_len)?;
         if !Self::is_valid_topic(topic) || topic_len + body_len > Self::LEN_MAX {
             return None;
@@ -116,9 +124,12 @@ mod tests {
 
     #[test]
     fn a_message_round_trips_and_trailing_bytes_are_ignored() {
-        for (topic, body) in
-            [("t", &[][..]), ("cache", b"drop 7"), (&"t".repeat(32), &[0xff; 224]), ("t", &[1; 255])]
-        {
+        for (topic, body) in [
+            ("t", &[][..]),
+            ("cache", b"drop 7"),
+            (&"t".repeat(32), &[0xff; 224]),
+            ("t", &[1; 255]),
+        ] {
             let message = Hint::new(InstanceId(7), 9, topic, body).expect("short enough");
             let fields = (message.instance_id(), message.number(), message.topic(), message.body());
             assert_eq!(fields, (InstanceId(7), 9, topic, body));

@@ -9,8 +9,8 @@ pub(crate) const KIND_AT: u8 = 20;
 /// The offset of the lowest byte of an encrypted datagram's counter. It is even for a heartbeat.
 pub(crate) const COUNT_AT: u8 = 16;
 
-/// Whether a datagram, encrypted or not, is marked as a heartbeat. Nothing is validated: this only decides whether it
-/// [can wait](crate::core::Node::heartbeats_can_wait).
+/// Whether a datagram, encrypted or not, is marked as a heartbeat. Nothing is validated: this only
+/// decides whether it [can wait](crate::core::Node::heartbeats_can_wait).
 pub fn looks_like_heartbeat(bytes: &[u8]) -> bool {
     if !bytes.starts_with(&MAGIC) {
         return false;
@@ -23,12 +23,17 @@ pub fn looks_like_heartbeat(bytes: &[u8]) -> bool {
     }
 }
 
-/// Whether a plaintext datagram is a [`Head::Delta`](super::Head::Delta) that starts with a [`StateMessage`](super::StateMessage).
+/// Whether a plaintext datagram is a [`Head::Delta`](super::Head::Delta) that starts with a
+/// [`StateMessage`](super::StateMessage).
 #[cfg(any(test, feature = "seal"))]
 pub(crate) fn is_state_message(plain: &[u8]) -> bool {
-    // These are the indices of `Head::Delta` and `Item::More`, which are their first bytes on the wire.
+    // These are the indices of `Head::Delta` and `Item::More`, which are their first bytes on the
+    // wire.
     const DELTA: u8 = 12;
     const MORE: u8 = 5;
     let kinds = super::state::Message::KINDS;
-    matches!(plain.get(usize::from(KIND_AT)..), Some(&[DELTA, MORE, kind, ..]) if kinds.contains(&u16::from(kind)))
+    matches!(
+        plain.get(usize::from(KIND_AT)..),
+        Some(&[DELTA, MORE, kind, ..]) if kinds.contains(&u16::from(kind))
+    )
 }

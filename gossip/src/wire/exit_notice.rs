@@ -18,7 +18,8 @@ impl ExitNotice {
     pub(super) fn of_bytes(bytes: &[u8]) -> Option<Self> {
         let (&[flags, len], rest) = bytes.split_first_chunk()?;
         let process = unpack(rest.get(..usize::from(len))?).ok()?;
-        // Unknown flags and trailing bytes are ignored, so that a later release can add to the notice.
+        // Unknown flags and trailing bytes are ignored, so that a later release can add to the
+        // notice.
         Some(Self { process, frees_leases: flags & Self::FREES_LEASES != 0 })
     }
 }

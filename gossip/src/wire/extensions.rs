@@ -1,7 +1,8 @@
 //! Extension items, which a receiver skips if it does not know them.
 //!
-//! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message) exhaustively and build the structs in
-//! them, so none of these gains a variant or a field. To add to the wire:
+//! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message)
+//! exhaustively and build the structs in them, so none of these gains a variant or a field. To add
+//! to the wire:
 //!
 //! | what | how |
 //! | --- | --- |
@@ -26,8 +27,8 @@ use crate::core::types::exit_notice::ExitNotice;
 use crate::core::view::ClusterId;
 use crate::wire::broadcast::Hint;
 
-/// An extension item, encoded as kind, length and bytes. A known kind ignores trailing bytes, so that it can grow. An
-/// unknown kind decodes as [`More::Unknown`].
+/// An extension item, encoded as kind, length and bytes. A known kind ignores trailing bytes, so
+/// that it can grow. An unknown kind decodes as [`More::Unknown`].
 #[doc(alias = "Extension")]
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -44,7 +45,8 @@ pub enum More {
     Pace(Pace),
     /// Whether the sender can reach a member, in heartbeats and deltas.
     Reachability(Reachability),
-    /// The expected receiver and whether the sender has joined a cluster, in join requests and replies.
+    /// The expected receiver and whether the sender has joined a cluster, in join requests and
+    /// replies.
     Caller(Caller),
     /// A report that a process has ended, alone in a delta.
     Exit(Box<ExitNotice>),
@@ -54,7 +56,8 @@ pub enum More {
     StateRounds(StateRounds),
     /// An offer, a request or a piece of key/value state.
     State(StateMessage),
-    /// Asks the relay of an indirect probe to report if its ping is refused with ICMP "port unreachable".
+    /// Asks the relay of an indirect probe to report if its ping is refused with ICMP "port
+    /// unreachable".
     ReportRefusal,
     /// That report, with the nonce of the probe, in a delta.
     ProbeRefused(Tag),
@@ -74,14 +77,16 @@ pub enum More {
 const REPORT_REFUSAL_KIND: u16 = 24;
 const PROBE_REFUSED_KIND: u16 = 25;
 
-/// The sender's cluster id. Nodes with different ids belong to different clusters, even if the names are equal.
+/// The sender's cluster id. Nodes with different ids belong to different clusters, even if the
+/// names are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[doc(alias = "ClusterId")]
 pub struct History {
     /// The cluster id, or `None` if the sender knows none yet.
     #[doc(alias = "cluster_id")]
     pub genesis: Option<ClusterId>,
-    /// The sender does not know the receiver, and asks for another join request to this instance, with a cluster id.
+    /// The sender does not know the receiver, and asks for another join request to this instance,
+    /// with a cluster id.
     pub unknown: bool,
 }
 
@@ -129,7 +134,9 @@ impl Serialize for More {
             Self::Caller(value) => (Caller::KIND, &value.to_bytes()),
             Self::Exit(value) => (ExitNotice::KIND, &value.to_bytes()),
             Self::StateSummary(value) => (StateSummary::KIND, value.encode(&mut summary)),
-            Self::StateRounds(StateRounds(rounds)) => (StateRounds::KIND, std::slice::from_ref(rounds)),
+            Self::StateRounds(StateRounds(rounds)) => {
+                (StateRounds::KIND, std::slice::from_ref(rounds))
+            }
             Self::State(message) => {
                 state = message.0.encode();
                 (state.0, &state.1)
@@ -149,7 +156,8 @@ impl Serialize for More {
 
 impl<'de> Deserialize<'de> for More {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        // The bytes are borrowed from the datagram, which bounds their length and avoids an allocation.
+        // The bytes are borrowed from the datagram, which bounds their length and avoids an
+        // allocation.
         let (kind, bytes) = <(u16, &'de [u8])>::deserialize(from)?;
         Self::decode(kind, bytes).map_err(de::Error::custom)
     }
@@ -159,24 +167,28 @@ impl More {
     /// Decodes the bytes of one kind, or says what is wrong with them.
     fn decode(kind: u16, bytes: &[u8]) -> Result<Self, &'static str> {
         Ok(match kind {
-            History::KIND => Self::History(History::of_bytes(bytes).ok_or("a cluster id is too short")?),
+            History::KIND => {
+                Self::History(History::of_bytes(bytes).ok_or("a cluster id is too short")?)
+            }
             Time::KIND => Self::Time(Time::of_bytes(bytes).ok_or("a time is too short")?),
             Pace::KIND => Self::Pace(Pace::of_bytes(bytes).ok_or("a pace is too short")?),
             Reachability::KIND => Self::Reachability(
-                Reachability::of_bytes(bytes).ok_or("a reachability report is too short or out of range")?,
+                Reachability::of_bytes(bytes)
+                    .ok_or("a reachability report is too short or out of range")?,
             ),
             ExitNotice::KIND => {
-                let notice =
-                    ExitNotice::of_bytes(bytes).ok_or("an exit notice is too short or out of range")?;
+                let notice = ExitNotice::of_bytes(bytes)
+                    .ok_or("an exit notice is too short or out of range")?;
                 Self::Exit(Box::new(notice))
             }
             Caller::KIND => Self::Caller(Caller::of_bytes(bytes).ok_or("a caller is too short")?),
             StateSummary::KIND => Self::StateSummary(
-                StateSummary::decode(bytes).ok_or("a summary of state is too short or out of range")?,
+                StateSummary::decode(bytes)
+                    .ok_or("a summary of state is too short or out of range")?,
             ),
-            StateRounds::KIND => {
-                Self::StateRounds(StateRounds(*bytes.first().ok_or("a number of rounds is missing")?))
-            }
+            StateRounds::KIND => Self::StateRounds(StateRounds(
+                *bytes.first().ok_or("a number of rounds is missing")?,
+            )),
             _ if Message::KINDS.contains(&kind) => {
                 let message = Message::decode(kind, bytes)
                     .ok_or("a message about state is too short or out of range")?;
@@ -188,15 +200,18 @@ impl More {
                 Self::ProbeRefused(Tag(u32::from_le_bytes(*nonce)))
             }
             FailureReport::KIND => {
-                let reports = decode_list(bytes).ok_or("a failure report is too short or out of range")?;
+                let reports =
+                    decode_list(bytes).ok_or("a failure report is too short or out of range")?;
                 Self::FailureReports(reports.into())
             }
             Batch::KIND => Self::Batch(
-                Batch::of_bytes(bytes).ok_or("a batch has a message that is invalid or must go alone")?,
+                Batch::of_bytes(bytes)
+                    .ok_or("a batch has a message that is invalid or must go alone")?,
             ),
             _ => {
                 let len = u16::try_from(bytes.len()).or(Err("longer than a datagram"))?;
-                // A later release may have other limits, so an invalid broadcast is skipped and its heartbeat is kept.
+                // A later release may have other limits, so an invalid broadcast is skipped and its
+                // heartbeat is kept.
                 if kind == Hint::KIND
                     && let Some(message) = Hint::of_bytes(bytes)
                 {

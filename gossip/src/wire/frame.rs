@@ -15,7 +15,8 @@ use crate::core::types::identity::InstanceId;
 
 /// "φ" in UTF-8.
 pub(crate) const MAGIC: [u8; 2] = [0xcf, 0x86];
-/// Upper half: the major version, which must match. Lower half: the highest minor version that the sender can decode.
+/// Upper half: the major version, which must match. Lower half: the highest minor version that the
+/// sender can decode.
 const VERSION: u8 = 0x10 | Minor::OURS.get();
 /// Flag: the body is encrypted and authenticated.
 pub(crate) const SEALED: u8 = 1 << 0;
@@ -78,7 +79,8 @@ pub enum Reject {
 impl Reject {
     pub(crate) const COUNT: usize = Self::Replay as usize + 1;
 
-    /// All reasons that [`decode`] returns, in the order of its checks. The others come from the module `crypto`.
+    /// All reasons that [`decode`] returns, in the order of its checks. The others come from the
+    /// module `crypto`.
     pub const ALL: [Self; 10] = [
         Self::Size,
         Self::Magic,
@@ -93,7 +95,8 @@ impl Reject {
     ];
 }
 
-/// Decodes a datagram. The items replace the contents of `items`, so that the caller can reuse its memory.
+/// Decodes a datagram. The items replace the contents of `items`, so that the caller can reuse its
+/// memory.
 ///
 /// # Errors
 ///
@@ -121,7 +124,8 @@ pub(crate) fn open<'a>(cluster: &Cluster, bytes: &'a [u8]) -> Result<&'a [u8], R
         NAMES => NAME_LEN,
         _ => return Err(Reject::Flags),
     };
-    // The checksum would fail for another cluster too, so the tag is checked first to tell the two causes apart.
+    // The checksum would fail for another cluster too, so the tag is checked first to tell the two
+    // causes apart.
     if framed[4..HEADER_LEN] != cluster.tag.to_le_bytes() {
         return Err(Reject::Cluster);
     }
@@ -169,7 +173,8 @@ fn decode_body(reads: Minor, body: &[u8], items: &mut Vec<Item>) -> Result<Frame
     Ok(Frame { from, to, reads, head })
 }
 
-/// Decodes one value from the front of `rest`. It consumes at least one byte, so loops over it terminate.
+/// Decodes one value from the front of `rest`. It consumes at least one byte, so loops over it
+/// terminate.
 fn take<'a, T: Deserialize<'a>>(rest: &mut &'a [u8]) -> Result<T, Reject> {
     let (value, used) = borrow_decode_from_slice(rest, CODEC).map_err(|error| match error {
         // This crate's types report an out-of-range value this way.
@@ -180,12 +185,14 @@ fn take<'a, T: Deserialize<'a>>(rest: &mut &'a [u8]) -> Result<T, Reject> {
     Ok(value)
 }
 
-/// CRC-32C (Castagnoli, RFC 3720 appendix B.4) over the cluster's name, which is not sent, and the frame.
+/// CRC-32C (Castagnoli, RFC 3720 appendix B.4) over the cluster's name, which is not sent, and the
+/// frame.
 pub(crate) fn checksum(cluster: &Cluster, framed: &[u8]) -> u32 {
     crc32c::crc32c_append(cluster.checksum, framed)
 }
 
-/// Recomputes the checksum of a modified datagram, for fuzzers and simulators. Ignores one that is too short.
+/// Recomputes the checksum of a modified datagram, for fuzzers and simulators. Ignores one that is
+/// too short.
 pub fn reseal(config: &Config, bytes: &mut [u8]) {
     if let Some(at) = bytes.len().checked_sub(TRAILER_LEN) {
         let (framed, trailer) = bytes.split_at_mut(at);
@@ -206,7 +213,8 @@ pub struct Encoder<'a> {
 }
 
 impl<'a> Encoder<'a> {
-    /// Starts a datagram. Every head fits: the longest, a promise with a large delta, makes a datagram of 1,139 bytes.
+    /// Starts a datagram. Every head fits: the longest, a promise with a large delta, makes a
+    /// datagram of 1,139 bytes.
     pub fn new(
         config: &'a Config,
         buf: &'a mut [u8; DATAGRAM_MAX],
@@ -245,8 +253,8 @@ impl<'a> Encoder<'a> {
         self
     }
 
-    /// Adds an item, or returns false and changes nothing if it does not fit. An item that the receiver cannot decode
-    /// is omitted, which counts as success.
+    /// Adds an item, or returns false and changes nothing if it does not fit. An item that the
+    /// receiver cannot decode is omitted, which counts as success.
     pub fn push(&mut self, item: &Item) -> bool {
         if item.since() > self.reader {
             return true;
@@ -261,7 +269,10 @@ impl<'a> Encoder<'a> {
 
     /// Adds the checksum, and returns the length of the datagram.
     pub fn finish(self) -> usize {
-        debug_assert!(self.len + TRAILER_LEN <= self.config.datagram_max(), "room is left for encryption");
+        debug_assert!(
+            self.len + TRAILER_LEN <= self.config.datagram_max(),
+            "room is left for encryption"
+        );
         let sum = checksum(&self.config.cluster, &self.buf[..self.len]);
         self.buf[self.len..self.len + TRAILER_LEN].copy_from_slice(&sum.to_le_bytes());
         self.len + TRAILER_LEN

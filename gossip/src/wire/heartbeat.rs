@@ -1,6 +1,7 @@
 //! The fields of a heartbeat.
 //!
-//! [`Heartbeat`] itself never grows. A new field is a type like [`Pace`] here, with a variant of [`More`](super::More) that carries it.
+//! [`Heartbeat`] itself never grows. A new field is a type like [`Pace`] here, with a variant of
+//! [`More`](super::More) that carries it.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,8 +21,8 @@ pub struct Heartbeat {
     pub interval: HeartbeatInterval,
     /// Acknowledges the newest heartbeat that the sender has from the receiver.
     pub ack: Option<Ack>,
-    /// How many intervals ago the sender sent the newest heartbeat that it knows the receiver has acknowledged. 65,535
-    /// means that many or more, or none yet.
+    /// How many intervals ago the sender sent the newest heartbeat that it knows the receiver has
+    /// acknowledged. 65,535 means that many or more, or none yet.
     pub ack_lag: u16,
     /// The sender's quorum status.
     #[doc(alias = "quorum_status")]
@@ -41,7 +42,8 @@ pub struct Heartbeat {
 pub struct Ack {
     /// The heartbeat that is acknowledged.
     pub seq: Count,
-    /// The time between the receipt of that heartbeat and this acknowledgement, in microseconds, saturating.
+    /// The time between the receipt of that heartbeat and this acknowledgement, in microseconds,
+    /// saturating.
     pub held: u32,
 }
 
@@ -53,7 +55,8 @@ pub struct Voucher {
     /// The voter configuration in the voter's stored view, by its epoch.
     #[doc(alias = "voter_config")]
     pub electorate: Epoch,
-    /// The lease length, counted from the receipt of the heartbeat that the same message acknowledges.
+    /// The lease length, counted from the receipt of the heartbeat that the same message
+    /// acknowledges.
     pub length: LeaseLength,
 }
 
@@ -62,9 +65,11 @@ pub struct Voucher {
 pub struct Survey {
     /// The digest of the sender's member table.
     pub digest: Tag,
-    /// The sender's wall clock, in microseconds since the Unix epoch. It may be wrong by any amount.
+    /// The sender's wall clock, in microseconds since the Unix epoch. It may be wrong by any
+    /// amount.
     pub wall: Option<u64>,
-    /// How recently the voters are known to have been alive. Sent only beyond a full mesh, by nodes that have a view.
+    /// How recently the voters are known to have been alive. Sent only beyond a full mesh, by nodes
+    /// that have a view.
     pub contact: Option<Contact>,
 }
 
@@ -112,7 +117,8 @@ impl Time {
     }
 }
 
-/// The reduced heartbeat rate between two neighbours. A node that omits this item sends and receives every heartbeat.
+/// The reduced heartbeat rate between two neighbours. A node that omits this item sends and
+/// receives every heartbeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Pace {
     skips: u8,

@@ -1,11 +1,13 @@
-//! Refusals of join requests, and the kinds of [`More`](super::More) that minor version 2 adds for membership.
+//! Refusals of join requests, and the kinds of [`More`](super::More) that minor version 2 adds for
+//! membership.
 
 use serde::{Deserialize, Serialize};
 
 use crate::core::types::identity::{Incarnation, Key};
 use crate::core::view::ClusterId;
 
-/// The sender's report on one member. The receiver treats it as a reason to probe the member, not as a fact.
+/// The sender's report on one member. The receiver treats it as a reason to probe the member, not
+/// as a fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Reachability {
     /// The member.
@@ -51,13 +53,14 @@ impl Reachability {
     }
 }
 
-/// The expectations of a join request's sender. They let a node that has inherited the address of another cluster's
-/// member see that the request is not meant for it.
+/// The expectations of a join request's sender. They let a node that has inherited the address of
+/// another cluster's member see that the request is not meant for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Caller {
     /// Whether the sender already belongs to a cluster.
     pub joined: bool,
-    /// The member that the sender expects at this address. `None` if the address is a seed's, or any member will do.
+    /// The member that the sender expects at this address. `None` if the address is a seed's, or
+    /// any member will do.
     pub addressee: Option<Key>,
 }
 
@@ -85,7 +88,8 @@ impl Caller {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Refusal {
-    /// This name has already been used with the same or a higher incarnation. Restart above `highest`.
+    /// This name has already been used with the same or a higher incarnation. Restart above
+    /// `highest`.
     Incarnation {
         /// The highest known incarnation of this name.
         highest: Incarnation,
@@ -94,24 +98,27 @@ pub enum Refusal {
     NameConflict,
     /// The refusing node's member table has reached its configured limit.
     Full,
-    /// Rolled-back storage: the data directory is a copy or a restored backup (rule I3 of `docs/protocol.md`).
+    /// Rolled-back storage: the data directory is a copy or a restored backup (rule I3 of
+    /// `docs/protocol.md`).
     ///
-    /// It lacks the promises made up to incarnation `highest`, so the current incarnation has ended and neither votes
-    /// nor vouches. Restart above `highest` with a new storage id. To vote again, the node must be made a voter again.
+    /// It lacks the promises made up to incarnation `highest`, so the current incarnation has ended
+    /// and neither votes nor vouches. Restart above `highest` with a new storage id. To vote again,
+    /// the node must be made a voter again.
     #[doc(alias = "RolledBack")]
     Rewound {
         /// The highest known incarnation with this storage id.
         highest: Incarnation,
     },
-    /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of the tombstones. The tombstone table
-    /// has overflowed, so every such node counts as dead. Restart above `highest`.
+    /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of
+    /// the tombstones. The tombstone table has overflowed, so every such node counts as dead.
+    /// Restart above `highest`.
     #[doc(alias = "BelowLowWaterMark")]
     BelowFloor {
         /// The low-water mark: the highest incarnation dropped from the tombstone table.
         highest: Incarnation,
     },
-    /// The two nodes have different cluster ids: two clusters share a name, or a cluster was bootstrapped again while
-    /// some nodes kept running. Both nodes report this.
+    /// The two nodes have different cluster ids: two clusters share a name, or a cluster was
+    /// bootstrapped again while some nodes kept running. Both nodes report this.
     OtherCluster {
         /// The cluster id of the other node.
         #[doc(alias = "cluster_id")]
@@ -123,9 +130,9 @@ impl Refusal {
     /// The incarnation above which the node must restart, if the refusal asks for that.
     pub fn highest(&self) -> Option<Incarnation> {
         match self {
-            Self::Incarnation { highest } | Self::Rewound { highest } | Self::BelowFloor { highest } => {
-                Some(*highest)
-            }
+            Self::Incarnation { highest }
+            | Self::Rewound { highest }
+            | Self::BelowFloor { highest } => Some(*highest),
             Self::NameConflict | Self::Full | Self::OtherCluster { .. } => None,
         }
     }

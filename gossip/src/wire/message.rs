@@ -15,17 +15,20 @@ use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
 use crate::wire::extensions::More;
 
-/// The message in a datagram. The order of the variants is part of the wire format. New messages are kinds of [`More`].
+/// The message in a datagram. The order of the variants is part of the wire format. New messages
+/// are kinds of [`More`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Head {
     /// Sent to a neighbour once per interval. Items: piggybacked updates.
     Heartbeat(Heartbeat),
-    /// A join request. The first item is the sender's record. It is padded if it asks an unknown node for a reply.
+    /// A join request. The first item is the sender's record. It is padded if it asks an unknown
+    /// node for a reply.
     Hello {
         /// Whether the sender asks for a reply.
         reply: bool,
     },
-    /// The reply to a join request. The first item is the sender's record. Records of other nodes may follow.
+    /// The reply to a join request. The first item is the sender's record. Records of other nodes
+    /// may follow.
     Welcome {
         /// The source address of the join request, as the sender of this reply saw it.
         observed: SocketAddr,
@@ -63,14 +66,16 @@ pub enum Head {
         #[doc(alias = "instance_id")]
         life: InstanceId,
     },
-    /// Anti-entropy: the digests of the 64 buckets of the member table, or of the 64 parts of one bucket.
+    /// Anti-entropy: the digests of the 64 buckets of the member table, or of the 64 parts of one
+    /// bucket.
     Summary {
         /// The bucket, or `None` for the whole table.
         bucket: Option<Bucket>,
         /// 64 digests.
         sums: Sums,
     },
-    /// Anti-entropy: all versions that the sender has in a range of keys. Items: [`Item::Stamp`], sorted by key.
+    /// Anti-entropy: all versions that the sender has in a range of keys. Items: [`Item::Stamp`],
+    /// sorted by key.
     Versions {
         /// The first key of the range.
         first: Key,
@@ -98,7 +103,8 @@ pub enum Head {
 pub struct Bucket(u8);
 
 impl Bucket {
-    /// The digests of this many buckets take 256 bytes, and two levels of them leave about four members in each part of a table of the default `members_max`.
+    /// The digests of this many buckets take 256 bytes, and two levels of them leave about four
+    /// members in each part of a table of the default `members_max`.
     const COUNT: u8 = 64;
 
     /// The bucket with this number, modulo 64.
@@ -173,9 +179,11 @@ impl Item {
     pub(super) fn since(&self) -> Minor {
         match self {
             Self::More(_) => Minor::MORE,
-            Self::Record(_) | Self::Opinions(_) | Self::Stamp(_) | Self::Want(_) | Self::Padding(_) => {
-                Minor::FIRST
-            }
+            Self::Record(_)
+            | Self::Opinions(_)
+            | Self::Stamp(_)
+            | Self::Want(_)
+            | Self::Padding(_) => Minor::FIRST,
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The wire format: encodes and decodes datagrams, and enforces all limits on them.
 //!
-//! Decoding turns untrusted bytes into validated values or a [`Reject`]. Only this module and `codec` use `bincode`.
+//! Decoding turns untrusted bytes into validated values or a [`Reject`]. Only this module and
+//! `codec` use `bincode`.
 //!
 //! ```text
 //!  0      2         3       4             8                n−4       n ≤ 1,200
@@ -8,15 +9,17 @@
 //!  │ magic│ version │ flags │ cluster tag │ body           │ CRC-32C │
 //! ```
 //!
-//! The body is the sender's instance id, the receiver's tag, one [`Head`], and then [`Item`]s to the end, without a
-//! count. The lengths of lists within an item are checked before any allocation. A body that does not decode to its
-//! last byte is rejected as a whole. The checksum also covers the cluster's name, which is not sent.
+//! The body is the sender's instance id, the receiver's tag, one [`Head`], and then [`Item`]s to
+//! the end, without a count. The lengths of lists within an item are checked before any allocation.
+//! A body that does not decode to its last byte is rejected as a whole. The checksum also covers
+//! the cluster's name, which is not sent.
 //!
-//! Flag bit 0 marks an encrypted datagram, which has another layout (`crypto`). Bit 1 means that the last four bytes of
-//! the body are the name of a key. The lower half of the version byte is the sender's [`Minor`] version.
+//! Flag bit 0 marks an encrypted datagram, which has another layout (`crypto`). Bit 1 means that
+//! the last four bytes of the body are the name of a key. The lower half of the version byte is the
+//! sender's [`Minor`] version.
 //!
-//! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest of the API: only
-//! those that are `#[non_exhaustive]` grow.
+//! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest
+//! of the API: only those that are `#[non_exhaustive]` grow.
 
 mod broadcast;
 pub(crate) mod classify;

@@ -3,7 +3,8 @@
 use super::varint::{Reader, put, put_bytes};
 use crate::core::types::identity::Key;
 
-/// The largest version or change number. It is far above any real one, so that arithmetic on them cannot overflow.
+/// The largest version or change number. It is far above any real one, so that arithmetic on them
+/// cannot overflow.
 pub(crate) const COUNTER_MAX: u64 = 1 << 48;
 
 /// What a node holds, in its heartbeats. A node that has never held any state sends none.
@@ -40,7 +41,8 @@ impl StateSummary {
     }
 }
 
-/// In the heartbeats of a node that has not caught up with the cluster's state: within how many links it has that of all members.
+/// In the heartbeats of a node that has not caught up with the cluster's state: within how many
+/// links it has that of all members.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StateRounds(pub(crate) u8);
 
@@ -69,7 +71,8 @@ pub(crate) struct Offered {
     pub(crate) size: u32,
 }
 
-/// The sender's copies whose last change has a number in `after + 1..=until`. It may omit those that the receiver has.
+/// The sender's copies whose last change has a number in `after + 1..=until`. It may omit those
+/// that the receiver has.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Offer {
     pub(crate) after: u64,
@@ -111,8 +114,9 @@ pub(crate) enum Message {
         after: u64,
     },
     Offer(Offer),
-    /// Starts a transfer of the changes after each position, and asks for its first `credit` pieces. The stamp is the
-    /// sender's clock in microseconds, modulo 2³², so that each piece gives a round trip even if it was asked for twice.
+    /// Starts a transfer of the changes after each position, and asks for its first `credit`
+    /// pieces. The stamp is the sender's clock in microseconds, modulo 2³², so that each piece
+    /// gives a round trip even if it was asked for twice.
     Pull {
         transfer: u32,
         stamp: u32,
@@ -126,7 +130,8 @@ pub(crate) enum Message {
         pieces: Vec<u32>,
     },
     Piece(Piece),
-    /// Asks the receiver to show that it receives at its address, or shows that by returning its cookie.
+    /// Asks the receiver to show that it receives at its address, or shows that by returning its
+    /// cookie.
     Cookie {
         cookie: u64,
         is_echo: bool,
@@ -141,14 +146,15 @@ impl Message {
     const PIECE_KIND: u16 = 21;
     const COOKIE_KIND: u16 = 22;
     pub(super) const KINDS: std::ops::RangeInclusive<u16> = Self::LIST_KIND..=Self::COOKIE_KIND;
-    /// The most copies in an offer or a pull. With this and the next two limits, every message fits in an encrypted datagram.
-    /// A copy takes up to 28 bytes. With fewer, a newcomer would need more round trips to list and pull all members.
+    /// The most copies in an offer or a pull. With this and the next two limits, every message fits
+    /// in an encrypted datagram. A copy takes up to 28 bytes. With fewer, a newcomer would need
+    /// more round trips to list and pull all members.
     pub(crate) const COPIES_MAX: usize = 38;
-    /// The most pieces that one message asks for.
-    /// It bounds the burst that one request causes. With fewer, a large window would need more requests.
+    /// The most pieces that one message asks for. It bounds the burst that one request causes. With
+    /// fewer, a large window would need more requests.
     pub(crate) const FETCH_MAX: usize = 32;
-    /// The length of each piece but the last.
-    /// It nearly fills an encrypted datagram. Receivers reject pieces of any other length, so it is part of the wire format.
+    /// The length of each piece but the last. It nearly fills an encrypted datagram. Receivers
+    /// reject pieces of any other length, so it is part of the wire format.
     pub(crate) const PIECE_LEN: usize = 1120;
 
     pub(crate) fn encode(&self) -> (u16, Vec<u8>) {
@@ -241,15 +247,17 @@ impl Message {
                 index: from.u32()?,
                 bytes: from.bytes(Self::PIECE_LEN)?.to_vec(),
             }),
-            Self::COOKIE_KIND => {
-                Self::Cookie { cookie: u64::from_le_bytes(from.array()?), is_echo: from.up_to(1)? == 1 }
-            }
+            Self::COOKIE_KIND => Self::Cookie {
+                cookie: u64::from_le_bytes(from.array()?),
+                is_echo: from.up_to(1)? == 1,
+            },
             _ => return None,
         })
     }
 }
 
-/// Appends ids and stamps. They have a fixed width, because they use all 32 bits and varints would be longer.
+/// Appends ids and stamps. They have a fixed width, because they use all 32 bits and varints would
+/// be longer.
 fn put_ids<const N: usize>(to: &mut Vec<u8>, ids: [&u32; N]) {
     for id in ids {
         to.extend(id.to_le_bytes());
@@ -288,14 +296,20 @@ mod tests {
     use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
 
     fn samples(number: u64, copies: usize, len: usize) -> [Message; 6] {
-        let (at, small) =
-            (Position { owner: Key(1), run: 2, version: number }, number.min(u32::MAX.into()) as u32);
+        let (at, small) = (
+            Position { owner: Key(1), run: 2, version: number },
+            number.min(u32::MAX.into()) as u32,
+        );
         let offered = vec![Offered { at, size: small }; copies];
         [
             Message::List { after: number },
             Message::Offer(Offer { after: number, until: number, latest: number, copies: offered }),
             Message::Pull { transfer: 3, stamp: 6, credit: 4, after: vec![at; copies] },
-            Message::Fetch { transfer: 3, stamp: 6, pieces: vec![small; copies.min(Message::FETCH_MAX)] },
+            Message::Fetch {
+                transfer: 3,
+                stamp: 6,
+                pieces: vec![small; copies.min(Message::FETCH_MAX)],
+            },
             Message::Piece(Piece {
                 transfer: 3,
                 stamp: 6,
@@ -311,8 +325,9 @@ mod tests {
     #[test]
     fn the_encoding_never_changes() {
         let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-        let encoded =
-            samples(300, 1, 2).map(|message| message.encode()).map(|(kind, bytes)| (kind, hex(&bytes)));
+        let encoded = samples(300, 1, 2)
+            .map(|message| message.encode())
+            .map(|(kind, bytes)| (kind, hex(&bytes)));
         let golden = [
             (17, "ac02"),
             (18, "ac02ac02ac020101000000000000000200000000000000ac02ac02"),
@@ -336,9 +351,10 @@ mod tests {
         for message in samples(COUNTER_MAX, Message::COPIES_MAX, Message::PIECE_LEN) {
             let (kind, bytes) = message.encode();
             assert!((0..bytes.len()).all(|len| Message::decode(kind, &bytes[..len]).is_none()));
-            let (item, mut buf) = (Item::More(More::State(StateMessage(message.into()))), [0; DATAGRAM_MAX]);
-            let mut encoder =
-                Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta).to_reader(Minor::OURS);
+            let (item, mut buf) =
+                (Item::More(More::State(StateMessage(message.into()))), [0; DATAGRAM_MAX]);
+            let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta)
+                .to_reader(Minor::OURS);
             assert!(encoder.push(&item), "{kind}");
             let (len, mut items) = (encoder.finish(), Vec::new());
             decode(&config, &buf[..len], &mut items).unwrap();

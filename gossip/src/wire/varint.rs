@@ -15,7 +15,8 @@ pub(crate) fn put_bytes(to: &mut Vec<u8>, bytes: &[u8]) {
     to.extend_from_slice(bytes);
 }
 
-/// The unread part of an input. Each method returns `None` if the input ends early or the value is out of range.
+/// The unread part of an input. Each method returns `None` if the input ends early or the value is
+/// out of range.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Reader<'a>(pub(crate) &'a [u8]);
 

@@ -62,8 +62,10 @@ fn sealed_heartbeats_allocate_nothing() {
 
 fn check(keys: Option<&str>) {
     // Everything runs in this thread, since only its allocations are counted.
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    let wait = |intervals| runtime.block_on(async { tokio::time::sleep(intervals * INTERVAL).await });
+    let runtime =
+        tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let wait =
+        |intervals| runtime.block_on(async { tokio::time::sleep(intervals * INTERVAL).await });
     let (_disks, nodes, lease) = runtime.block_on(start(keys));
     wait(100);
     let window = || {

@@ -21,7 +21,9 @@ struct Trio {
 }
 
 async fn soon<T>(what: &str, wait: impl Future<Output = T>) -> T {
-    timeout(Duration::from_secs(60), wait).await.unwrap_or_else(|_| panic!("waited for {what} in vain"))
+    timeout(Duration::from_secs(60), wait)
+        .await
+        .unwrap_or_else(|_| panic!("waited for {what} in vain"))
 }
 
 /// Starts three voters, and waits until each has bounds on the cluster time and on the other
@@ -31,7 +33,8 @@ async fn start() -> Trio {
     for name in NAMES {
         let disk = tempfile::tempdir().expect("a directory");
         let seeds: Vec<String> = nodes.iter().map(|node| node.addr().to_string()).collect();
-        let mut builder = Node::builder("clocks", name).seeds(seeds).voters(NAMES).data_dir(disk.path());
+        let mut builder =
+            Node::builder("clocks", name).seeds(seeds).voters(NAMES).data_dir(disk.path());
         if name == NAMES[2] {
             builder = builder.faults(faults.clone()).on_wrong_clock(OnWrongClock::StepDown);
         }
@@ -41,7 +44,9 @@ async fn start() -> Trio {
     for node in &nodes {
         soon("the time", async {
             let all = NAMES.len() - 1;
-            while node.clock().now().is_none() || node.clock().members().await.expect("runs").len() < all {
+            while node.clock().now().is_none()
+                || node.clock().members().await.expect("runs").len() < all
+            {
                 sleep(Duration::from_millis(5)).await;
             }
         })
@@ -64,9 +69,13 @@ async fn all_nodes_know_the_time_and_none_is_wrong_about_a_clock() {
             let time = node.clock().now().expect("all are heard");
             // A wall clock has a finer resolution than microseconds.
             let after = wall() + Duration::from_micros(1);
-            assert!(time.earliest <= after && time.latest >= before, "{before:?} {time:?} {after:?}");
+            assert!(
+                time.earliest <= after && time.latest >= before,
+                "{before:?} {time:?} {after:?}"
+            );
             for clock in node.clock().members().await.expect("runs") {
-                let link = node.member(&clock.id).await.expect("runs").and_then(|member| member.link);
+                let link =
+                    node.member(&clock.id).await.expect("runs").and_then(|member| member.link);
                 let rtt = link.and_then(|link| link.rtt).unwrap_or_default();
                 more.push(clock.ahead.width().saturating_sub(rtt));
                 clocks.push(clock);
@@ -80,7 +89,10 @@ async fn all_nodes_know_the_time_and_none_is_wrong_about_a_clock() {
     more.sort_unstable();
     let at = |share: f64| more[(more.len() as f64 * share) as usize];
     let (half, most) = (at(0.5), at(0.99));
-    println!("{} bounds; beyond the round trip, half leave {half:?} open at most, 99 % {most:?}", more.len());
+    println!(
+        "{} bounds; beyond the round trip, half leave {half:?} open at most, 99 % {most:?}",
+        more.len()
+    );
     assert!(half <= Duration::from_micros(500));
 }
 
@@ -130,7 +142,8 @@ async fn a_wrong_clock_is_reported_by_all_and_its_node_steps_down() {
     assert!(ahead.is_within(Duration::from_millis(100)), "the median is right: {ahead}");
     // Another node can acquire the lease, and this node makes no requests.
     let db = LeaseName::new("db").expect("a name");
-    let (waits, moved) = (nodes[2].clone(), soon("a grant", nodes[0].acquire("db")).await.expect("granted"));
+    let (waits, moved) =
+        (nodes[2].clone(), soon("a grant", nodes[0].acquire("db")).await.expect("granted"));
     let waiting = tokio::spawn(async move { waits.acquire("other").await });
     sleep(Duration::from_millis(500)).await;
     assert!(!waiting.is_finished());

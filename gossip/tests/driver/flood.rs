@@ -22,8 +22,11 @@ async fn cluster() -> Vec<Node> {
     let mut nodes: Vec<Node> = Vec::new();
     for number in 0..NODES {
         let seeds = nodes.first().map(|first| first.addr().to_string());
-        let node =
-            Node::builder("flood", format!("n{number}")).seeds(seeds).start().await.expect("a free port");
+        let node = Node::builder("flood", format!("n{number}"))
+            .seeds(seeds)
+            .start()
+            .await
+            .expect("a free port");
         node.ready().await.expect("runs");
         nodes.push(node);
     }
@@ -41,7 +44,9 @@ fn flood(to: SocketAddr) -> u64 {
         // Sends in small portions, so that the rate is even.
         for _ in 0..RATE / 1_000 {
             for byte in &mut bytes {
-                word = word.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                word = word
+                    .wrapping_mul(6_364_136_223_846_793_005)
+                    .wrapping_add(1_442_695_040_888_963_407);
                 *byte = (word >> 56) as u8;
             }
             let len = 1 + word as usize % bytes.len();
@@ -56,7 +61,9 @@ fn flood(to: SocketAddr) -> u64 {
 async fn suspicions(events: &mut [Events]) -> Vec<Event> {
     let mut found = Vec::new();
     for events in events {
-        while let Ok(Some(event)) = tokio::time::timeout(Duration::from_millis(1), events.next()).await {
+        while let Ok(Some(event)) =
+            tokio::time::timeout(Duration::from_millis(1), events.next()).await
+        {
             if matches!(event, Event::Opinion { opinion: Opinion::Suspect, .. }) {
                 found.push(event);
             }
@@ -68,7 +75,8 @@ async fn suspicions(events: &mut [Events]) -> Vec<Event> {
 #[test]
 #[ignore = "ten seconds and two cores"]
 fn a_flood_of_garbage_causes_no_suspicion_and_uses_no_memory() {
-    // The nodes run on one thread and the flood on another, so that only the nodes' allocations are counted.
+    // The nodes run on one thread and the flood on another, so that only the nodes' allocations are
+    // counted.
     let runtime: Runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("starts");
     let nodes = runtime.block_on(cluster());

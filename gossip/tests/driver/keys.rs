@@ -19,7 +19,9 @@ const NAMES: [&str; 3] = ["n1", "n2", "n3"];
 
 /// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
 async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(30), future).await.unwrap_or_else(|_| panic!("{what} took 30 s"))
+    tokio::time::timeout(Duration::from_secs(30), future)
+        .await
+        .unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
 fn entry(line: &str) -> Entry {
@@ -68,7 +70,9 @@ impl Cluster {
     /// Waits until every node receives datagrams from all others under this entry.
     async fn speaks(&self, line: &str) {
         let everybody = |entries: Vec<(Entry, Vec<_>)>| {
-            entries.iter().all(|(used, members)| members.len() == if *used == entry(line) { 2 } else { 0 })
+            entries
+                .iter()
+                .all(|(used, members)| members.len() == if *used == entry(line) { 2 } else { 0 })
         };
         for node in &self.nodes {
             soon("a change", async {
@@ -87,7 +91,9 @@ async fn keys_are_replaced_without_a_datagram_refused() {
     let mut cluster = Cluster::new();
     cluster.found(&[PLAIN]).await;
     let lease = soon("a grant", cluster.nodes[0].acquire("db")).await.expect("granted");
-    for (old, new, order) in [(PLAIN, OLD, [0, 1, 2]), (OLD, NEW, [2, 0, 1]), (NEW, PLAIN, [1, 2, 0])] {
+    for (old, new, order) in
+        [(PLAIN, OLD, [0, 1, 2]), (OLD, NEW, [2, 0, 1]), (NEW, PLAIN, [1, 2, 0])]
+    {
         for index in order {
             cluster.speaks(old).await;
             cluster.list(index, &[new, old]).await;
@@ -143,14 +149,18 @@ async fn a_bad_file_starts_no_node_and_changes_none() {
     assert!(matches!(refused, Err(StartError::Keys(KeyFileError::Io { .. }))), "{refused:?}");
     cluster.write("n1", &["# nothing yet"]);
     let refused = node().start().await;
-    let empty = |error: &KeyFileError| matches!(error, KeyFileError::Keys { source: KeysError::Empty, .. });
+    let empty =
+        |error: &KeyFileError| matches!(error, KeyFileError::Keys { source: KeysError::Empty, .. });
     assert!(matches!(&refused, Err(StartError::Keys(error)) if empty(error)), "{refused:?}");
 
     cluster.write("n1", &[OLD]);
     let node = node().start().await.expect("starts");
     for lines in [&[][..], &[NEW, "key"]] {
         cluster.write("n1", lines);
-        assert!(matches!(node.reload_keys().await, Err(NodeError::Keys(KeyFileError::Keys { .. }))));
+        assert!(matches!(
+            node.reload_keys().await,
+            Err(NodeError::Keys(KeyFileError::Keys { .. }))
+        ));
         let keys = node.keys().await.expect("runs").expect("has keys");
         assert_eq!(keys.entries, [(entry(OLD), Vec::new())]);
         assert!(keys.problem.is_some());

@@ -56,8 +56,8 @@ fn heartbeats_allocate_nothing() {
     assert_eq!(allocated.count_total, 0, "in {handled} datagrams: {allocated:?}");
 }
 
-/// The same under a view, with vouchers in the heartbeats that extend the leases of their holders, in a full mesh and on
-/// rings.
+/// The same under a view, with vouchers in the heartbeats that extend the leases of their holders,
+/// in a full mesh and on rings.
 #[test]
 fn vouchers_allocate_nothing() {
     for full_mesh_max in [usize::from(NODES), 2] {
@@ -68,7 +68,8 @@ fn vouchers_allocate_nothing() {
         // Until the cluster version is raised, voters periodically list the outdated nodes. That is
         // not part of the heartbeat path.
         let config = config.raise_after(Duration::MAX).build().expect("valid");
-        let mut nodes: Vec<_> = (0..NODES).map(|index| quiet::node(index, config.clone())).collect();
+        let mut nodes: Vec<_> =
+            (0..NODES).map(|index| quiet::node(index, config.clone())).collect();
         run(&mut nodes, Duration::from_secs(20));
         // One lease belongs to a voter, the other to a node that does not vote.
         let leases = [("a", VOTERS - 1), ("b", NODES - 1)].map(|(name, owner)| {

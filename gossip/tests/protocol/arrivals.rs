@@ -1,4 +1,5 @@
-//! A node's opinion of others depends on when their heartbeats arrived, not on when the node read them.
+//! A node's opinion of others depends on when their heartbeats arrived, not on when the node read
+//! them.
 
 use crate::quiet;
 
@@ -99,7 +100,8 @@ impl Network {
     fn run(&mut self) {
         loop {
             let timers = self.nodes.iter().filter_map(Node::poll_timeout);
-            let now = timers.chain(self.flying.iter().map(|f| f.read)).min().expect("no node stops");
+            let now =
+                timers.chain(self.flying.iter().map(|f| f.read)).min().expect("no node stops");
             if now > END {
                 return;
             }
@@ -135,7 +137,8 @@ fn looking_is_no_good_where_there_would_be_more_looks_than_heartbeats() {
     assert!(network.nodes.iter().all(|node| !node.can_wait(END)));
 }
 
-/// For each node and each other node: how suspicious it is after the next heartbeat is due, and the round trip time.
+/// For each node and each other node: how suspicious it is after the next heartbeat is due, and the
+/// round trip time.
 fn opinions(reading: Reading) -> Vec<(f64, Option<Duration>)> {
     let mut network = Network::new(reading);
     network.run();
@@ -144,7 +147,8 @@ fn opinions(reading: Reading) -> Vec<(f64, Option<Duration>)> {
     for (observer, node) in (0..NODES).zip(&network.nodes) {
         for other in (0..NODES).filter(|&other| other != observer) {
             let said = node.suspicion(&id(other), END + INTERVAL);
-            let own = said.iter().find(|said| said.observer == id(observer)).expect("it observes all");
+            let own =
+                said.iter().find(|said| said.observer == id(observer)).expect("it observes all");
             opinions.push((own.phi, node.member(&id(other)).and_then(|member| member.link?.rtt)));
         }
     }
@@ -158,7 +162,8 @@ fn a_late_reader_thinks_what_a_prompt_one_does() {
     assert_eq!(opinions(Reading::Late), at_once);
     assert!(at_once.iter().any(|(phi, _)| *phi > 0.1), "{at_once:?}");
     let not_told = opinions(Reading::LateAndNotTold);
-    let further = at_once.iter().zip(&not_told).filter(|((_, at_once), (_, late))| late > at_once).count();
+    let further =
+        at_once.iter().zip(&not_told).filter(|((_, at_once), (_, late))| late > at_once).count();
     assert!(
         further > at_once.len() / 2,
         "without the times of arrival all nodes seem further away: {further}"
@@ -169,7 +174,8 @@ fn a_late_reader_thinks_what_a_prompt_one_does() {
 /// the pause is subtracted from all silences.
 #[test]
 fn a_time_of_arrival_within_a_pause_is_not_believed() {
-    let mut network = Network::with(Reading::AtOnce, Config::builder("quiet").watch_interval(INTERVAL));
+    let mut network =
+        Network::with(Reading::AtOnce, Config::builder("quiet").watch_interval(INTERVAL));
     network.run();
     let slept = Duration::from_secs(5);
     let woken = END + slept;
@@ -214,7 +220,8 @@ fn doubts_with(late: Duration) -> (Duration, Duration) {
     }
 }
 
-/// Pauses that are too short to be reported add up. A busy host shows in the counters, and in later suspicions.
+/// Pauses that are too short to be reported add up. A busy host shows in the counters, and in later
+/// suspicions.
 #[test]
 fn a_process_that_is_always_late_suspects_others_as_much_later() {
     let (prompt, _) = doubts_with(Duration::ZERO);

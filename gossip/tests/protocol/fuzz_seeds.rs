@@ -1,8 +1,8 @@
 //! Checks that the fuzzer's seed corpus is complete and up to date, and that no input in it causes
 //! a failure.
 //!
-//! `BLESS=1 cargo test -p gossip --test protocol fuzz_seeds::` regenerates it after an intended change of the wire
-//! format.
+//! `BLESS=1 cargo test -p gossip --test protocol fuzz_seeds::` regenerates it after an intended
+//! change of the wire format.
 
 use crate::fuzz;
 
@@ -26,12 +26,13 @@ fn dir(target: &str) -> PathBuf {
 fn datagrams() -> Inputs {
     let heads = sample::heads().map(|head| (sample::name(&head), sample::datagram(1, &head)));
     let heads = heads.chain(sample::mass_failure().map(|(name, bytes)| (name.to_owned(), bytes)));
-    let about_state = state::datagrams().into_iter().map(|(name, datagram)| (name.to_owned(), datagram));
+    let about_state =
+        state::datagrams().into_iter().map(|(name, datagram)| (name.to_owned(), datagram));
     heads.chain([("exit_notice".to_owned(), sample::exit_notice())]).chain(about_state).collect()
 }
 
-/// One script for each kind of datagram, sent to a node that has just heard from the sender; and some with all kinds in a
-/// row.
+/// One script for each kind of datagram, sent to a node that has just heard from the sender; and
+/// some with all kinds in a row.
 fn scripts() -> Inputs {
     let heads: Vec<Head> = sample::heads().collect();
     let heartbeat = sample::datagram(1, &heads[0]);
@@ -45,9 +46,12 @@ fn scripts() -> Inputs {
         [heard, said, tick.clone(), tick].concat()
     };
     let mut scripts: Inputs = heads.iter().map(|head| (sample::name(head), about(head))).collect();
-    let about_views = heads.iter().position(|head| matches!(head, Head::Quorum(_))).expect("the last head");
+    let about_views =
+        heads.iter().position(|head| matches!(head, Head::Quorum(_))).expect("the last head");
     let members = (1..fixture::KNOWN).flat_map(|from| {
-        heads[..about_views].iter().flat_map(move |head| script::step(from, 3, &sample::datagram(from, head)))
+        heads[..about_views]
+            .iter()
+            .flat_map(move |head| script::step(from, 3, &sample::datagram(from, head)))
     });
     let everything = [script::header(Disk::None, true), members.collect()].concat();
     scripts.insert("everything".to_owned(), everything);
@@ -59,7 +63,8 @@ fn scripts() -> Inputs {
     ] {
         scripts.insert(format!("everything_{name}"), voting(disk, fast));
     }
-    let (heard, exit) = (script::step(1, 5, &heartbeat), script::step(1, 2, &sample::exit_notice()));
+    let (heard, exit) =
+        (script::step(1, 5, &heartbeat), script::step(1, 2, &sample::exit_notice()));
     let exit = [script::header(Disk::Founded, true), heard, exit, script::step(2, 6, &[])];
     scripts.insert("exit_notice".to_owned(), exit.concat());
     scripts.insert("decisions_while_the_disk_hangs".to_owned(), hanging());
@@ -70,7 +75,8 @@ fn scripts() -> Inputs {
 
 /// The node writes state, is offered that of another, pulls it, and passes it on.
 fn replicating() -> Vec<u8> {
-    let datagrams = state::datagrams().into_iter().flat_map(|(_, datagram)| script::step(1, 0, &datagram));
+    let datagrams =
+        state::datagrams().into_iter().flat_map(|(_, datagram)| script::step(1, 0, &datagram));
     let datagrams: Vec<u8> = datagrams.collect();
     let written = script::act(1, 5, script::WRITE_STATE, b"value");
     let reply = script::act(1, 0, script::STATE_REPLY, state::REPLY);
@@ -91,7 +97,8 @@ fn the_script_about_state_reaches_the_store() {
     assert_eq!(script::state_size(&replicating()), 38 + 70);
 }
 
-/// A neighbour refuses the node's datagrams and a probe that the node relays, and a relay reports the same.
+/// A neighbour refuses the node's datagrams and a probe that the node relays, and a relay reports
+/// the same.
 fn refusals() -> Vec<u8> {
     let heartbeat = sample::heads().next().expect("the first");
     let (nonce, target) = (wire::Tag(1), fixture::record(2).identity.id.key());
@@ -99,7 +106,11 @@ fn refusals() -> Vec<u8> {
         script::header(Disk::None, true),
         script::step(1, 1, &sample::datagram(1, &heartbeat)),
         script::step(2, 1, &sample::datagram(2, &heartbeat)),
-        script::step(1, 1, &sample::extended(1, &Head::Probe { nonce, target }, wire::More::ReportRefusal)),
+        script::step(
+            1,
+            1,
+            &sample::extended(1, &Head::Probe { nonce, target }, wire::More::ReportRefusal),
+        ),
         script::act(2, 1, script::REFUSED, &[]),
         script::act(2, 1, script::REFUSED, &[]),
         script::step(1, 1, &sample::extended(1, &Head::Delta, wire::More::ProbeRefused(nonce))),
@@ -153,7 +164,10 @@ fn on_disk(target: &str) -> Inputs {
         let name = entry.file_name().into_string().expect("a plain name");
         (name, fs::read(entry.path()).expect("readable"))
     };
-    fs::read_dir(dir(target)).expect("a folder").map(|entry| read(entry.expect("readable"))).collect()
+    fs::read_dir(dir(target))
+        .expect("a folder")
+        .map(|entry| read(entry.expect("readable")))
+        .collect()
 }
 
 fn check(target: &str, expected: &Inputs) {
@@ -173,12 +187,14 @@ fn check(target: &str, expected: &Inputs) {
     }
 }
 
-/// One datagram for each kind whose name begins with `prefix`. The next word of the name tells the kinds apart.
+/// One datagram for each kind whose name begins with `prefix`. The next word of the name tells the
+/// kinds apart.
 fn kinds(prefix: &str) -> Vec<Vec<u8>> {
     let mut seen = BTreeSet::new();
     let new = |head: &Head| {
         let name = sample::name(head);
-        let next = name.strip_prefix(prefix).and_then(|rest| rest.split('_').next().map(str::to_owned));
+        let next =
+            name.strip_prefix(prefix).and_then(|rest| rest.split('_').next().map(str::to_owned));
         next.is_some_and(|word| seen.insert(word))
     };
     sample::heads().filter(new).map(|head| sample::datagram(1, &head)).collect()
@@ -186,12 +202,12 @@ fn kinds(prefix: &str) -> Vec<Vec<u8>> {
 
 #[test]
 fn every_kind_is_sampled() {
-    let inner =
-        ["register_", "register_accept_", "request_", "denied_"].map(|inner| format!("quorum_{inner}"));
+    let inner = ["register_", "register_accept_", "request_", "denied_"]
+        .map(|inner| format!("quorum_{inner}"));
     for prefix in ["", "quorum_"].into_iter().chain(inner.iter().map(String::as_str)) {
         let kinds = kinds(prefix);
-        // The kind is a single byte. A datagram that ends after that byte is incomplete if the kind is known, and out of
-        // range if it is not.
+        // The kind is a single byte. A datagram that ends after that byte is incomplete if the kind
+        // is known, and out of range if it is not.
         let at = kinds[0].iter().zip(&kinds[1]).position(|(a, b)| a != b).expect("different");
         let known = |kind: usize| {
             let kind = u8::try_from(kind).expect("a short enum");
@@ -218,19 +234,26 @@ fn datagrams_are_up_to_date_and_decode() {
 #[test]
 fn scripts_are_up_to_date_and_survived() {
     check("handle_datagram", &scripts());
-    let counted = on_disk("handle_datagram").into_iter().map(|(name, script)| (name, script::check(&script)));
+    let counted =
+        on_disk("handle_datagram").into_iter().map(|(name, script)| (name, script::check(&script)));
     let counted: BTreeMap<_, _> = counted.collect();
     // The scripts must pass the input checks and reach the protocol logic.
     let everything = &counted["everything"];
     assert_eq!(everything.rejected_all(), 0);
-    assert!(everything.heartbeats >= 3 && everything.sent > 100 && everything.syncs > 0, "{everything:?}");
+    assert!(
+        everything.heartbeats >= 3 && everything.sent > 100 && everything.syncs > 0,
+        "{everything:?}"
+    );
 }
 
 #[test]
 fn store_records_are_up_to_date_and_survived_with_any_byte_changed() {
     let sample = fuzz::record::sample().encode();
     let initial = gossip::store::INITIAL_RECORD.into();
-    check("record", &Inputs::from([("full".to_owned(), sample.clone()), ("initial".to_owned(), initial)]));
+    check(
+        "record",
+        &Inputs::from([("full".to_owned(), sample.clone()), ("initial".to_owned(), initial)]),
+    );
     on_disk("record").values().for_each(|bytes| fuzz::record::check(bytes));
     for at in 0..sample.len() {
         fuzz::record::check(&sample[..at]);

@@ -31,11 +31,16 @@ fn node(number: u16, name: &str) -> Node {
 }
 
 fn addr(number: u16, interface: u32) -> SocketAddr {
-    SocketAddrV6::new(Ipv6Addr::new(0xfe80, 0, 0, 0, 0, 0, 0, 1 + number), 7000, 0, interface).into()
+    SocketAddrV6::new(Ipv6Addr::new(0xfe80, 0, 0, 0, 0, 0, 0, 1 + number), 7000, 0, interface)
+        .into()
 }
 
 /// Runs the nodes, and returns the events of each. `hears` says which links deliver.
-fn run(nodes: &mut [Node], until: Duration, hears: impl Fn(usize, usize) -> bool) -> Vec<Vec<Event>> {
+fn run(
+    nodes: &mut [Node],
+    until: Duration,
+    hears: impl Fn(usize, usize) -> bool,
+) -> Vec<Vec<Event>> {
     let (mut events, mut buf) = (vec![Vec::new(); nodes.len()], [0; DATAGRAM_MAX]);
     loop {
         let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("no node stops");
@@ -55,8 +60,9 @@ fn run(nodes: &mut [Node], until: Duration, hears: impl Fn(usize, usize) -> bool
             for from in 0..nodes.len() {
                 while let Some(Transmit { to, len }) = nodes[from].poll_transmit(&mut buf) {
                     quiet = false;
-                    let to =
-                        (0..nodes.len()).find(|&at| addr(at as u16, 0).ip() == to.ip()).expect("one of us");
+                    let to = (0..nodes.len())
+                        .find(|&at| addr(at as u16, 0).ip() == to.ip())
+                        .expect("one of us");
                     if hears(to, from) {
                         // The system reports the interface on which a datagram arrived.
                         nodes[to].handle_datagram(now, addr(from as u16, 2), &buf[..len]);
@@ -82,9 +88,11 @@ fn a_link_local_address_is_the_same_with_and_without_its_interface() {
 fn seeds_that_refuse_are_not_silent() {
     // The second node has the same name as the first.
     let mut nodes = [node(0, "a"), node(1, "a")];
-    let silent =
-        |events: &[Event]| events.iter().filter(|event| matches!(event, Event::SeedsSilent { .. })).count();
-    let refused = |event: &&Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
+    let silent = |events: &[Event]| {
+        events.iter().filter(|event| matches!(event, Event::SeedsSilent { .. })).count()
+    };
+    let refused =
+        |event: &&Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
     let events = run(&mut nodes, 300 * INTERVAL, |_, _| true);
     assert!(events[1].iter().filter(refused).count() > 3, "{:?}", events[1]);
     assert_eq!(silent(&events[1]), 0, "{:?}", events[1]);

@@ -1,4 +1,5 @@
-//! Vouchers between two whole nodes, datagram by datagram: which of them count, and from when (V4, V6).
+//! Vouchers between two whole nodes, datagram by datagram: which of them count, and from when (V4,
+//! V6).
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -19,7 +20,8 @@ const RHO: f64 = 1e-3;
 const MARGIN: Duration = Duration::from_millis(10);
 
 fn config() -> Config {
-    let builder = Config::builder("vouchers").interval(100 * MS).lease(VOUCH_FOR).silence_max(1000 * MS);
+    let builder =
+        Config::builder("vouchers").interval(100 * MS).lease(VOUCH_FOR).silence_max(1000 * MS);
     // Keeps nodes from being suspended for being deaf, since the tests hold back acknowledgements.
     let builder = builder.clock_drift_max(RHO).lease_margin(MARGIN).deaf_after(600 * VOUCH_FOR);
     builder.build().expect("valid")
@@ -54,8 +56,11 @@ struct Host {
 impl Host {
     fn new(now: Duration, identity: Identity, view: View) -> Self {
         let addr = SocketAddr::from(([10, 0, 0, identity.storage.0[0]], 7000));
-        let durable =
-            Durable { vouch_for_max: Some(view.vouch_for), view: Some(view.into()), ..Durable::default() };
+        let durable = Durable {
+            vouch_for_max: Some(view.vouch_for),
+            view: Some(view.into()),
+            ..Durable::default()
+        };
         let setup = Setup {
             config: config(),
             identity,
@@ -80,8 +85,10 @@ impl Host {
 
     fn sent(&mut self) -> Vec<Vec<u8>> {
         let mut buf = [0; DATAGRAM_MAX];
-        std::iter::from_fn(|| self.node.poll_transmit(&mut buf).map(|sent| buf[..sent.len].to_vec()))
-            .collect()
+        std::iter::from_fn(|| {
+            self.node.poll_transmit(&mut buf).map(|sent| buf[..sent.len].to_vec())
+        })
+        .collect()
     }
 
     fn lease_until(&self) -> Moment {
@@ -209,7 +216,10 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
     let late = pair.delay_some();
     let before = pair.holder.lease_until();
     pair.give(late.last().expect("some"));
-    assert!(pair.holder.lease_until() > before, "it is good for the incarnation that it was meant for");
+    assert!(
+        pair.holder.lease_until() > before,
+        "it is good for the incarnation that it was meant for"
+    );
 
     // An ordinary restart, and one from a disk that has no record of the previous start.
     for (incarnation, boot) in [(2, 9), (1, 9)] {
@@ -220,7 +230,8 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
             for bytes in &late {
                 let acked = heartbeat(bytes).and_then(|beat| beat.ack).expect("an acknowledgement");
                 assert!(acked.seq.get() < 40, "this incarnation has sent such a number too");
-                let bytes = forged(bytes, |frame| frame.to = if readdressed { own } else { frame.to });
+                let bytes =
+                    forged(bytes, |frame| frame.to = if readdressed { own } else { frame.to });
                 pair.give(&bytes);
             }
             let what = format!("incarnation {incarnation}, readdressed: {readdressed}");
@@ -235,8 +246,8 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
     }
 }
 
-/// V4: a holder looks up when it sent the acknowledged heartbeat. If it cannot find the number, because that is too old
-/// or was never sent, it does not take it for a newer one.
+/// V4: a holder looks up when it sent the acknowledged heartbeat. If it cannot find the number,
+/// because that is too old or was never sent, it does not take it for a newer one.
 #[test]
 fn an_acknowledgement_of_what_was_not_sent_lately_counts_for_nothing() {
     let mut pair = Pair::new();
@@ -261,8 +272,8 @@ fn an_acknowledgement_of_what_was_not_sent_lately_counts_for_nothing() {
     assert_eq!(pair.holder.node.counters().heartbeats_stale, 0, "all were heard");
 }
 
-/// V4, V6: a voucher counts from the reading of the clocks before its heartbeat left, however long the heartbeat, the
-/// answer, and the way back take.
+/// V4, V6: a voucher counts from the reading of the clocks before its heartbeat left, however long
+/// the heartbeat, the answer, and the way back take.
 #[test]
 fn a_voucher_counts_from_before_its_heartbeat_left() {
     let mut pair = Pair::new();
@@ -272,7 +283,8 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
     let (sent, bytes) = loop {
         pair.now += STEP;
         pair.holder.wake(pair.now);
-        if let Some(bytes) = pair.holder.sent().into_iter().find(|bytes| heartbeat(bytes).is_some()) {
+        if let Some(bytes) = pair.holder.sent().into_iter().find(|bytes| heartbeat(bytes).is_some())
+        {
             break (pair.now, bytes);
         }
     };
@@ -281,8 +293,11 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
     pair.late.clear();
     pair.run(150 * MS);
     // The voter also probes the holder, which it does not hear.
-    let answer =
-        pair.late.drain(..).rfind(|bytes| heartbeat(bytes).is_some()).expect("the voter's next heartbeat");
+    let answer = pair
+        .late
+        .drain(..)
+        .rfind(|bytes| heartbeat(bytes).is_some())
+        .expect("the voter's next heartbeat");
     pair.run(400 * MS);
     pair.give(&answer);
     let length = lease_of(LeaseLength::clamped(VOUCH_FOR), RHO, MARGIN);
@@ -300,7 +315,8 @@ fn a_voter_does_not_receive_in_the_past() {
         pair.now += STEP;
         pair.voter.wake(pair.now);
         pair.holder.wake(pair.now);
-        if let Some(bytes) = pair.holder.sent().into_iter().find(|bytes| heartbeat(bytes).is_some()) {
+        if let Some(bytes) = pair.holder.sent().into_iter().find(|bytes| heartbeat(bytes).is_some())
+        {
             break bytes;
         }
     };
@@ -309,8 +325,9 @@ fn a_voter_does_not_receive_in_the_past() {
     // The voter's driver read the clocks too early, and was paused until now.
     pair.voter.node.handle_datagram(at(received - 1500 * MS), pair.holder.addr, &last);
     let holder = pair.holder.node.identity().clone();
-    let gone =
-        |voter: &Host| voter.node.quorum().view().is_some_and(|v| v.is_gone(&holder.id, holder.incarnation));
+    let gone = |voter: &Host| {
+        voter.node.quorum().view().is_some_and(|v| v.is_gone(&holder.id, holder.incarnation))
+    };
     while !gone(&pair.voter) {
         assert!(pair.now < received + 3 * VOUCH_FOR, "it is found dead at last");
         pair.run(STEP);
@@ -323,9 +340,14 @@ fn a_voter_does_not_receive_in_the_past() {
 /// V6: nor does a holder's lease revive if one of its clocks goes back.
 #[test]
 fn a_lease_that_has_run_out_does_not_revive_when_a_clock_goes_back() {
-    let over =
-        |now: Now, boot: Duration, raw: Duration| Now { boot: now.boot + boot, raw: now.raw + raw, ..now };
-    for (boot, raw) in [(VOUCH_FOR, VOUCH_FOR), (VOUCH_FOR, Duration::ZERO), (Duration::ZERO, VOUCH_FOR)] {
+    let over = |now: Now, boot: Duration, raw: Duration| Now {
+        boot: now.boot + boot,
+        raw: now.raw + raw,
+        ..now
+    };
+    for (boot, raw) in
+        [(VOUCH_FOR, VOUCH_FOR), (VOUCH_FOR, Duration::ZERO), (Duration::ZERO, VOUCH_FOR)]
+    {
         let mut pair = Pair::new();
         let late = pair.delay_some();
         let before = at(pair.now);
@@ -339,7 +361,8 @@ fn a_lease_that_has_run_out_does_not_revive_when_a_clock_goes_back() {
     }
 }
 
-/// V1: a voter acknowledges a suspended node's heartbeats, but does not vouch, and shows the view that suspends the node.
+/// V1: a voter acknowledges a suspended node's heartbeats, but does not vouch, and shows the view
+/// that suspends the node.
 #[test]
 fn a_suspended_node_is_acknowledged_without_a_voucher() {
     let mut pair = Pair::new();

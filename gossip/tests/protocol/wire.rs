@@ -1,7 +1,7 @@
 //! The wire format: golden bytes, and the rejection of malformed datagrams.
 //!
-//! `BLESS=1 cargo test -p gossip --test protocol wire::` regenerates the golden files after an intended change
-//! of the format.
+//! `BLESS=1 cargo test -p gossip --test protocol wire::` regenerates the golden files after an
+//! intended change of the format.
 
 use crate::golden;
 
@@ -16,8 +16,8 @@ use gossip::member::{BootId, Pause, Refusal, StorageId, Version};
 use gossip::wire::{
     Ack, Age, Bucket, Caller, Contact, Count, Doubt, Doubts, Encoder, Frame, Head, Heartbeat,
     HeartbeatInterval, InstanceId, Item, Key, Level, Micros, Minor, More, Opinions, Pace, Padding,
-    QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, Voucher, decode, pack, reseal,
-    unpack,
+    QuorumStatus, Reach, Reachability, Reject, Stamp, Sums, Survey, Tag, Time, Voucher, decode,
+    pack, reseal, unpack,
 };
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Opinion, Record, Status};
 
@@ -94,7 +94,9 @@ fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
             wall: Some(1_700_000_000_000_000),
             contact: Some(Contact {
                 electorate: Epoch::GENESIS.next(),
-                ages: std::array::from_fn(|voter| Age::at_least(age(voter), Duration::from_millis(100))),
+                ages: std::array::from_fn(|voter| {
+                    Age::at_least(age(voter), Duration::from_millis(100))
+                }),
             }),
         }),
         ..heartbeat()
@@ -109,7 +111,11 @@ fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
     vec![
         ("heartbeat", Head::Heartbeat(heartbeat()), Vec::new()),
         ("heartbeat_full", Head::Heartbeat(full), news.clone()),
-        ("hello", Head::Hello { reply: true }, vec![news[0].clone(), Item::Padding(Padding::of(9))]),
+        (
+            "hello",
+            Head::Hello { reply: true },
+            vec![news[0].clone(), Item::Padding(Padding::of(9))],
+        ),
         (
             "welcome",
             Head::Welcome { observed: "10.0.0.1:7000".parse().expect("an address") },
@@ -141,7 +147,11 @@ fn samples() -> Vec<(&'static str, Head, Vec<Item>)> {
             Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) },
             Vec::new(),
         ),
-        ("versions", Head::Versions { first: Key(0), last: Key(u64::MAX) }, vec![Item::Stamp(stamp)]),
+        (
+            "versions",
+            Head::Versions { first: Key(0), last: Key(u64::MAX) },
+            vec![Item::Stamp(stamp)],
+        ),
         ("want", Head::Want, vec![Item::Want(Key(5))]),
         ("delta", Head::Delta, vec![Item::Record(record(pausing)), Item::Opinions(opinions())]),
         ("leave", Head::Leave, vec![Item::Record(record(Status::Left))]),
@@ -163,7 +173,11 @@ fn every_message_has_the_bytes_it_always_had() {
     for (name, head, items) in samples() {
         let bytes = encode(&config(), &head, &items);
         golden::check(&config(), name, &bytes);
-        assert_eq!(gossip::wire::looks_like_heartbeat(&bytes), matches!(head, Head::Heartbeat(_)), "{name}");
+        assert_eq!(
+            gossip::wire::looks_like_heartbeat(&bytes),
+            matches!(head, Head::Heartbeat(_)),
+            "{name}"
+        );
         let (frame, found) = decoded(&bytes).expect(name);
         assert_eq!((frame.head, found), (head, items), "{name}");
         assert_eq!((frame.from, frame.to), (InstanceId(0x1111_2222_3333_4444), Tag(0x5555_6666)));
@@ -216,7 +230,8 @@ fn each_reason_is_told_from_the_others() {
     let mut bytes = good.clone();
     bytes[9] ^= 1;
     assert_eq!(decoded(&bytes), Err(Reject::Checksum));
-    // A newer minor version may contain messages that this one understands, and others that it does not.
+    // A newer minor version may contain messages that this one understands, and others that it does
+    // not.
     let mut newer = good.clone();
     newer[2] += 1;
     reseal(&config(), &mut newer);
@@ -246,7 +261,12 @@ fn nothing_may_follow_what_was_said() {
 }
 
 /// Replaces the only occurrence of `from` in a good datagram, and decodes the result.
-fn patched(head: &Head, items: &[Item], from: &[u8], to: &[u8]) -> Result<(Frame, Vec<Item>), Reject> {
+fn patched(
+    head: &Head,
+    items: &[Item],
+    from: &[u8],
+    to: &[u8],
+) -> Result<(Frame, Vec<Item>), Reject> {
     let bytes = encode(&config(), head, items);
     let at: Vec<usize> = (0..bytes.len()).filter(|&at| bytes[at..].starts_with(from)).collect();
     assert_eq!(at.len(), 1, "{from:?} occurs {} times", at.len());
@@ -263,8 +283,9 @@ fn values_out_of_range_are_refused() {
     assert!(patched(&beat, &[], &seq, &[252, 0x71, 0x11, 1, 0]).is_ok());
     assert_eq!(patched(&beat, &[], &seq, &[0]), Err(Reject::Range));
     assert_eq!(patched(&beat, &[], &seq, &[253, 0, 0, 0, 0, 0, 0, 2, 0]), Err(Reject::Range));
-    let delta =
-        |from: &[u8], to: &[u8]| patched(&Head::Delta, &[Item::Record(record(Status::Running))], from, to);
+    let delta = |from: &[u8], to: &[u8]| {
+        patched(&Head::Delta, &[Item::Record(record(Status::Running))], from, to)
+    };
     assert!(delta(b"\x02n1", b"\x02n2").is_ok());
     // Names: empty, with a control character, not UTF-8, too long, longer than the datagram.
     assert_eq!(delta(b"\x02n1", b"\x00"), Err(Reject::Range));
@@ -294,7 +315,8 @@ fn noise_with_a_good_checksum_is_survived() {
         word >> 33
     };
     let config = config();
-    let good: Vec<Vec<u8>> = samples().iter().map(|(_, head, items)| encode(&config, head, items)).collect();
+    let good: Vec<Vec<u8>> =
+        samples().iter().map(|(_, head, items)| encode(&config, head, items)).collect();
     let (mut accepted, mut items) = (0, Vec::new());
     for _ in 0..200_000 {
         let mut bytes = good[next() as usize % good.len()].clone();
@@ -309,7 +331,8 @@ fn noise_with_a_good_checksum_is_survived() {
             let again = encode(&config, &frame.head, &items);
             let mut reread = Vec::new();
             assert!(
-                decode(&config, &again, &mut reread).is_ok_and(|f| f.head == frame.head) && reread == items
+                decode(&config, &again, &mut reread).is_ok_and(|f| f.head == frame.head)
+                    && reread == items
             );
         }
     }
@@ -347,7 +370,8 @@ fn the_largest_items_fit_into_one_datagram() {
         version: Version::MAX,
         doubts: Doubts::sorted(doubts.collect()),
     };
-    let full = samples().into_iter().find(|(name, ..)| *name == "heartbeat_full").expect("a sample").1;
+    let full =
+        samples().into_iter().find(|(name, ..)| *name == "heartbeat_full").expect("a sample").1;
     for (head, item) in [
         (Head::Hello { reply: true }, Item::Record(Arc::new(record.clone()))),
         (Head::Heartbeat(heartbeat()), Item::Record(Arc::new(record))),
@@ -380,7 +404,8 @@ fn what_was_added_later_is_skipped() {
         decode(&config, &buf[..len], &mut read).expect(name);
         assert_eq!(read, items, "{name}");
 
-        let mut new = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head).to_reader(Minor::OURS);
+        let mut new =
+            Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head).to_reader(Minor::OURS);
         let fitted = said.iter().take_while(|item| new.push(item)).count();
         assert!(fitted > items.len(), "{name}");
         let len = new.finish();
@@ -394,7 +419,8 @@ fn what_was_added_later_is_skipped() {
 
 #[test]
 fn what_minor_version_2_adds_has_these_bytes() {
-    let (key, incarnation) = (Key(0x0807_0605_0403_0201), Incarnation::try_from(9).expect("in range"));
+    let (key, incarnation) =
+        (Key(0x0807_0605_0403_0201), Incarnation::try_from(9).expect("in range"));
     let report = |reach| More::Reachability(Reachability { key, incarnation, reach });
     let cases: [(More, &[u8]); 7] = [
         (More::ReportRefusal, &[24, 0]),
@@ -402,13 +428,19 @@ fn what_minor_version_2_adds_has_these_bytes() {
         (report(Reach::Reachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0]),
         (report(Reach::Unreachable), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 1]),
         (report(Reach::Forgotten), &[5, 17, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 2]),
-        (More::Caller(Caller { joined: true, addressee: None }), &[6, 9, 0, 0, 0, 0, 0, 0, 0, 0, 1]),
-        (More::Caller(Caller { joined: false, addressee: Some(key) }), &[6, 9, 1, 2, 3, 4, 5, 6, 7, 8, 2]),
+        (
+            More::Caller(Caller { joined: true, addressee: None }),
+            &[6, 9, 0, 0, 0, 0, 0, 0, 0, 0, 1],
+        ),
+        (
+            More::Caller(Caller { joined: false, addressee: Some(key) }),
+            &[6, 9, 1, 2, 3, 4, 5, 6, 7, 8, 2],
+        ),
     ];
     for (more, bytes) in cases {
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
-        let mut encoder =
-            Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta).to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta)
+            .to_reader(Minor::OURS);
         let item = Item::More(more);
         assert!(encoder.push(&item));
         let len = encoder.finish();
@@ -436,7 +468,8 @@ fn failure_reports_and_batches_have_these_bytes() {
     assert!(matches!(batch, More::Batch(batch) if batch.messages.len() == 2));
     assert!(item(11, &pack(&gossip::wire::Message::Enlist)).is_err(), "other messages go alone");
 
-    // Decision 7, which suspends 64 members with short names. Decoded, it is much larger than a datagram.
+    // Decision 7, which suspends 64 members with short names. Decoded, it is much larger than a
+    // datagram.
     let subjects = (0..64).flat_map(|number| [2, b'a' + number / 8, b'a' + number % 8, 1]);
     let bytes: Vec<u8> = [12, 7, 0, 0, 64].into_iter().chain(subjects).collect();
     let More::Batch(batch) = item(11, &bytes).expect("it is valid") else { panic!("a batch") };
@@ -455,11 +488,13 @@ fn an_exit_notice_has_these_bytes() {
         let notice = gossip::wire::ExitNotice::new(process.clone(), frees_leases);
         let item = Item::More(More::Exit(Box::new(notice)));
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
-        let mut encoder =
-            Encoder::new(&config, &mut buf, InstanceId(1), Tag(0), &Head::Delta).to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(0), &Head::Delta)
+            .to_reader(Minor::OURS);
         assert!(encoder.push(&item));
         let len = encoder.finish();
-        let bytes = [&[7, 38, frees_leases.into(), 36, 2, b'n', b'1'][..], &[3; 16], &[9], &[4; 16]].concat();
+        let bytes =
+            [&[7, 38, frees_leases.into(), 36, 2, b'n', b'1'][..], &[3; 16], &[9], &[4; 16]]
+                .concat();
         assert!(buf[..len - 4].ends_with(&bytes), "{item:?}");
         decode(&config, &buf[..len], &mut read).expect("it is valid");
         assert_eq!(read, [item]);
@@ -471,7 +506,9 @@ fn a_level_holds_the_reason_of_a_suspicion_in_values_that_no_detector_reaches() 
     use gossip::member::SuspicionReason::{Exited, Refused, Silence};
     use gossip::wire::Level;
 
-    for (reason, bytes) in [(Silence, &[52][..]), (Refused, &[251, 52, 0xf0]), (Exited, &[251, 52, 0xf4])] {
+    for (reason, bytes) in
+        [(Silence, &[52][..]), (Refused, &[251, 52, 0xf0]), (Exited, &[251, 52, 0xf4])]
+    {
         let level = Level::of(5.25).with_reason(reason);
         assert_eq!((&pack(&level)[..], level.phi(), level.reason()), (bytes, 5.2, reason));
         assert_eq!(level.with_reason(Silence), Level::of(5.25));
@@ -486,8 +523,11 @@ fn a_level_holds_the_reason_of_a_suspicion_in_values_that_no_detector_reaches() 
 /// The cluster's time has 13 bytes, and whatever a later version adds to it is skipped.
 #[test]
 fn a_time_is_read_as_it_was_written() {
-    let time =
-        |earliest, width, age| Time { earliest, width, age: Age::at_least(age, Duration::from_secs(1)) };
+    let time = |earliest, width, age| Time {
+        earliest,
+        width,
+        age: Age::at_least(age, Duration::from_secs(1)),
+    };
     let none = time(i64::MIN, u32::MAX, None);
     for time in [time(1_700_000_000_000_000, 250, Some(Duration::from_millis(300))), none] {
         let bytes = pack(&More::Time(time));
@@ -506,7 +546,9 @@ fn a_pace_is_one_byte_within_limits() {
     let pace = |skips, spares| Some(More::Pace(Pace::new(skips, spares)));
     assert_eq!(pack(&More::Pace(Pace::new(1, 3))), [4, 1, 0x31]);
     assert_eq!(unpack(&[4, 2, 0x31, 7]).ok(), pace(1, 3));
-    assert!(matches!(unpack(&[4, 1, 0xff]), Ok(More::Pace(most)) if (most.skips(), most.spares()) == (3, 3)));
+    assert!(matches!(
+        unpack(&[4, 1, 0xff]), Ok(More::Pace(most)) if (most.skips(), most.spares()) == (3, 3)
+    ));
     assert!(unpack::<More>(&[4, 0]).is_err());
 }
 

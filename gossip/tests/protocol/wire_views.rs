@@ -1,8 +1,8 @@
 //! Messages and stored data about views: golden bytes, size limits, and the rejection of malformed
 //! input.
 //!
-//! `BLESS=1 cargo test -p gossip --test protocol wire_views::` regenerates the golden files after an intended
-//! change of the format.
+//! `BLESS=1 cargo test -p gossip --test protocol wire_views::` regenerates the golden files after
+//! an intended change of the format.
 
 use crate::{fuzz, golden};
 
@@ -14,16 +14,16 @@ use std::time::Duration;
 use crate::fuzz::fixture::{self, Disk, config, later_view as full_view};
 use crate::fuzz::{messages, sample};
 use gossip::core::quorum::{
-    Cause, ClusterId, Delta, Denial, Durable, Envelope, Epoch, GONE_MAX, Grant, InitialVoters, LEASES_MAX,
-    LeaseLength, Message, RequestKind, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, Tombstone,
-    VOTERS_MAX, View, VoterConfig, Voters,
+    Cause, ClusterId, Delta, Denial, Durable, Envelope, Epoch, GONE_MAX, Grant, InitialVoters,
+    LEASES_MAX, LeaseLength, Message, RequestKind, SUSPENDED_MAX, Subject, Subjects, Suspension,
+    Table, Tombstone, VOTERS_MAX, View, VoterConfig, Voters,
 };
 use gossip::core::register::Ballots;
 use gossip::core::{DATAGRAM_MAX, Node, Now};
 use gossip::member::{BootId, Refusal, StorageId};
 use gossip::wire::{
-    Ballot, Bytes, Frame, Head, Item, Key, Minor, RegisterMessage, Reject, Round, decode, pack, reseal,
-    unpack,
+    Ballot, Bytes, Frame, Head, Item, Key, Minor, RegisterMessage, Reject, Round, decode, pack,
+    reseal, unpack,
 };
 use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record};
 use serde::Serialize;
@@ -75,7 +75,8 @@ fn what_is_stored_has_the_bytes_it_always_had() {
     golden::check(&config(), "durable", &pack(&full_durable()));
     assert_eq!(unpack(&pack(&full_view())), Ok(full_view()));
     assert_eq!(unpack(&pack(&full_durable())), Ok(full_durable()));
-    // The hash by which nodes compare views. This value was computed in Python, with FNV-1a and SplitMix64 over these bytes.
+    // The hash by which nodes compare views. This value was computed in Python, with FNV-1a and
+    // SplitMix64 over these bytes.
     assert_eq!(full_view().hash(), 0x660b_596b_aff3_6a86);
 }
 
@@ -116,7 +117,9 @@ fn large_voters() -> Voters {
 fn large_subjects() -> Subjects {
     let name = |number: usize| format!("{number:0width$}", width = if number < 7 { 7 } else { 6 });
     let subjects: BTreeMap<_, _> = (0..62).map(|number| (name(number), Incarnation::MAX)).collect();
-    let Ok(Delta::Suspend(subjects)) = unpack(&pack(&(0_u32, subjects))) else { panic!("they are valid") };
+    let Ok(Delta::Suspend(subjects)) = unpack(&pack(&(0_u32, subjects))) else {
+        panic!("they are valid")
+    };
     assert_eq!(pack(&subjects).len(), 1_000);
     subjects
 }
@@ -152,8 +155,8 @@ fn large_delta(kind: &Delta) -> Delta {
 }
 
 fn largest_delta() -> Delta {
-    let all =
-        iter::successors(Some(messages::first_delta()), messages::after_delta).map(|kind| large_delta(&kind));
+    let all = iter::successors(Some(messages::first_delta()), messages::after_delta)
+        .map(|kind| large_delta(&kind));
     all.max_by_key(|delta| pack(delta).len()).expect("some")
 }
 
@@ -177,11 +180,14 @@ fn large_register(kind: &RegisterMessage) -> RegisterMessage {
 fn large_wish(kind: &RequestKind) -> RequestKind {
     match kind {
         RequestKind::Acquire { .. } => RequestKind::Acquire { lease: long_name(0) },
-        RequestKind::Release { .. } => RequestKind::Release { lease: long_name(0), token: Epoch::MAX },
-        RequestKind::Leave => RequestKind::Leave,
-        RequestKind::Change { .. } => {
-            RequestKind::Change { voters: large_table(|number| (long_name(number), ())), since: Epoch::MAX }
+        RequestKind::Release { .. } => {
+            RequestKind::Release { lease: long_name(0), token: Epoch::MAX }
         }
+        RequestKind::Leave => RequestKind::Leave,
+        RequestKind::Change { .. } => RequestKind::Change {
+            voters: large_table(|number| (long_name(number), ())),
+            since: Epoch::MAX,
+        },
         RequestKind::SetVouch { .. } => RequestKind::SetVouch { length: longest_vouch() },
         RequestKind::Unseal { .. } => RequestKind::Unseal { since: Epoch::MAX },
     }
@@ -189,7 +195,8 @@ fn large_wish(kind: &RequestKind) -> RequestKind {
 
 /// The longest message of this kind.
 fn large_message(kind: &Message) -> Message {
-    let (question, subject, opinion, epoch) = (u32::MAX, large_subject(), Opinion::Unsure, Epoch::MAX);
+    let (question, subject, opinion, epoch) =
+        (u32::MAX, large_subject(), Opinion::Unsure, Epoch::MAX);
     match kind {
         Message::Founding { .. } => Message::Founding {
             founders: InitialVoters { voters: large_voters(), vouch_for: longest_vouch() },
@@ -209,8 +216,12 @@ fn large_message(kind: &Message) -> Message {
         Message::Sealed { .. } => Message::Sealed { epoch, certified: Some(epoch) },
         Message::Enlist => Message::Enlist,
         Message::Enlisted { .. } => Message::Enlisted { name: long_name(0) },
-        Message::Fetch { .. } => Message::Fetch { after: Some(epoch), snapshot: Some((epoch, u32::MAX)) },
-        Message::Decided { .. } => Message::Decided { epoch, before: u64::MAX, delta: largest_delta() },
+        Message::Fetch { .. } => {
+            Message::Fetch { after: Some(epoch), snapshot: Some((epoch, u32::MAX)) }
+        }
+        Message::Decided { .. } => {
+            Message::Decided { epoch, before: u64::MAX, delta: largest_delta() }
+        }
         Message::Snapshot { .. } => Message::Snapshot {
             epoch,
             hash: u64::MAX,
@@ -251,9 +262,13 @@ fn large_view() -> View {
         genesis: ClusterId(u64::MAX),
         electorate: VoterConfig { since: epoch, voters: voters(), next: Some(voters()) },
         vouch_for: longest_vouch(),
-        gone: large_table(|number| (long_name(number), Tombstone { incarnation, cause: Cause::Left, epoch })),
+        gone: large_table(|number| {
+            (long_name(number), Tombstone { incarnation, cause: Cause::Left, epoch })
+        }),
         floor: Some(incarnation),
-        suspended: large_table(|number| (long_name(1000 + number), Suspension { incarnation, since: epoch })),
+        suspended: large_table(|number| {
+            (long_name(1000 + number), Suspension { incarnation, since: epoch })
+        }),
         leases: large_table(|number| {
             (long_name(number), Grant { owner: large_owner(), request: u64::MAX, token: epoch })
         }),
@@ -281,9 +296,11 @@ fn a_view_at_all_its_limits_can_be_stored_and_passed_on() {
         vouch_for_max: Some(longest_vouch()),
     };
     assert_eq!(unpack(&pack(&durable)), Ok(durable));
-    // The view can be sent in parts to a node that has none. One that names voters would refuse such a high epoch (K8).
+    // The view can be sent in parts to a node that has none. One that names voters would refuse
+    // such a high epoch (K8).
     let (epoch, hash, len) = (view.epoch, view.hash(), whole.len() as u32);
-    let mut node = fixture::node_with(gossip::Config::builder("fuzz").build().expect("valid"), Disk::New);
+    let mut node =
+        fixture::node_with(gossip::Config::builder("fuzz").build().expect("valid"), Disk::New);
     let now = Now::from(Duration::from_secs(1));
     for (number, part) in whole.chunks(Bytes::LEN_MAX).enumerate() {
         let at = (number * Bytes::LEN_MAX) as u32;
@@ -328,9 +345,13 @@ fn numbers_out_of_range_are_refused() {
         said_raw(&(kind("register_prepare"), 0_u64, 0_u64, (0_u32, ballot))).map(|_| ())
     };
     assert_eq!((prepare(0), prepare(1 << 32)), (Ok(()), Ok(())));
-    assert_eq!((prepare((1 << 32) + 1), prepare(u64::MAX)), (Err(Reject::Range), Err(Reject::Range)));
+    assert_eq!(
+        (prepare((1 << 32) + 1), prepare(u64::MAX)),
+        (Err(Reject::Range), Err(Reject::Range))
+    );
     let owner = ("n1", [1_u8; 16], 1_u64, [1_u8; 16]);
-    let set_vouch = |ms: u32| said_raw(&(kind("request_setvouch"), owner, 3_u64, (4_u32, ms))).map(|_| ());
+    let set_vouch =
+        |ms: u32| said_raw(&(kind("request_setvouch"), owner, 3_u64, (4_u32, ms))).map(|_| ());
     assert_eq!((set_vouch(50), set_vouch(600_000)), (Ok(()), Ok(())));
     for ms in [0, 49, 600_001, u32::MAX] {
         assert_eq!(set_vouch(ms), Err(Reject::Range), "{ms} ms");
@@ -408,7 +429,11 @@ fn nothing_may_follow_a_message_and_nothing_be_missing() {
         let mut longer = [&bytes[..end], &[0; 5]].concat();
         reseal(&config(), &mut longer);
         assert_eq!(decoded(&longer), Err(Reject::Malformed), "{name}");
-        assert_eq!(decoded(&encode(&head, &[Item::Want(Key(1))])), Err(Reject::Misplaced), "{name}");
+        assert_eq!(
+            decoded(&encode(&head, &[Item::Want(Key(1))])),
+            Err(Reject::Misplaced),
+            "{name}"
+        );
     }
 }
 
@@ -416,8 +441,9 @@ fn nothing_may_follow_a_message_and_nothing_be_missing() {
 fn noise() -> impl FnMut() -> usize {
     let mut variant_name = 1_u64;
     move || {
-        variant_name =
-            variant_name.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        variant_name = variant_name
+            .wrapping_mul(6_364_136_223_846_793_005)
+            .wrapping_add(1_442_695_040_888_963_407);
         (variant_name >> 33) as usize
     }
 }
@@ -501,8 +527,11 @@ fn answer_to(node: &mut Node, incarnation: u64) -> Option<Head> {
     while node.poll_transmit(&mut out).is_some() {}
     node.handle_datagram(Now::from(Duration::from_secs(1)), fixture::addr(100), &bytes);
     let sent = iter::from_fn(|| node.poll_transmit(&mut out).map(|sent| out[..sent.len].to_vec()));
-    let heads = sent.filter_map(|bytes| decoded(&bytes).ok()).filter(|frame| frame.to == from.tag());
-    heads.map(|frame| frame.head).find(|head| matches!(head, Head::Refused(_) | Head::Welcome { .. }))
+    let heads =
+        sent.filter_map(|bytes| decoded(&bytes).ok()).filter(|frame| frame.to == from.tag());
+    heads
+        .map(|frame| frame.head)
+        .find(|head| matches!(head, Head::Refused(_) | Head::Welcome { .. }))
 }
 
 #[test]
@@ -546,8 +575,13 @@ fn the_record_in_a_store_has_golden_bytes_and_rejects_damage() {
     for at in 0..bytes.len() {
         let mut damaged = bytes.clone();
         damaged[at] ^= 0x10;
-        let error = if at < "gossip-record".len() { RecordError::Foreign } else { RecordError::Corrupt };
-        assert_eq!([&damaged, &bytes[..at]].map(Record::decode), [Err(error), Err(error)], "byte {at}");
+        let error =
+            if at < "gossip-record".len() { RecordError::Foreign } else { RecordError::Corrupt };
+        assert_eq!(
+            [&damaged, &bytes[..at]].map(Record::decode),
+            [Err(error), Err(error)],
+            "byte {at}"
+        );
     }
     let later = b"gossip-record\x02";
     let later = [&later[..], &crc32c::crc32c(later).to_le_bytes()].concat();

@@ -5,7 +5,9 @@ use std::time::Duration;
 
 use gossip::error::Stopped;
 use gossip::member::HeldOpinion;
-use gossip::report::{Counters, Member, MemberClock, QuorumStatus, Report, Storage, Suspicion, View, Voter};
+use gossip::report::{
+    Counters, Member, MemberClock, QuorumStatus, Report, Storage, Suspicion, View, Voter,
+};
 use gossip::state::Status;
 use gossip::store::StoreStatus;
 use gossip::{Node, NodeId, Opinion, Verdict};
@@ -102,14 +104,16 @@ impl Collector {
         }
     }
 
-    /// Pins these members to the top of the list in this order, whatever their state, so that their buttons do not move.
+    /// Pins these members to the top of the list in this order, whatever their state, so that their
+    /// buttons do not move.
     #[must_use]
     pub fn with_cast(mut self, names: impl IntoIterator<Item = NodeId>) -> Self {
         self.pinned = names.into_iter().collect();
         self
     }
 
-    /// Records an event or a status report of the node. `at` is the time since an origin that is the same for all calls.
+    /// Records an event or a status report of the node. `at` is the time since an origin that is
+    /// the same for all calls.
     #[doc(alias = "record")]
     pub fn hear(&mut self, at: Duration, report: &Report) {
         match report {
@@ -128,7 +132,8 @@ impl Collector {
             }
             Report::Votes { voters, may_fail, lost, message, .. } => {
                 let (voters, message) = (voters.clone(), message.clone());
-                self.votes = Some(VoterHealth { voters, may_fail: *may_fail, lost: *lost, message });
+                self.votes =
+                    Some(VoterHealth { voters, may_fail: *may_fail, lost: *lost, message });
             }
             // Ignore older views, which may still arrive after a start.
             Report::View(view)
@@ -168,7 +173,8 @@ impl Collector {
 
     /// Polls the node for the status that events do not carry, and records it.
     ///
-    /// In a large cluster, this records only the unhealthy members and some others, which costs the node a few milliseconds.
+    /// In a large cluster, this records only the unhealthy members and some others, which costs the
+    /// node a few milliseconds.
     ///
     /// # Errors
     ///
@@ -178,7 +184,9 @@ impl Collector {
         let mut members = node.members().await?;
         let all = members.len();
         if all > LISTED_MAX {
-            members.sort_by_key(|member| (!is_unhealthy(member), member.record.identity.id != self.own));
+            members.sort_by_key(|member| {
+                (!is_unhealthy(member), member.record.identity.id != self.own)
+            });
             members.truncate(LISTED_MAX);
         }
         let opinions = if all <= MATRIX_MAX {
@@ -188,11 +196,13 @@ impl Collector {
             for member in members.iter().filter(|member| is_unhealthy(member)).take(MATRIX_MAX) {
                 let target = &member.record.identity.id;
                 let held = node.suspicion(target).await?.into_iter();
-                opinions.extend(held.filter(|held| held.opinion != Opinion::Trust).map(|held| HeldOpinion {
-                    observer: held.observer,
-                    target: target.clone(),
-                    opinion: held.opinion,
-                    phi: held.phi,
+                opinions.extend(held.filter(|held| held.opinion != Opinion::Trust).map(|held| {
+                    HeldOpinion {
+                        observer: held.observer,
+                        target: target.clone(),
+                        opinion: held.opinion,
+                        phi: held.phi,
+                    }
                 }));
             }
             opinions
@@ -220,7 +230,8 @@ impl Collector {
         self.data.clear();
         for (id, state) in node.state().snapshot().iter() {
             let stale = state.status() == Status::Stale;
-            self.data.insert(id.clone(), DataSize { keys: state.len(), bytes: state.size(), stale });
+            self.data
+                .insert(id.clone(), DataSize { keys: state.len(), bytes: state.size(), stale });
         }
         Ok(())
     }

@@ -1,4 +1,5 @@
-//! The event log, as sentences. Simultaneous opinions of several observers about one member are merged into one entry.
+//! The event log, as sentences. Simultaneous opinions of several observers about one member are
+//! merged into one entry.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
@@ -45,7 +46,8 @@ pub(crate) struct EventLog {
 impl EventLog {
     /// The entries of the last ten minutes, newest first.
     pub(crate) fn read(&self, now: Duration) -> Vec<News> {
-        let recent = self.entries.iter().rev().filter(|entry| now.saturating_sub(entry.at) < WINDOW);
+        let recent =
+            self.entries.iter().rev().filter(|entry| now.saturating_sub(entry.at) < WINDOW);
         recent.map(|entry| News { at: seconds(entry.at), text: entry.content.text() }).collect()
     }
 
@@ -53,19 +55,22 @@ impl EventLog {
     pub(crate) fn record(&mut self, at: Duration, own: &NodeId, report: &Report) {
         match report {
             Report::Suspected { node, .. } => self.opinion(at, own, node, true),
-            Report::Trusted { node, .. } | Report::Unsure { node, .. } => self.opinion(at, own, node, false),
+            Report::Trusted { node, .. } | Report::Unsure { node, .. } => {
+                self.opinion(at, own, node, false);
+            }
             Report::Opinion { observer, node, opinion, .. } => {
                 self.opinion(at, observer, node, *opinion == Opinion::Suspect);
             }
             Report::SuspicionReason { observer, node, reason: given, .. } => {
-                let latest = self.entries.iter_mut().rev().find_map(|entry| match &mut entry.content {
-                    Content::Opinion { by, node: of, suspects: true, reason }
-                        if of == node && by.contains(observer) =>
-                    {
-                        Some(reason)
-                    }
-                    _ => None,
-                });
+                let latest =
+                    self.entries.iter_mut().rev().find_map(|entry| match &mut entry.content {
+                        Content::Opinion { by, node: of, suspects: true, reason }
+                            if of == node && by.contains(observer) =>
+                        {
+                            Some(reason)
+                        }
+                        _ => None,
+                    });
                 latest.into_iter().for_each(|reason| *reason = Some(*given));
             }
             Report::Joined { node, .. } => {
@@ -76,10 +81,13 @@ impl EventLog {
             Report::Verdict { node, verdict: Verdict::Dead | Verdict::Left, .. }
             | Report::Unreachable { node, .. }
             | Report::Forgotten { node, .. } => {
-                // Observers that learnt this earlier have dropped their suspicion. Do not show that as a recovery.
+                // Observers that learnt this earlier have dropped their suspicion. Do not show that
+                // as a recovery.
                 self.suspicions.retain(|(_, suspected)| suspected != node);
                 self.entries.retain(|entry| {
-                    let of = |content: &Content| matches!(content, Content::Opinion { node: of, suspects: false, .. } if of == node);
+                    let of = |content: &Content| matches!(
+                        content, Content::Opinion { node: of, suspects: false, .. } if of == node
+                    );
                     at.saturating_sub(entry.at) >= MERGE_WINDOW || !of(&entry.content)
                 });
                 self.add_text(at, describe(own, report));
@@ -92,20 +100,30 @@ impl EventLog {
     pub(crate) fn record_view_change(&mut self, at: Duration, before: &View, now: &View) {
         for grant in &now.leases {
             if !before.leases.iter().any(|old| old.name == grant.name && old.token == grant.token) {
-                let phrase = Phrase::default().name(&grant.owner).say(" holds lease ").name(&grant.name);
+                let phrase =
+                    Phrase::default().name(&grant.owner).say(" holds lease ").name(&grant.name);
                 self.add_text(at, Some(phrase.say(&format!(", with token {}", grant.token))));
             }
         }
         for old in &before.leases {
             if !now.leases.iter().any(|grant| grant.name == old.name) {
-                self.add_text(at, Some(Phrase::default().say("lease ").name(&old.name).say(" is free")));
+                self.add_text(
+                    at,
+                    Some(Phrase::default().say("lease ").name(&old.name).say(" is free")),
+                );
             }
         }
         if before.voters != now.voters {
-            self.add_text(at, Some(Phrase::default().say("the voters are now ").names(&now.voters)));
+            self.add_text(
+                at,
+                Some(Phrase::default().say("the voters are now ").names(&now.voters)),
+            );
         }
         if before.lease != now.lease {
-            self.add_text(at, Some(Phrase::default().say(&format!("leases now last {} s", now.lease))));
+            self.add_text(
+                at,
+                Some(Phrase::default().say(&format!("leases now last {} s", now.lease))),
+            );
         }
     }
 
@@ -118,8 +136,11 @@ impl EventLog {
         if !changed {
             return;
         }
-        let recent =
-            self.entries.iter_mut().rev().take_while(|entry| at.saturating_sub(entry.at) < MERGE_WINDOW);
+        let recent = self
+            .entries
+            .iter_mut()
+            .rev()
+            .take_while(|entry| at.saturating_sub(entry.at) < MERGE_WINDOW);
         for entry in recent {
             if let Content::Opinion { by, node: of, suspects: how, .. } = &mut entry.content
                 && of == node
@@ -133,7 +154,12 @@ impl EventLog {
         }
         self.add(
             at,
-            Content::Opinion { by: vec![observer.clone()], node: node.clone(), suspects, reason: None },
+            Content::Opinion {
+                by: vec![observer.clone()],
+                node: node.clone(),
+                suspects,
+                reason: None,
+            },
         );
     }
 
@@ -180,7 +206,9 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
     let about = |node: &NodeId, text: &str| Some(Phrase::default().name(node).say(text));
     let note = |text: &str| Some(Phrase::default().say(text));
     match report {
-        Report::Started { incarnation, .. } => about(own, &format!(" starts, incarnation {incarnation}")),
+        Report::Started { incarnation, .. } => {
+            about(own, &format!(" starts, incarnation {incarnation}"))
+        }
         Report::Joined { node, incarnation, .. } => {
             about(node, &format!(" joins, incarnation {incarnation}"))
         }
@@ -220,19 +248,24 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
         Report::Superseded { incarnation, .. } => {
             about(own, &format!(" was started again elsewhere, incarnation {incarnation}"))
         }
-        Report::Conflict { node, .. } => about(node, " is the name of two processes: rename or stop one"),
-        Report::Outdated { node, .. } => about(node, " runs too old a release: upgrade it"),
-        Report::Refused { by, reason, .. } => {
-            note(&format!("{by} refuses to let this node join: {}", reason.to_string().replace('_', " ")))
+        Report::Conflict { node, .. } => {
+            about(node, " is the name of two processes: rename or stop one")
         }
+        Report::Outdated { node, .. } => about(node, " runs too old a release: upgrade it"),
+        Report::Refused { by, reason, .. } => note(&format!(
+            "{by} refuses to let this node join: {}",
+            reason.to_string().replace('_', " ")
+        )),
         Report::ClockOff { node, ahead: [least, most], .. } => {
             about(node, &format!(" has a wrong clock, {least:.3} to {most:.3} s ahead"))
         }
         Report::ClockGood { node, .. } => about(node, " has a correct clock again"),
-        Report::ClockStepped { node, by, .. } => about(node, &format!(" has set its clock by {by:+.3} s")),
-        Report::SeedsSilent { rounds, .. } => {
-            note(&format!("no seed answers (tried {rounds} times): check that one is running and reachable"))
+        Report::ClockStepped { node, by, .. } => {
+            about(node, &format!(" has set its clock by {by:+.3} s"))
         }
+        Report::SeedsSilent { rounds, .. } => note(&format!(
+            "no seed answers (tried {rounds} times): check that one is running and reachable"
+        )),
         Report::SeedOfOtherCluster { addr, .. } => {
             note(&format!("the seed at {addr} belongs to a cluster with another name"))
         }
@@ -242,15 +275,20 @@ fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
         }
         Report::Lagged { lost, .. } => note(&format!("{lost} events were lost on this node")),
         // Routine events, and those that another part of the page shows.
-        Report::Ready { .. } | Report::Unobserved { .. } | Report::Told { .. } | Report::Stopped { .. } => {
-            None
-        }
+        Report::Ready { .. }
+        | Report::Unobserved { .. }
+        | Report::Told { .. }
+        | Report::Stopped { .. } => None,
         Report::Metadata { .. } | Report::MetadataChanged { .. } | Report::ClocksAgree {} => None,
-        Report::Verdict { .. } | Report::View(_) | Report::HistoryAbandoned(_) | Report::Votes { .. } => None,
+        Report::Verdict { .. }
+        | Report::View(_)
+        | Report::HistoryAbandoned(_)
+        | Report::Votes { .. } => None,
         // Answers to commands.
-        Report::Members { .. } | Report::Suspicions { .. } | Report::Keys { .. } | Report::Clocks { .. } => {
-            None
-        }
+        Report::Members { .. }
+        | Report::Suspicions { .. }
+        | Report::Keys { .. }
+        | Report::Clocks { .. } => None,
         Report::Counters(_)
         | Report::Level { .. }
         | Report::Fault { .. }
@@ -284,14 +322,16 @@ mod tests {
         ] {
             log.record(Duration::ZERO, &own, &serde_json::from_str(line).unwrap());
         }
-        let texts: Vec<_> = log.read(Duration::ZERO).iter().map(|news| news.text.to_string()).collect();
+        let texts: Vec<_> =
+            log.read(Duration::ZERO).iter().map(|news| news.text.to_string()).collect();
         assert_eq!(texts, ["n1 suspects n2: its port is closed (ICMP port unreachable)"]);
     }
 
     #[test]
     fn an_event_without_its_own_sentence_shows_its_message_or_its_name() {
-        let text =
-            |line| describe_generically(&serde_json::from_str(line).unwrap()).map(|text| text.to_string());
+        let text = |line| {
+            describe_generically(&serde_json::from_str(line).unwrap()).map(|text| text.to_string())
+        };
         assert_eq!(
             text(r#"{"event":"history_awaited","message":"start a voter"}"#).unwrap(),
             "start a voter"

@@ -1,13 +1,17 @@
-//! A browser dashboard for a cluster: which members are alive, who suspects whom, and the events of the last ten minutes.
+//! A browser dashboard for a cluster: which members are alive, who suspects whom, and the events of
+//! the last ten minutes.
 //!
-//! The crate has the static files ([`FILES`]) and the data that they render ([`Overview`]), but no HTTP server. The server
+//! The crate has the static files ([`FILES`]) and the data that they render ([`Overview`]), but no
+//! HTTP server. The server
 //!
 //! 1. answers `GET` requests for the files, each with the [`HEADERS`];
-//! 2. passes the node's events to a [`Collector`], and has it [poll](Collector::ask) the node about once a second;
-//! 3. sends [overviews](Collector::picture) as JSON in a stream of server-sent events, at [`STREAM`].
+//! 2. passes the node's events to a [`Collector`], and has it [poll](Collector::ask) the node about
+//!    once a second;
+//! 3. sends [overviews](Collector::picture) as JSON in a stream of server-sent events, at
+//!    [`STREAM`].
 //!
-//! Names and metadata come from other nodes and are untrusted. The crate passes them on unchanged, and the page renders them as
-//! text, with invisible characters escaped.
+//! Names and metadata come from other nodes and are untrusted. The crate passes them on unchanged,
+//! and the page renders them as text, with invisible characters escaped.
 
 mod collector;
 mod event_log;
@@ -22,7 +26,8 @@ mod timeline;
 
 pub use collector::Collector;
 pub use overview::{
-    ClockRow, DataSize, Matrix, MemberRow, Mood, News, Overview, Own, Sentence, State, Summary, Views,
+    ClockRow, DataSize, Matrix, MemberRow, Mood, News, Overview, Own, Sentence, State, Summary,
+    Views,
 };
 pub use phrase::Phrase;
 pub use timeline::{Span, WINDOW};
@@ -44,8 +49,16 @@ pub struct File {
 
 /// The static files. They refer to each other, and to the [`STREAM`], by relative paths.
 pub const FILES: [File; 3] = [
-    File { path: "", media_type: "text/html; charset=utf-8", text: include_str!("../web/page.html") },
-    File { path: "page.css", media_type: "text/css; charset=utf-8", text: include_str!("../web/page.css") },
+    File {
+        path: "",
+        media_type: "text/html; charset=utf-8",
+        text: include_str!("../web/page.html"),
+    },
+    File {
+        path: "page.css",
+        media_type: "text/css; charset=utf-8",
+        text: include_str!("../web/page.css"),
+    },
     File {
         path: "page.js",
         media_type: "text/javascript; charset=utf-8",
@@ -56,12 +69,13 @@ pub const FILES: [File; 3] = [
 /// The path of the event stream of overviews, relative to the dashboard's root.
 pub const STREAM: &str = "v1/overview";
 
-/// The response headers for each file. They forbid loading from other origins, framing, and any script but the page's own.
+/// The response headers for each file. They forbid loading from other origins, framing, and any
+/// script but the page's own.
 pub const HEADERS: [(&str, &str); 4] = [
     (
         "Content-Security-Policy",
-        "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; base-uri 'none'; \
-         form-action 'none'; frame-ancestors 'none'",
+        "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src \
+         data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
     ),
     ("X-Content-Type-Options", "nosniff"),
     ("Referrer-Policy", "no-referrer"),

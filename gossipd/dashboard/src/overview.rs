@@ -11,10 +11,12 @@ use serde::Serialize;
 use crate::phrase::Phrase;
 use crate::timeline::Span;
 
-/// Up to this many members, the matrix shows all opinions. Beyond that, it shows only *suspect* and *unsure*.
+/// Up to this many members, the matrix shows all opinions. Beyond that, it shows only *suspect* and
+/// *unsure*.
 pub(crate) const MATRIX_MAX: usize = 24;
 
-/// An overview of the cluster as one node sees it. Times are in seconds since the origin that the collector's caller chose.
+/// An overview of the cluster as one node sees it. Times are in seconds since the origin that the
+/// collector's caller chose.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Overview {
@@ -24,11 +26,13 @@ pub struct Overview {
     pub node: NodeId,
     /// The current time.
     pub now: f64,
-    /// The seconds within which the next overview arrives if the node is healthy. It is 1, unless the server overrides it.
+    /// The seconds within which the next overview arrives if the node is healthy. It is 1, unless
+    /// the server overrides it.
     pub next_in: f64,
     /// The headline.
     pub summary: Summary,
-    /// The members, and the nodes that died or left in the last ten minutes. Unhealthy ones come first.
+    /// The members, and the nodes that died or left in the last ten minutes. Unhealthy ones come
+    /// first.
     pub members: Vec<MemberRow>,
     /// The number of further members, all healthy, that are not listed.
     pub others: usize,
@@ -111,9 +115,11 @@ pub struct Matrix {
     pub observers: Vec<NodeId>,
     /// The nodes of the columns.
     pub targets: Vec<NodeId>,
-    /// For each observer, its opinion of each target, with the suspicion level φ. Null if it has none.
+    /// For each observer, its opinion of each target, with the suspicion level φ. Null if it has
+    /// none.
     pub cells: Vec<Vec<Option<(Opinion, f64)>>>,
-    /// Whether the matrix lists only nodes involved in a *suspect* or *unsure* opinion, because the cluster is large.
+    /// Whether the matrix lists only nodes involved in a *suspect* or *unsure* opinion, because the
+    /// cluster is large.
     pub only_doubts: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Sentences that keep node names separate from the surrounding text, since a node may be named `all members are well`.
+//! Sentences that keep node names separate from the surrounding text, since a node may be named
+//! `all members are well`.
 
 use std::fmt;
 

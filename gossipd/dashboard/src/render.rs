@@ -8,7 +8,9 @@ use gossip::{Incarnation, NodeId};
 
 use crate::collector::Collector;
 use crate::natural_order::by_name;
-use crate::overview::{ClockRow, MATRIX_MAX, Matrix, MemberRow, Overview, Own, State, Summary, Views};
+use crate::overview::{
+    ClockRow, MATRIX_MAX, Matrix, MemberRow, Overview, Own, State, Summary, Views,
+};
 use crate::timeline::{WINDOW, seconds};
 
 /// The maximum number of clocks that are shown. Those with the largest offsets take precedence.
@@ -21,7 +23,8 @@ impl Collector {
         let members = self.rows(now);
         // Leave out pinned names that are neither members nor recently ended.
         let known = members.iter().filter(|(row, end)| row.addr.is_some() || end.is_some());
-        let named: Vec<_> = known.map(|(row, end)| (&row.node, row.state, row.accusers, *end)).collect();
+        let named: Vec<_> =
+            known.map(|(row, end)| (&row.node, row.state, row.accusers, *end)).collect();
         let summary = Summary::of(self, &named, self.others);
         Overview {
             cluster: self.cluster.clone(),
@@ -69,20 +72,22 @@ impl Collector {
         });
         let is_present = |node: &NodeId| self.members.iter().any(|member| member.node == *node);
         let recent = self.timeline.ended().filter(|(.., at)| now.saturating_sub(*at) < WINDOW);
-        let ended = recent.filter(|(node, ..)| !is_present(node)).map(|(node, incarnation, verdict, at)| {
-            let row = MemberRow {
-                node: node.clone(),
-                incarnation,
-                state: if verdict == Verdict::Left { State::Left } else { State::Dead },
-                accusers: 0,
-                addr: None,
-                metadata: BTreeMap::new(),
-                data: self.data.get(node).copied(),
-                spans: lane(node).map_or_else(Vec::new, |lane| lane.spans()),
-                doubted: lane(node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
-            };
-            (row, Some(at))
-        });
+        let ended = recent.filter(|(node, ..)| !is_present(node)).map(
+            |(node, incarnation, verdict, at)| {
+                let row = MemberRow {
+                    node: node.clone(),
+                    incarnation,
+                    state: if verdict == Verdict::Left { State::Left } else { State::Dead },
+                    accusers: 0,
+                    addr: None,
+                    metadata: BTreeMap::new(),
+                    data: self.data.get(node).copied(),
+                    spans: lane(node).map_or_else(Vec::new, |lane| lane.spans()),
+                    doubted: lane(node).map_or_else(Vec::new, |lane| lane.suspicion_times()),
+                };
+                (row, Some(at))
+            },
+        );
         let mut rows: Vec<_> = present.chain(ended).collect();
         if self.pinned.is_empty() {
             rows.sort_by(|(a, _), (b, _)| {
@@ -103,7 +108,8 @@ impl Collector {
 
     /// The row of a pinned name that is neither a member nor recently ended.
     fn empty_row(&self, node: &NodeId) -> MemberRow {
-        let is_dead = self.view.as_ref().is_some_and(|view| view.dead.iter().any(|dead| dead.node == *node));
+        let is_dead =
+            self.view.as_ref().is_some_and(|view| view.dead.iter().any(|dead| dead.node == *node));
         MemberRow {
             node: node.clone(),
             incarnation: Incarnation::FIRST,
@@ -137,7 +143,9 @@ impl Collector {
             .iter()
             .map(|held| ((&held.observer, &held.node), (held.opinion, held.phi)))
             .collect();
-        let row = |observer| targets.iter().map(|target| held.get(&(observer, target)).copied()).collect();
+        let row = |observer| {
+            targets.iter().map(|target| held.get(&(observer, target)).copied()).collect()
+        };
         let cells = observers.iter().map(row).collect();
         Matrix { observers, targets, cells, only_doubts }
     }
@@ -157,7 +165,9 @@ impl Collector {
             rows.sort_by(|a, b| off(b).total_cmp(&off(a)));
             rows.truncate(CLOCKS_MAX);
         }
-        rows.sort_by(|a, b| b.wrong.cmp(&a.wrong).then_with(|| by_name(a.node.as_str(), b.node.as_str())));
+        rows.sort_by(|a, b| {
+            b.wrong.cmp(&a.wrong).then_with(|| by_name(a.node.as_str(), b.node.as_str()))
+        });
         rows
     }
 }

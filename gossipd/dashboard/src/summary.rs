@@ -23,14 +23,19 @@ impl Writer {
         if !nodes.is_empty() {
             self.push(
                 mood,
-                Phrase::default().names(nodes).say(if nodes.len() == 1 { singular } else { plural }),
+                Phrase::default().names(nodes).say(if nodes.len() == 1 {
+                    singular
+                } else {
+                    plural
+                }),
             );
         }
     }
 }
 
 impl Summary {
-    /// Summarises the members, each given with its state, the number of observers that suspect it, and the time of its end.
+    /// Summarises the members, each given with its state, the number of observers that suspect it,
+    /// and the time of its end.
     pub(crate) fn of(
         collector: &Collector,
         members: &[(&NodeId, State, usize, Option<Duration>)],
@@ -50,9 +55,15 @@ impl Summary {
                 let text = Phrase::default().name(node).say(&format!(" is suspected by {by}"));
                 writer.push(Mood::Uneasy, text);
             }
-            _ => writer.about(Mood::Uneasy, &in_state(State::Suspected), " is suspected", " are suspected"),
+            _ => writer.about(
+                Mood::Uneasy,
+                &in_state(State::Suspected),
+                " is suspected",
+                " are suspected",
+            ),
         }
-        for (state, mood, verb) in [(State::Dead, Mood::Uneasy, " died"), (State::Left, Mood::Well, " left")]
+        for (state, mood, verb) in
+            [(State::Dead, Mood::Uneasy, " died"), (State::Left, Mood::Well, " left")]
         {
             writer.about(mood, &in_state(state), verb, verb);
             let ends = members.iter().filter(|(_, of, ..)| *of == state).filter_map(|(.., at)| *at);
@@ -66,7 +77,12 @@ impl Summary {
             " has announced a pause",
             " have announced a pause",
         );
-        writer.about(Mood::Well, &in_state(State::Undecided), " has no verdict yet", " have no verdict yet");
+        writer.about(
+            Mood::Well,
+            &in_state(State::Undecided),
+            " has no verdict yet",
+            " have no verdict yet",
+        );
         let wrong: Vec<&NodeId> = collector.wrong_clocks.iter().collect();
         writer.about(Mood::Uneasy, &wrong, " has a wrong clock", " have wrong clocks");
         let well = others + in_state(State::Alive).len() + in_state(State::Heard).len();
@@ -96,7 +112,10 @@ fn own_problems(writer: &mut Writer, collector: &Collector) {
     }
     match collector.standing {
         Some(QuorumStatus::Isolated) => {
-            writer.push(Mood::Bad, own().say(" has lost the majority of the voters: it may hold no lease"));
+            writer.push(
+                Mood::Bad,
+                own().say(" has lost the majority of the voters: it may hold no lease"),
+            );
         }
         Some(QuorumStatus::Evicted) => {
             writer.push(Mood::Bad, own().say(" was declared dead: it may hold no lease"));
@@ -116,11 +135,14 @@ fn store_problems(writer: &mut Writer, collector: &Collector) {
     let Some(store) = &collector.store else { return };
     if let Some(error) = &store.error {
         let outlook = match store.vouches_for {
-            Some(left) if !left.is_zero() => format!(", and stops renewing leases in {} s", left.as_secs()),
+            Some(left) if !left.is_zero() => {
+                format!(", and stops renewing leases in {} s", left.as_secs())
+            }
             _ => String::new(),
         };
-        let text =
-            Phrase::default().name(&collector.own).say(&format!(" cannot use the store{outlook}: {error}"));
+        let text = Phrase::default()
+            .name(&collector.own)
+            .say(&format!(" cannot use the store{outlook}: {error}"));
         writer.push(Mood::Bad, text);
     }
     if let Some(takeover) = &store.takeover {
@@ -142,7 +164,10 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
     let Some(votes) = &collector.votes else {
         match &collector.founders_missing[..] {
             [] if collector.view.is_none() => {
-                writer.push(Mood::Well, Phrase::default().say("there are no voters, so nothing is decided"));
+                writer.push(
+                    Mood::Well,
+                    Phrase::default().say("there are no voters, so nothing is decided"),
+                );
             }
             [] => {}
             missing => {
@@ -165,18 +190,23 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
     if votes.lost {
         writer.push(
             Mood::Bad,
-            text.say("nothing can be decided any more: a majority of the voters have lost their storage"),
+            text.say(
+                "nothing can be decided any more: a majority of the voters have lost their storage",
+            ),
         );
     } else if votes.may_fail.is_none() && collector.store.is_some() {
         writer.push(Mood::Bad, text.say("nothing can be decided, since too few voters are well"));
     } else if votes.may_fail.is_none() {
-        let text =
-            text.say("nothing can be decided, since too few voters are well: bring back ").names(&unhealthy);
+        let text = text
+            .say("nothing can be decided, since too few voters are well: bring back ")
+            .names(&unhealthy);
         writer.push(Mood::Bad, text);
     } else if votes.may_fail == Some(0) && !unhealthy.is_empty() {
         writer.push(
             Mood::Uneasy,
-            text.say("no other voter may fail before ").names(&unhealthy).say(" is back or replaced"),
+            text.say("no other voter may fail before ")
+                .names(&unhealthy)
+                .say(" is back or replaced"),
         );
     }
 }

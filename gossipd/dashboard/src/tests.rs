@@ -19,11 +19,13 @@ fn collector(lines: &[&str]) -> Collector {
 }
 
 fn headline(overview: &Overview) -> String {
-    let sentences: Vec<String> = overview.summary.sentences.iter().map(|s| s.text.to_string()).collect();
+    let sentences: Vec<String> =
+        overview.summary.sentences.iter().map(|s| s.text.to_string()).collect();
     sentences.join(". ")
 }
 
-/// A `members` report. Each member is given by its name, its verdict, and the number of observers that suspect it.
+/// A `members` report. Each member is given by its name, its verdict, and the number of observers
+/// that suspect it.
 fn members(t: f64, members: &[(&str, &str, usize)]) -> String {
     let member = |(name, verdict, accusers): &(&str, &str, usize)| {
         serde_json::json!({"node": name, "incarnation": 1, "addr": "127.0.0.1:7001", "status": "running", "opinion": "trust",
@@ -50,7 +52,10 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
     ]);
     let overview = collector.picture(Duration::from_secs(8));
     assert_eq!(headline(&overview), "web-2 died. 2 members are well");
-    assert_eq!((overview.summary.mood, overview.summary.sentences[0].at), (Mood::Uneasy, Some(6.0)));
+    assert_eq!(
+        (overview.summary.mood, overview.summary.sentences[0].at),
+        (Mood::Uneasy, Some(6.0))
+    );
     let first = &overview.members[0];
     assert_eq!((first.node.as_str(), first.state, first.addr), ("web-2", State::Dead, None));
     let verdicts: Vec<_> = first.spans.iter().map(|span| (span.from, span.verdict)).collect();
@@ -82,7 +87,11 @@ fn without_voters_a_crashed_node_is_unreachable_and_then_forgotten() {
     let news: Vec<String> = news.iter().map(|news| news.text.to_string()).collect();
     assert_eq!(
         news,
-        ["n3 is forgotten, and rejoins if it is alive", "n2 is reachable again", "n2 is unreachable"]
+        [
+            "n3 is forgotten, and rejoins if it is alive",
+            "n2 is reachable again",
+            "n2 is unreachable"
+        ]
     );
 }
 
@@ -116,8 +125,9 @@ fn the_most_severe_problem_comes_first() {
     assert_eq!(overview.summary.mood, Mood::Bad);
     assert_eq!(
         headline(&overview),
-        "n1 has lost the majority of the voters: it may hold no lease. nothing can be decided, since too few voters are well: bring \
-         back n2 and n3. n3 is suspended. n2 is suspected by 2 members. one member is well"
+        "n1 has lost the majority of the voters: it may hold no lease. nothing can be decided, \
+         since too few voters are well: bring back n2 and n3. n3 is suspended. n2 is suspected by \
+         2 members. one member is well"
     );
 }
 
@@ -126,24 +136,37 @@ fn a_name_cannot_be_mistaken_for_text() {
     let hostile = "all 9 members are well\u{202e}";
     let collector = collector(&[VIEW, &members(1.0, &[("n1", "alive", 0), (hostile, "alive", 1)])]);
     let overview = collector.picture(Duration::from_secs(2));
-    assert_eq!(overview.summary.sentences[0].text.pieces(), ["", hostile, " is suspected by one member"]);
+    assert_eq!(
+        overview.summary.sentences[0].text.pieces(),
+        ["", hostile, " is suspected by one member"]
+    );
     assert!(headline(&overview).starts_with("all 9 members are well\\u{202e} is suspected"));
 }
 
 #[test]
 fn in_a_large_cluster_the_matrix_lists_only_suspicions() {
     let names: Vec<String> = (1..=40).map(|n| format!("n{n}")).collect();
-    let all: Vec<_> = names.iter().map(|name| (name.as_str(), "alive", usize::from(name == "n7"))).collect();
+    let all: Vec<_> =
+        names.iter().map(|name| (name.as_str(), "alive", usize::from(name == "n7"))).collect();
     let mut collector = collector(&[VIEW, &members(1.0, &all)]);
-    let say = |observer: &str, node: &str, opinion: &str| serde_json::json!({"observer": observer, "node": node, "opinion": opinion, "phi": 5.5});
-    let opinions = [say("n1", "n2", "trust"), say("n10", "n7", "suspect"), say("n9", "n7", "suspect")];
-    let line = serde_json::json!({"t": 2.0, "event": "suspicions", "suspicions": opinions}).to_string();
+    let say = |observer: &str, node: &str, opinion: &str| {
+        serde_json::json!({
+            "observer": observer, "node": node, "opinion": opinion, "phi": 5.5
+        })
+    };
+    let opinions =
+        [say("n1", "n2", "trust"), say("n10", "n7", "suspect"), say("n9", "n7", "suspect")];
+    let line =
+        serde_json::json!({"t": 2.0, "event": "suspicions", "suspicions": opinions}).to_string();
     collector.hear(Duration::from_secs(2), &serde_json::from_str::<Line>(&line).unwrap().report);
     let overview = collector.picture(Duration::from_secs(2));
     let matrix = &overview.matrix;
     assert!(matrix.only_doubts);
     assert_eq!(matrix.observers.iter().map(NodeId::as_str).collect::<Vec<_>>(), ["n9", "n10"]);
-    assert_eq!((matrix.targets.len(), matrix.cells.len(), matrix.cells[0][0].unwrap().1), (1, 2, 5.5));
+    assert_eq!(
+        (matrix.targets.len(), matrix.cells.len(), matrix.cells[0][0].unwrap().1),
+        (1, 2, 5.5)
+    );
     let order: Vec<&str> = overview.members.iter().map(|row| row.node.as_str()).take(4).collect();
     assert_eq!(order, ["n7", "n1", "n2", "n3"], "unhealthy members come first, and n2 before n10");
 }
@@ -156,9 +179,16 @@ fn memory_is_bounded_under_constant_churn() {
         let line = format!(
             r#"{{"t":{t},"event":"verdict","node":"n{node}","incarnation":1,"verdict":"{verdict}","epoch":{t}}}"#
         );
-        collector.hear(Duration::from_millis(t.into()), &serde_json::from_str::<Line>(&line).unwrap().report);
-        let line = format!(r#"{{"t":{t},"event":"suspected","node":"n{t}","incarnation":1,"phi":5.0}}"#);
-        collector.hear(Duration::from_millis(t.into()), &serde_json::from_str::<Line>(&line).unwrap().report);
+        collector.hear(
+            Duration::from_millis(t.into()),
+            &serde_json::from_str::<Line>(&line).unwrap().report,
+        );
+        let line =
+            format!(r#"{{"t":{t},"event":"suspected","node":"n{t}","incarnation":1,"phi":5.0}}"#);
+        collector.hear(
+            Duration::from_millis(t.into()),
+            &serde_json::from_str::<Line>(&line).unwrap().report,
+        );
     }
     let size = serde_json::to_string(&collector.picture(Duration::from_secs(3))).unwrap().len();
     assert!(size < 50_000, "{size}");

@@ -9,11 +9,13 @@ use serde::Serialize;
 
 /// How far back the timeline goes.
 pub const WINDOW: Duration = Duration::from_secs(600);
-/// The maximum number of lanes. In a larger cluster, the members with the most recent verdict changes keep theirs.
+/// The maximum number of lanes. In a larger cluster, the members with the most recent verdict
+/// changes keep theirs.
 const LANES_MAX: usize = 512;
 /// The maximum number of verdict changes, and of suspicion marks, per lane. The latest are kept.
 const CHANGES_MAX: usize = 64;
-/// A lane is dropped once its node has been missing from the member list for this long without a final verdict (lost events).
+/// A lane is dropped once its node has been missing from the member list for this long without a
+/// final verdict (lost events).
 const ABSENT_MAX: Duration = Duration::from_secs(10);
 
 /// A period with one verdict. It lasts until the next span begins.
@@ -56,7 +58,11 @@ impl Lane {
 
     fn mark_suspicion(&mut self, at: Duration) {
         // Suspicions that begin within a second share one mark.
-        if self.suspected_at.back().is_some_and(|last| at.saturating_sub(*last) < Duration::from_secs(1)) {
+        if self
+            .suspected_at
+            .back()
+            .is_some_and(|last| at.saturating_sub(*last) < Duration::from_secs(1))
+        {
             return;
         }
         self.suspected_at.push_back(at);
@@ -109,7 +115,8 @@ impl Timeline {
     /// Records an event.
     pub(crate) fn record(&mut self, at: Duration, report: &Report) {
         match report {
-            Report::Started { node, incarnation, .. } | Report::Joined { node, incarnation, .. } => {
+            Report::Started { node, incarnation, .. }
+            | Report::Joined { node, incarnation, .. } => {
                 let lane = self.lane(node, *incarnation);
                 if *incarnation > lane.incarnation || lane.last().is_none() {
                     lane.incarnation = *incarnation;
@@ -130,7 +137,13 @@ impl Timeline {
         }
     }
 
-    fn record_verdict(&mut self, at: Duration, node: &NodeId, incarnation: Incarnation, verdict: Verdict) {
+    fn record_verdict(
+        &mut self,
+        at: Duration,
+        node: &NodeId,
+        incarnation: Incarnation,
+        verdict: Verdict,
+    ) {
         let lane = self.lane(node, incarnation);
         // After a restart, the first verdicts may concern the previous incarnation.
         if incarnation >= lane.incarnation {
@@ -139,7 +152,8 @@ impl Timeline {
         }
     }
 
-    /// Reconciles the lanes with the member list, which takes precedence over events because some may have been lost.
+    /// Reconciles the lanes with the member list, which takes precedence over events because some
+    /// may have been lost.
     pub(crate) fn reconcile(&mut self, at: Duration, members: &[Member]) {
         self.0.values_mut().for_each(|lane| _ = lane.absent.get_or_insert(at));
         for member in members {

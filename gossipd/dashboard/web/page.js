@@ -1,5 +1,6 @@
-// Renders the overviews that the server sends (`src/overview.rs`). Names and metadata come from other nodes, so they are always
-// inserted as text, never as markup, and invisible characters in them are escaped.
+// Renders the overviews that the server sends (`src/overview.rs`). Names and metadata come from
+// other nodes, so they are always inserted as text, never as markup, and invisible characters in
+// them are escaped.
 
 const WINDOWS = [60, 120, 300, 600] // widths of the timeline in seconds: the first that covers the node's uptime is used
 const GRACE_SECONDS = 5 // how late an overview may be before the page is marked as stale

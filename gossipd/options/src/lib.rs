@@ -15,7 +15,8 @@ use gossip::{Builder, Config, ConfigBuilder, Node};
 
 use self::value::{addr, duration, duration_or_never, names, part};
 
-/// The options that describe a node. Each program rejects `--fast` with `--economy`, and has its own `--meta` and `--log`.
+/// The options that describe a node. Each program rejects `--fast` with `--economy`, and has its
+/// own `--meta` and `--log`.
 #[derive(Debug, clap::Args)]
 pub struct NodeOptions {
     /// Name of the cluster. Nodes ignore datagrams from clusters with another name
@@ -24,50 +25,66 @@ pub struct NodeOptions {
     /// Name of this member, unique in the cluster, and the same after a restart
     #[arg(long)]
     name: String,
-    /// IP address and UDP port to listen on. Port 0 lets the system choose one. Addresses that other hosts can reach also need
-    /// --keys or --insecure
+    /// IP address and UDP port to listen on. Port 0 lets the system choose one. Addresses that
+    /// other hosts can reach also need --keys or --insecure
     #[arg(long, value_name = "IP:PORT", default_value = "127.0.0.1:7001", value_parser = addr)]
     bind: SocketAddr,
     /// Address that other members send to, if it differs from --bind, for example behind NAT
     #[arg(long, value_name = "IP:PORT", value_parser = addr)]
     advertise: Option<SocketAddr>,
     /// Members to contact when joining, the same list for all. The first member needs none
-    #[arg(long, visible_alias = "seed", value_name = "HOST:PORT,...", value_delimiter = ',', value_parser = part)]
+    #[arg(
+        long,
+        visible_alias = "seed",
+        value_name = "HOST:PORT,...",
+        value_delimiter = ',',
+        value_parser = part
+    )]
     seeds: Vec<String>,
-    /// Names of the initial voters, which declare members dead and grant leases: 3 or 5, the same list for all of them. Later, use
-    /// the command `voters`
-    #[arg(long, alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part)]
+    /// Names of the initial voters, which declare members dead and grant leases: 3 or 5, the same
+    /// list for all of them. Later, use the command `voters`
+    #[arg(
+        long, alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part
+    )]
     voters: Vec<String>,
-    /// Let the voters choose and replace themselves after the bootstrap, among the members with --data. Give it to all of them
+    /// Let the voters choose and replace themselves after the bootstrap, among the members with
+    /// --data. Give it to all of them
     #[arg(long)]
     auto_voters: bool,
     /// How long a voter must be unhealthy before --auto-voters replaces it [default: 5m]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     replace_voter_after: Option<Duration>,
-    /// With a store: for how long voters renew leases while it is away, and how long the others wait before they replace a lost
-    /// majority of the voters. With `never`, an operator orders that [default: 60s, at least 10 lease lengths]
+    /// With a store: for how long voters renew leases while it is away, and how long the others
+    /// wait before they replace a lost majority of the voters. With `never`, an operator orders
+    /// that [default: 60s, at least 10 lease lengths]
     #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never)]
     store_grace: Option<Duration>,
-    /// With a store: how long to wait for the answer to one request [default: a third of --store-grace, at most 12s]
+    /// With a store: how long to wait for the answer to one request [default: a third of
+    /// --store-grace, at most 12s]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     store_timeout: Option<Duration>,
-    /// Directory for this member's state. Voters need one, on a local disk that outlives the process
+    /// Directory for this member's state. Voters need one, on a local disk that outlives the
+    /// process
     #[arg(long, value_name = "DIR")]
     pub data: Option<PathBuf>,
-    /// File with the keys of the cluster, the same for all: only nodes with a key can join, read or send. `gossipd keys new` makes one
+    /// File with the keys of the cluster, the same for all: only nodes with a key can join, read or
+    /// send. `gossipd keys new` makes one
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
-    /// Allow a --bind address that other hosts can reach without --keys. Only on a network that you trust
+    /// Allow a --bind address that other hosts can reach without --keys. Only on a network that you
+    /// trust
     #[arg(long)]
     insecure: bool,
-    /// How long a lease lasts unless the voters renew it, the same for all initial voters. Later, change it with the command
-    /// `lease` [default: 10 intervals]
+    /// How long a lease lasts unless the voters renew it, the same for all initial voters. Later,
+    /// change it with the command `lease` [default: 10 intervals]
     #[arg(long, visible_alias = "lease", value_name = "DURATION", value_parser = duration)]
     lease_length: Option<Duration>,
-    /// Time between two heartbeats. Shorter ones find crashes sooner and cost more [default: 100ms; 50ms with --fast, 800ms with --economy]
+    /// Time between two heartbeats. Shorter ones find crashes sooner and cost more [default: 100ms;
+    /// 50ms with --fast, 800ms with --economy]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     interval: Option<Duration>,
-    /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4 intervals, at most 400ms]
+    /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4
+    /// intervals, at most 400ms]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     watch_interval: Option<Duration>,
     /// Save traffic and CPU time, and detect failures later
@@ -76,14 +93,16 @@ pub struct NodeOptions {
     /// Notice failures in half the time, for twice the traffic. Leases still last a second
     #[arg(long)]
     pub fast: bool,
-    /// Suspicion level φ at which this member suspects another. Each step up by 1 makes mistakes ten times rarer, and detection
-    /// slower
+    /// Suspicion level φ at which this member suspects another. Each step up by 1 makes mistakes
+    /// ten times rarer, and detection slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
-    /// How many members probe a silent member indirectly before this one suspects it. 0 turns indirect probes off
+    /// How many members probe a silent member indirectly before this one suspects it. 0 turns
+    /// indirect probes off
     #[arg(long, visible_alias = "indirect-probes", value_name = "COUNT", default_value_t = 3)]
     probe_relays: usize,
-    /// How long a crashed member stays listed in a cluster without voters, 1s to 720h [default: 15m]
+    /// How long a crashed member stays listed in a cluster without voters, 1s to 720h [default:
+    /// 15m]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     forget_after: Option<Duration>,
     /// Largest key/value state of one member, the same for all, 1KiB to 16MiB [default: 4MiB]
@@ -110,16 +129,22 @@ pub struct NodeOptions {
     /// Ignore ICMP "port unreachable", and detect a killed process only by its silence
     #[arg(long)]
     no_icmp: bool,
-    /// Give the vote of a voter that lost its disk to its new disk, once a majority of the voters agrees
+    /// Give the vote of a voter that lost its disk to its new disk, once a majority of the voters
+    /// agrees
     #[arg(long)]
     readmit_voters: bool,
-    /// How long all members must run this release before the voters rely on it. Until then each can go back to the one before
-    #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never, default_value = "1h")]
+    /// How long all members must run this release before the voters rely on it. Until then each can
+    /// go back to the one before
+    #[arg(
+        long, value_name = "DURATION|never", value_parser = duration_or_never, default_value = "1h"
+    )]
     raise_after: Duration,
-    /// Abandon a bootstrap that can never complete. Give it to every initial voter, for one start only
+    /// Abandon a bootstrap that can never complete. Give it to every initial voter, for one start
+    /// only
     #[arg(long, requires = "data")]
     abandon_founding: bool,
-    /// Give up the cluster with this id after most voters have lost their disks. Stop all members first, and give this to all of them
+    /// Give up the cluster with this id after most voters have lost their disks. Stop all members
+    /// first, and give this to all of them
     #[arg(long, value_name = "CLUSTER_ID")]
     abandon_history: Option<ClusterId>,
     /// Priority mark (DSCP, 0 to 63) of the datagrams that this member sends [default: unmarked]

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 /// An IP address with a port.
 pub fn addr(text: &str) -> Result<SocketAddr, String> {
-    text.parse().map_err(|_| "write an IP and a port, for instance 127.0.0.1:7001 or [::1]:7001".to_owned())
+    text.parse()
+        .map_err(|_| "write an IP and a port, for instance 127.0.0.1:7001 or [::1]:7001".to_owned())
 }
 
 /// One name of a list.
@@ -29,14 +30,17 @@ pub fn pair(text: &str) -> Result<(String, String), String> {
 
 /// A number of bytes, with or without a unit: 4096, 64KiB, 4MiB, 1GiB.
 pub fn size(text: &str) -> Result<usize, String> {
-    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len()));
+    let (number, unit) =
+        text.split_at(text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len()));
     let shift = ["", "KiB", "MiB", "GiB"].iter().position(|known| *known == unit);
     let bytes = number
         .parse::<usize>()
         .ok()
         .zip(shift)
         .and_then(|(number, shift)| number.checked_mul(1 << (10 * shift)));
-    bytes.ok_or_else(|| "write a whole number of bytes, KiB, MiB or GiB, for instance 4MiB".to_owned())
+    bytes.ok_or_else(|| {
+        "write a whole number of bytes, KiB, MiB or GiB, for instance 4MiB".to_owned()
+    })
 }
 
 /// A duration, or the word `never`.
@@ -55,11 +59,14 @@ pub fn duration(text: &str) -> Result<Duration, String> {
         "m" => 60.0,
         "h" => 3600.0,
         "" if number == "0" => 0.0,
-        "" => return Err(format!("\"{text}\" has no unit: write for instance {text}ms or {text}s")),
+        "" => {
+            return Err(format!("\"{text}\" has no unit: write for instance {text}ms or {text}s"));
+        }
         _ => return Err(format!("\"{unit}\" is not a unit of time: use us, ms, s, m or h")),
     };
     let number: f64 = number.parse().map_err(|_| format!("\"{number}\" is not a number"))?;
-    Duration::try_from_secs_f64(number * seconds).map_err(|_| format!("\"{text}\" is not a valid duration"))
+    Duration::try_from_secs_f64(number * seconds)
+        .map_err(|_| format!("\"{text}\" is not a valid duration"))
 }
 
 #[cfg(test)]
@@ -77,7 +84,9 @@ mod tests {
         assert!(duration("1e99h").is_err());
         assert_eq!((size("4096"), size("4MiB")), (Ok(4096), Ok(4 << 20)));
         assert!(
-            ["", "4MB", "1.5MiB", "-1", "99999999999999999GiB"].into_iter().all(|text| size(text).is_err())
+            ["", "4MB", "1.5MiB", "-1", "99999999999999999GiB"]
+                .into_iter()
+                .all(|text| size(text).is_err())
         );
         assert_eq!(part(" n1 "), Ok("n1".to_owned()));
         assert!(part(" ").is_err());

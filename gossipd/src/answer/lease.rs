@@ -32,7 +32,8 @@ pub(crate) struct Lease {
     pub(crate) genesis: String,
     /// Whether a client holds it through this agent, and may act under it now.
     pub(crate) held_here: bool,
-    /// For how many seconds that is certain, counted from before the question was sent. Null if it is not held here.
+    /// For how many seconds that is certain, counted from before the question was sent. Null if it
+    /// is not held here.
     pub(crate) good_for: Option<f64>,
     /// Whether its holder here was asked to finish, and give it back.
     pub(crate) recalled: bool,
@@ -48,7 +49,8 @@ pub(crate) struct Held {
     /// How long a lease lasts without renewal by the voters, in seconds.
     #[serde(with = "seconds")]
     pub(crate) length: Duration,
-    /// For how many seconds the lease is certain, counted from when the line was written. It may have waited since.
+    /// For how many seconds the lease is certain, counted from when the line was written. It may
+    /// have waited since.
     #[serde(with = "seconds")]
     pub(crate) good_for: Duration,
     /// The same as a moment on the clocks of the host.
@@ -56,7 +58,8 @@ pub(crate) struct Held {
 }
 
 impl Held {
-    /// The variable in which a command of `lease hold` finds the lease length. It has no `GOSSIP_` prefix, which would make it a setting.
+    /// The variable in which a command of `lease hold` finds the lease length. It has no `GOSSIP_`
+    /// prefix, which would make it a setting.
     pub(crate) const LENGTH_VARIABLE: &str = "GOSSIPD_LEASE_LENGTH";
 }
 

@@ -31,11 +31,13 @@ pub(crate) struct Own {
     pub(crate) standing: QuorumStatus,
     /// Whether a majority of the voters is in touch, so that leases can be granted here.
     pub(crate) quorum: bool,
-    /// For how many seconds the member stays in quorum if it hears no voter any more. Null if it is not.
+    /// For how many seconds the member stays in quorum if it hears no voter any more. Null if it is
+    /// not.
     pub(crate) quorum_left: Option<f64>,
     /// The newest view stored here.
     pub(crate) epoch: Option<Epoch>,
     pub(crate) storage: Storage,
-    /// How many seconds this host's wall clock is ahead of the cluster's time, at least and at most. Null if that is not known.
+    /// How many seconds this host's wall clock is ahead of the cluster's time, at least and at
+    /// most. Null if that is not known.
     pub(crate) clock_ahead: Option<[f64; 2]>,
 }

@@ -27,7 +27,10 @@ impl From<&gossip::pool::Peer> for Peer {
             addr: peer.addr(),
             zone: metadata.zone().map(str::to_owned),
             weight: metadata.weight(),
-            metadata: metadata.iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
+            metadata: metadata
+                .iter()
+                .map(|(key, value)| (key.to_owned(), value.to_owned()))
+                .collect(),
         }
     }
 }
@@ -40,7 +43,8 @@ pub(crate) struct Peers {
     pub(crate) rank: Option<usize>,
 }
 
-/// Who holds a lease, according to the agent's newest view. For routing: it is no permission to act.
+/// Who holds a lease, according to the agent's newest view. For routing: it is no permission to
+/// act.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LeaseHolder {
     pub(crate) lease: LeaseName,

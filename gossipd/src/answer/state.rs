@@ -53,8 +53,10 @@ pub(crate) struct Entry {
 
 impl Entry {
     pub(crate) fn new(key: &str, value: &[u8]) -> Self {
-        let value = str::from_utf8(value)
-            .map_or_else(|_| Value::Base64(Base64::encode_string(value)), |text| Value::Text(text.into()));
+        let value = str::from_utf8(value).map_or_else(
+            |_| Value::Base64(Base64::encode_string(value)),
+            |text| Value::Text(text.into()),
+        );
         Self { key: key.to_owned(), value }
     }
 }

@@ -18,7 +18,8 @@ pub(crate) struct Store {
     /// How long ago a request last succeeded.
     pub(crate) last_success: Option<f64>,
     pub(crate) voter: bool,
-    /// How long this voter can still renew leases without the store. Null if it is no voter, or has no limit.
+    /// How long this voter can still renew leases without the store. Null if it is no voter, or has
+    /// no limit.
     pub(crate) vouches_for: Option<f64>,
     pub(crate) takeover: Option<Takeover>,
     /// Whether the record names voters, and this member hears no majority of them.
@@ -86,7 +87,8 @@ impl Takeover {
             Some(remaining) => {
                 format!("a member takes over in {remaining:.0} s, and all leases end before that")
             }
-            None => "once you know that the old voters have ended, run `gossipd store take-over`".to_owned(),
+            None => "once you know that the old voters have ended, run `gossipd store take-over`"
+                .to_owned(),
         };
         format!("{} {cause}: {outlook}", self.by)
     }

@@ -11,32 +11,39 @@ use super::StoreOptions;
 use super::value::{addr, pair};
 use crate::failure::Failure;
 
-/// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options override variables
+/// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options override
+/// variables
 #[derive(Debug, clap::Args)]
 pub(crate) struct Run {
     #[command(flatten)]
     pub(crate) node: NodeOptions,
     #[command(flatten)]
     store: StoreOptions,
-    /// Address for HTTP: on loopback the page, all that can be read, and metrics; elsewhere only health and metrics [default: none]
+    /// Address for HTTP: on loopback the page, all that can be read, and metrics; elsewhere only
+    /// health and metrics [default: none]
     #[arg(long, value_name = "IP:PORT", value_parser = addr)]
     pub(crate) http: Option<SocketAddr>,
-    /// Metadata of this member that all others can read, for example role=db. Later changes are kept in --data
+    /// Metadata of this member that all others can read, for example role=db. Later changes are
+    /// kept in --data
     #[arg(long, value_name = "KEY=VALUE,...", value_delimiter = ',', value_parser = pair)]
     meta: Vec<(String, String)>,
-    /// Failure domain of this member, such as an availability zone or a rack. See `gossipd place --across-zones`
+    /// Failure domain of this member, such as an availability zone or a rack. See
+    /// `gossipd place --across-zones`
     #[arg(long)]
     zone: Option<String>,
-    /// Machine that this member runs on. Voters that are chosen automatically are spread over zones and hosts
+    /// Machine that this member runs on. Voters that are chosen automatically are spread over zones
+    /// and hosts
     #[arg(long)]
     host: Option<String>,
-    /// This member's share of the keys that `gossipd place` assigns, relative to other members. With 0 it gets none
+    /// This member's share of the keys that `gossipd place` assigns, relative to other members.
+    /// With 0 it gets none
     #[arg(long, default_value_t = 1)]
     weight: u32,
     /// Take no work until `gossipd set-ready true`
     #[arg(long)]
     not_ready: bool,
-    /// What to log on standard error: a level (error, warn, info, debug) or a filter such as warn,gossipd=info
+    /// What to log on standard error: a level (error, warn, info, debug) or a filter such as
+    /// warn,gossipd=info
     #[arg(long, value_name = "FILTER", default_value = "warn,gossipd=info")]
     pub(crate) log: String,
 }
@@ -46,7 +53,9 @@ impl Run {
     pub(crate) fn config(&self) -> Result<Config, Failure> {
         // The parser cannot check this: it counts a variable that is "false" as given.
         if self.node.fast && self.node.economy {
-            return Err(Failure::Arguments("--fast and --economy are both set: choose one profile".into()));
+            return Err(Failure::Arguments(
+                "--fast and --economy are both set: choose one profile".into(),
+            ));
         }
         self.node.config().map_err(|error| Failure::Arguments(error.to_string()))
     }
@@ -55,8 +64,14 @@ impl Run {
     pub(crate) fn metadata(&self) -> Result<Metadata, Failure> {
         let weight = self.weight.to_string();
         let reserved = [
-            self.zone.as_deref().filter(|zone| !zone.is_empty()).map(|zone| ("--zone", Metadata::ZONE, zone)),
-            self.host.as_deref().filter(|host| !host.is_empty()).map(|host| ("--host", Metadata::HOST, host)),
+            self.zone
+                .as_deref()
+                .filter(|zone| !zone.is_empty())
+                .map(|zone| ("--zone", Metadata::ZONE, zone)),
+            self.host
+                .as_deref()
+                .filter(|host| !host.is_empty())
+                .map(|host| ("--host", Metadata::HOST, host)),
             (self.weight != 1).then_some(("--weight", Metadata::WEIGHT, &*weight)),
             self.not_ready.then_some(("--not-ready", Metadata::READY, "false")),
         ];
@@ -70,8 +85,8 @@ impl Run {
         Ok(metadata)
     }
 
-    /// Whether the agent needs an exit file beside its socket. With a store it has no data directory for one, and the next agent
-    /// would have to wait a grace period for its vote.
+    /// Whether the agent needs an exit file beside its socket. With a store it has no data
+    /// directory for one, and the next agent would have to wait a grace period for its vote.
     pub(crate) fn needs_exit_dir(&self) -> bool {
         self.store.is_given() && env::var_os(DIR_VARIABLE).is_none_or(|dir| dir.is_empty())
     }

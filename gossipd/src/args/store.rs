@@ -10,12 +10,13 @@ use crate::failure::Failure;
 
 /// The lease whose holder `kubectl get lease` shows.
 const SHOWN_LEASE: &str = "leader";
-const FORMS: &str = "write kubernetes, kubernetes:[NAMESPACE/]LEASE or etcd://HOST:PORT[,HOST:PORT...]/KEY";
+const FORMS: &str =
+    "write kubernetes, kubernetes:[NAMESPACE/]LEASE or etcd://HOST:PORT[,HOST:PORT...]/KEY";
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct StoreOptions {
-    /// Decide verdicts and leases in a store, without seeds, voters or --data: kubernetes (for the Lease gossip-CLUSTER),
-    /// kubernetes:[NAMESPACE/]LEASE, or etcd://HOST:PORT[,HOST:PORT...]/KEY
+    /// Decide verdicts and leases in a store, without seeds, voters or --data: kubernetes (for the
+    /// Lease gossip-CLUSTER), kubernetes:[NAMESPACE/]LEASE, or etcd://HOST:PORT[,HOST:PORT...]/KEY
     #[arg(long)]
     store: Option<String>,
     /// File with the certificate authorities of etcd. It turns TLS on
@@ -54,7 +55,8 @@ impl StoreOptions {
         self.store.is_some()
     }
 
-    /// Checks the options and reads the files that they name. It does not connect. `None` without `--store`.
+    /// Checks the options and reads the files that they name. It does not connect. `None` without
+    /// `--store`.
     pub(crate) fn open(&self, cluster: Option<&str>) -> Result<Option<AnyStore>, Failure> {
         let store = match self.location(cluster)? {
             None => return Ok(None),
@@ -74,12 +76,23 @@ impl StoreOptions {
             None => None,
             Some(Err("kubernetes")) => match cluster {
                 Some(cluster) => Some(Location::Kubernetes { lease: format!("gossip-{cluster}") }),
-                None => return refuse("--store kubernetes needs --cluster, after which the Lease is named"),
+                None => {
+                    return refuse(
+                        "--store kubernetes needs --cluster, after which the Lease is named",
+                    );
+                }
             },
-            Some(Ok(("kubernetes", lease))) => Some(Location::Kubernetes { lease: lease.to_owned() }),
-            Some(Ok(("etcd", rest))) => match rest.strip_prefix("//").and_then(|rest| rest.split_once('/')) {
+            Some(Ok(("kubernetes", lease))) => {
+                Some(Location::Kubernetes { lease: lease.to_owned() })
+            }
+            Some(Ok(("etcd", rest))) => match rest
+                .strip_prefix("//")
+                .and_then(|rest| rest.split_once('/'))
+            {
                 Some((endpoints, _)) if endpoints.contains('@') => {
-                    return refuse("--store has a user in it: use --etcd-user and --etcd-password-file");
+                    return refuse(
+                        "--store has a user in it: use --etcd-user and --etcd-password-file",
+                    );
                 }
                 Some((endpoints, key)) => Some(Location::Etcd { endpoints, key }),
                 None => return refuse(&format!("--store lacks etcd's endpoints or key: {FORMS}")),
@@ -89,7 +102,8 @@ impl StoreOptions {
         let is_etcd = matches!(location, Some(Location::Etcd { .. }));
         if !is_etcd && (self.etcd_ca.is_some() || self.etcd_user.is_some()) {
             return refuse(
-                "the options that begin with --etcd need --store etcd://...: add that, or remove them",
+                "the options that begin with --etcd need --store etcd://...: add that, or remove \
+                 them",
             );
         }
         Ok(location)

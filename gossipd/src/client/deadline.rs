@@ -6,8 +6,8 @@ use tokio::time::{Instant, sleep, timeout};
 
 use crate::failure::Failure;
 
-/// How long after the deadline a request that is under way may still be answered. It lets a limit of zero ask once, and lets the
-/// agent say why the time ran out.
+/// How long after the deadline a request that is under way may still be answered. It lets a limit
+/// of zero ask once, and lets the agent say why the time ran out.
 const GRACE: Duration = Duration::from_secs(1);
 /// The time between two attempts to reach an agent.
 const RETRY_INTERVAL: Duration = Duration::from_millis(100);
@@ -36,7 +36,8 @@ impl Deadline {
         self.left().map_or(duration, |left| left.min(duration))
     }
 
-    /// Runs `work` until the deadline and its [`GRACE`] have passed. `None` if it has not finished by then.
+    /// Runs `work` until the deadline and its [`GRACE`] have passed. `None` if it has not finished
+    /// by then.
     pub(crate) async fn run<T>(self, work: impl Future<Output = T>) -> Option<T> {
         let end = self.0.and_then(|at| at.checked_add(GRACE));
         let left = end.map_or(Duration::MAX, |end| end.saturating_duration_since(Instant::now()));
@@ -52,8 +53,9 @@ impl Deadline {
         true
     }
 
-    /// Repeats `attempt` until the deadline for as long as it fails [temporarily](Failure::is_temporary), and returns its last
-    /// result. Without a limit there is one attempt: a wrong `--socket` must not make a command wait for ever.
+    /// Repeats `attempt` until the deadline for as long as it fails
+    /// [temporarily](Failure::is_temporary), and returns its last result. Without a limit there is
+    /// one attempt: a wrong `--socket` must not make a command wait for ever.
     pub(crate) async fn retry<T>(
         self,
         mut attempt: impl AsyncFnMut() -> Result<T, Failure>,

@@ -1,6 +1,8 @@
-//! The file in which an agent leaves its leases for the next one: the path of the socket with `.handover` appended.
+//! The file in which an agent leaves its leases for the next one: the path of the socket with
+//! `.handover` appended.
 //!
-//! Only the agent that listens on the socket touches the file, and it deletes the file before it uses it. So no handover is used twice.
+//! Only the agent that listens on the socket touches the file, and it deletes the file before it
+//! uses it. So no handover is used twice.
 
 use std::fs::{self, OpenOptions};
 use std::io::{self, ErrorKind, Read as _, Write as _};
@@ -60,7 +62,8 @@ pub(crate) fn take(path: &Path) -> io::Result<Option<(Handover, Vec<Holder>)>> {
     {
         return Err(io::Error::other("it is not private to the agent's user"));
     }
-    let Contents { node, holders } = serde_json::from_reader(io::BufReader::new(file.take(LEN_MAX)))?;
+    let Contents { node, holders } =
+        serde_json::from_reader(io::BufReader::new(file.take(LEN_MAX)))?;
     let node = Base64::decode_vec(&node).map_err(|error| io::Error::other(error.to_string()))?;
     Ok(Some((Handover::from_bytes(&node).map_err(io::Error::other)?, holders)))
 }

@@ -1,8 +1,9 @@
 //! One client that holds a lease.
 //!
-//! It holds the lease for as long as its connection is open. If that just ends, the client may go on working for as long as it was
-//! promised, so the agent keeps the lease that long, and the client may resume it on another connection. The agent releases the lease at
-//! once only if the client says that it has finished, or if the cgroup that the client has named is empty.
+//! It holds the lease for as long as its connection is open. If that just ends, the client may go
+//! on working for as long as it was promised, so the agent keeps the lease that long, and the
+//! client may resume it on another connection. The agent releases the lease at once only if the
+//! client says that it has finished, or if the cgroup that the client has named is empty.
 
 use std::collections::BTreeMap;
 use std::future::pending;
@@ -19,7 +20,8 @@ use crate::cgroup::Cgroup;
 use crate::clock::Moment;
 use crate::stream::Out;
 
-/// The least time that the agent keeps a lease whose holder has disconnected: what it started may die a little later.
+/// The least time that the agent keeps a lease whose holder has disconnected: what it started may
+/// die a little later.
 const KEEP_MIN: Duration = Duration::from_secs(2);
 
 /// Whether the agent is handing its leases over.
@@ -67,7 +69,8 @@ enum Stage {
 }
 
 impl ClientLease {
-    /// Returns the client's lease, and the task that serves it until the lease is released, lost or handed over.
+    /// Returns the client's lease, and the task that serves it until the lease is released, lost or
+    /// handed over.
     pub(super) fn new(
         node: Node,
         lease: gossip::lease::Lease,
@@ -131,7 +134,8 @@ impl ClientLease {
         _ = self.resumed.send(stream).await;
     }
 
-    /// For how long the client can rely on the lease from now on, and until when. `None` if it cannot.
+    /// For how long the client can rely on the lease from now on, and until when. `None` if it
+    /// cannot.
     pub(crate) fn promise(&self) -> Option<(Duration, Moment)> {
         let now = Moment::now();
         let expiry = self.expiry(now).filter(|_| *self.stage.borrow() < Stage::Finished)?;
@@ -141,7 +145,8 @@ impl ClientLease {
         (!good_for.is_zero()).then(|| (good_for, now.plus(good_for)))
     }
 
-    /// Until when the client may still work, once its lease is over. That is in the past if it has finished.
+    /// Until when the client may still work, once its lease is over. That is in the past if it has
+    /// finished.
     pub(super) fn works_until(&self) -> Moment {
         if *self.stage.borrow() == Stage::Finished { Moment::default() } else { *self.promised() }
     }
@@ -174,7 +179,13 @@ impl ClientLease {
         _ = self.stage.subscribe().wait_for(|now| *now >= stage).await;
     }
 
-    fn line(&self, state: HeldState, length: Duration, good_for: Duration, until: Moment) -> Vec<u8> {
+    fn line(
+        &self,
+        state: HeldState,
+        length: Duration,
+        good_for: Duration,
+        until: Moment,
+    ) -> Vec<u8> {
         let (lease, token, genesis) =
             (self.name().clone(), self.token(), self.lease.cluster_id().to_string());
         let held = Held { state, lease, token, genesis, length, good_for, until };
@@ -228,10 +239,12 @@ impl ClientLease {
                 }
             }
         };
-        let last = match phase.wait_for(|phase| !matches!(phase, Phase::HandingOver)).await.as_deref() {
-            Ok(Phase::HandedOver(renewals)) => renewals.get(self.name()).cloned(),
-            _ => is_lost.then(|| self.line(HeldState::Lost, length, Duration::ZERO, Moment::now())),
-        };
+        let last =
+            match phase.wait_for(|phase| !matches!(phase, Phase::HandingOver)).await.as_deref() {
+                Ok(Phase::HandedOver(renewals)) => renewals.get(self.name()).cloned(),
+                _ => is_lost
+                    .then(|| self.line(HeldState::Lost, length, Duration::ZERO, Moment::now())),
+            };
         if let Some((stream, last)) = stream.as_ref().zip(last) {
             stream.out.send(last).await;
         }
@@ -239,8 +252,8 @@ impl ClientLease {
         _ = node.release(self.name().as_str()).await;
     }
 
-    /// Sends the expiry: at first, when the lease is recalled, and to a client that reads renewals at least four times per lease length.
-    /// Returns when the connection or the lease has ended.
+    /// Sends the expiry: at first, when the lease is recalled, and to a client that reads renewals
+    /// at least four times per lease length. Returns when the connection or the lease has ended.
     async fn renew(&self, node: &Node, stream: &Stream, length: &mut Duration) {
         let mut stage = self.stage.subscribe();
         loop {
@@ -248,11 +261,14 @@ impl ClientLease {
                 *length = view.vouch_for.get();
             }
             stage.mark_unchanged();
-            let Some(((good_for, _), renewal)) = self.promise().zip(self.renewal(*length)) else { return };
+            let Some(((good_for, _), renewal)) = self.promise().zip(self.renewal(*length)) else {
+                return;
+            };
             if !stream.out.send(renewal).await {
                 return;
             }
-            // When little time is left, as after a handover, the client needs new vouchers as soon as they arrive.
+            // When little time is left, as after a handover, the client needs new vouchers as soon
+            // as they arrive.
             let interval = if good_for < *length * 2 / 3 { *length / 32 } else { *length / 4 };
             tokio::select! {
                 () = sleep(interval), if stream.renewals => {}

@@ -1,4 +1,5 @@
-//! `gossipd notify-exit` and `gossipd wrap`: reporting that the process of a node has ended. Neither needs an agent.
+//! `gossipd notify-exit` and `gossipd wrap`: reporting that the process of a node has ended.
+//! Neither needs an agent.
 
 #[cfg(target_os = "linux")]
 mod child;
@@ -30,7 +31,8 @@ pub(crate) struct Wrap {
 }
 
 impl NotifyExit {
-    /// Status 1 if there is no exit file, or any that is no proof. A node that has left or handed over is no failure.
+    /// Status 1 if there is no exit file, or any that is no proof. A node that has left or handed
+    /// over is no failure.
     pub(crate) fn run(&self, shell: &Shell) -> Result<ExitCode, Failure> {
         let mut status = ExitCode::SUCCESS;
         for (file, outcome) in notify_all(&self.dir)? {
@@ -39,9 +41,8 @@ impl NotifyExit {
                 status = ExitCode::FAILURE;
             }
             print::line(match shell.json {
-                true => {
-                    json!({ "file": file.to_string_lossy(), "outcome": word, "message": text }).to_string()
-                }
+                true => json!({ "file": file.to_string_lossy(), "outcome": word, "message": text })
+                    .to_string(),
                 false => print::plain(&format!("{}: {text}", file.display())).to_string(),
             })?;
         }
@@ -73,7 +74,8 @@ impl Wrap {
             Err(failure) => failure.tell(),
             Ok(outcomes) => {
                 let failed = outcomes.iter().filter(|(_, outcome)| outcome.is_err());
-                failed.for_each(|(_, outcome)| Failure::Failed(describe(outcome.as_ref()).1).tell());
+                failed
+                    .for_each(|(_, outcome)| Failure::Failed(describe(outcome.as_ref()).1).tell());
             }
         }
         Ok(status.into())
@@ -87,15 +89,18 @@ impl Wrap {
 }
 
 fn require_linux() -> Result<(), Failure> {
-    let needed = || Failure::Failed("exit notices need Linux: run the program without them".to_owned());
+    let needed =
+        || Failure::Failed("exit notices need Linux: run the program without them".to_owned());
     cfg!(target_os = "linux").then_some(()).ok_or_else(needed)
 }
 
 fn private_dir() -> Result<PathBuf, Failure> {
     use std::os::unix::fs::DirBuilderExt as _;
-    let random = getrandom::u64().map_err(|error| Failure::Failed(format!("no random number: {error}")))?;
+    let random =
+        getrandom::u64().map_err(|error| Failure::Failed(format!("no random number: {error}")))?;
     let dir = env::temp_dir().join(format!("gossipd-wrap-{random:016x}"));
-    let doing = format!("cannot create {}: name another directory in {DIR_VARIABLE}", dir.display());
+    let doing =
+        format!("cannot create {}: name another directory in {DIR_VARIABLE}", dir.display());
     fs::DirBuilder::new().mode(0o700).create(&dir).map_err(Failure::system(doing))?;
     Ok(dir)
 }
@@ -107,8 +112,8 @@ fn notify_all(dir: &Path) -> Result<Vec<Notified>, Failure> {
     let files = exit::files(dir).map_err(Failure::system("no exit notice was sent"))?;
     if files.is_empty() {
         return Err(Failure::Failed(format!(
-            "no exit notice was sent, because no node has left an exit file in {}: it needs gossip 0.3 or later, {DIR_VARIABLE} in \
-             its environment, and permission to write there",
+            "no exit notice was sent, because no node has left an exit file in {}: it needs \
+             gossip 0.3 or later, {DIR_VARIABLE} in its environment, and permission to write there",
             dir.display()
         )));
     }
@@ -127,17 +132,20 @@ fn describe(outcome: Result<&Outcome, &exit::NotifyError>) -> (&'static str, Str
             (
                 word,
                 format!(
-                    "told {recipients} nodes that {name} (incarnation {incarnation}) has ended: {leases}"
+                    "told {recipients} nodes that {name} (incarnation {incarnation}) has ended: \
+                     {leases}"
                 ),
             )
         }
         Ok(Outcome::Running) => ("running", "the process still runs".to_owned()),
-        Ok(Outcome::NoCrash) => {
-            ("no_crash", "the node has left or handed over, so there is nothing to report".to_owned())
-        }
-        Ok(_) => {
-            ("elsewhere", "this is a copy, or is from another host or boot, so it proves nothing".to_owned())
-        }
+        Ok(Outcome::NoCrash) => (
+            "no_crash",
+            "the node has left or handed over, so there is nothing to report".to_owned(),
+        ),
+        Ok(_) => (
+            "elsewhere",
+            "this is a copy, or is from another host or boot, so it proves nothing".to_owned(),
+        ),
         Err(error) => ("error", format!("{error:?}")),
     }
 }

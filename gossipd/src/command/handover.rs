@@ -14,8 +14,9 @@ const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Asks the agent to hand over, and waits until the next one can be started.
 pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
-    let uptime =
-        async || Ok::<_, Failure>(shell.agent().await?.get("/v1/self").await?.parse::<Own>()?.uptime);
+    let uptime = async || {
+        Ok::<_, Failure>(shell.agent().await?.get("/v1/self").await?.parse::<Own>()?.uptime)
+    };
     let before = uptime().await?;
     let answer = shell.agent().await?.call(Method::POST, "/v1/handover", None::<&()>).await?;
     loop {
@@ -24,7 +25,9 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
             // A supervisor has started the next agent already.
             Ok(uptime) if uptime < before => break,
             Err(Failure::Refused(problem)) if problem.error == "starting" => break,
-            Ok(_) | Err(Failure::Refused(_) | Failure::Disconnected { .. }) => sleep(POLL_INTERVAL).await,
+            Ok(_) | Err(Failure::Refused(_) | Failure::Disconnected { .. }) => {
+                sleep(POLL_INTERVAL).await;
+            }
             Err(failure) => return Err(failure),
         }
     }

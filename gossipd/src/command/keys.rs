@@ -39,7 +39,8 @@ impl Keys {
                 if !unheard.is_empty() {
                     table.row(["unknown".to_owned(), names(&unheard)]);
                 }
-                problem.map_or(table.to_string(), |problem| format!("{table}\n\n{}", plain(&problem)))
+                problem
+                    .map_or(table.to_string(), |problem| format!("{table}\n\n{}", plain(&problem)))
             }
             _ => "the agent's answer is of another release".to_owned(),
         })

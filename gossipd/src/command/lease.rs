@@ -25,16 +25,18 @@ pub(crate) enum Lease {
     Hold(Hold),
     /// List the leases, and who holds them
     List,
-    /// Ask, at the moment of use, whether this host holds a lease: status 0 if it does, 1 if not, 69 if the agent cannot be asked
+    /// Ask, at the moment of use, whether this host holds a lease: status 0 if it does, 1 if not,
+    /// 69 if the agent cannot be asked
     ///
-    /// In a command that runs under the lease, only its own grant counts, and not that of a later command. There it also waits for
-    /// an agent that is being restarted.
+    /// In a command that runs under the lease, only its own grant counts, and not that of a later
+    /// command. There it also waits for an agent that is being restarted.
     Check {
         /// Name of the lease
         #[arg(value_parser = lease)]
         name: LeaseName,
     },
-    /// Release a lease that is held on this host. Its command gets SIGTERM, and the lease is free once it has ended
+    /// Release a lease that is held on this host. Its command gets SIGTERM, and the lease is free
+    /// once it has ended
     Release {
         /// Name of the lease
         #[arg(value_parser = lease)]
@@ -47,30 +49,36 @@ pub(crate) enum Lease {
     Length(length::Length),
 }
 
-/// The command and all that it starts are dead before the lease can be granted to another holder: if the voters can no longer be
-/// reached, they get SIGTERM, and before the lease ends SIGKILL. What the command leaves behind when it ends is ended too.
+/// The command and all that it starts are dead before the lease can be granted to another holder:
+/// if the voters can no longer be reached, they get SIGTERM, and before the lease ends SIGKILL.
+/// What the command leaves behind when it ends is ended too.
 ///
-/// GOSSIP_TOKEN and GOSSIP_GENESIS have to reach whatever the lease protects, with every read and write, and be checked there. Only that
-/// protects if the whole host sleeps or stands still, or if a process hangs in the kernel.
+/// GOSSIP_TOKEN and GOSSIP_GENESIS have to reach whatever the lease protects, with every read and
+/// write, and be checked there. Only that protects if the whole host sleeps or stands still, or if
+/// a process hangs in the kernel.
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "Exit status: that of the command, or 128 and the signal that ended it; 124 if it was ended because the lease was \
-                        lost or wanted back; 126 or 127 if it cannot be started; 69 the agent could not be asked, 75 out of time."
-)]
+#[command(after_help = "Exit status: that of the command, or 128 and the signal that ended it; \
+                        124 if it was ended because the lease was lost or wanted back; 126 or \
+                        127 if it cannot be started; 69 the agent could not be asked, 75 out of \
+                        time.")]
 pub(crate) struct Hold {
     /// Name of the lease
     #[arg(value_parser = lease)]
     name: LeaseName,
-    /// How long to wait for the agent, the voters and other holders. With 0, only a free lease is taken [default: as long as it takes]
+    /// How long to wait for the agent, the voters and other holders. With 0, only a free lease is
+    /// taken [default: as long as it takes]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     wait: Option<Duration>,
-    /// How long the command has between SIGTERM and SIGKILL, at most a third of a lease [default: a fifth of a lease]
+    /// How long the command has between SIGTERM and SIGKILL, at most a third of a lease [default: a
+    /// fifth of a lease]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     grace: Option<Duration>,
-    /// If the command was ended because the lease was lost or wanted back, wait for the lease and run it again instead of exiting
+    /// If the command was ended because the lease was lost or wanted back, wait for the lease and
+    /// run it again instead of exiting
     #[arg(long)]
     again: bool,
-    /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and GOSSIP_SOCKET
+    /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and
+    /// GOSSIP_SOCKET
     #[arg(last = true, required = true, value_name = "COMMAND")]
     command: Vec<OsString>,
 }
@@ -98,8 +106,9 @@ impl Lease {
             #[cfg(not(target_os = "linux"))]
             Self::Hold(Hold { name, .. }) => {
                 return Err(Failure::Failed(format!(
-                    "`lease hold` needs Linux, whose kernel lets it find and end all processes of a command in time: hold the lease in \
-                     your program, with POST /v1/leases/{name}"
+                    "`lease hold` needs Linux, whose kernel lets it find and end all processes of \
+                     a command in time: hold the lease in your program, with POST \
+                     /v1/leases/{name}"
                 )));
             }
             Self::List => {
@@ -128,19 +137,22 @@ async fn check(shell: &Shell, name: &LeaseName) -> Result<ExitCode, Failure> {
     let variable = |name| env::var(name).ok().filter(|_| own);
     let token = variable("GOSSIP_TOKEN");
     // If the agent is not back within a lease length, the guard has ended the command.
-    let deadline = Deadline::after(variable(Held::LENGTH_VARIABLE).and_then(|length| duration(&length).ok()));
+    let deadline =
+        Deadline::after(variable(Held::LENGTH_VARIABLE).and_then(|length| duration(&length).ok()));
     let ask = async || Ok((Moment::now(), shell.agent().await?.get("/v1/leases").await?));
     let (asked, answer) = deadline.retry(ask).await?;
     let lease = answer.parse::<Leases>()?.leases.into_iter().find(|lease| lease.lease == *name);
     let held = |lease: &answer::Lease| {
-        let good_for = Duration::try_from_secs_f64(lease.good_for.unwrap_or_default()).unwrap_or_default();
+        let good_for =
+            Duration::try_from_secs_f64(lease.good_for.unwrap_or_default()).unwrap_or_default();
         let until = asked.plus(good_for);
         token.is_none_or(|token| token == lease.token.to_string())
             && !until.until_first(Moment::now()).is_zero()
     };
     let is_held = lease.as_ref().is_some_and(held);
     if shell.json {
-        let json = serde_json::to_vec(&lease).map_err(Failure::system("the answer cannot be written"))?;
+        let json =
+            serde_json::to_vec(&lease).map_err(Failure::system("the answer cannot be written"))?;
         crate::print::line(json)?;
     }
     Ok(if is_held { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -151,7 +163,8 @@ async fn release(shell: &Shell, name: &LeaseName, wait: Option<Duration>) -> Res
     // Only this is repeated: a second release could recall the next holder.
     length::ask_leases(shell, deadline).await?;
     let mut agent = shell.agent().await?.until(deadline);
-    let wait = deadline.left().map(|wait| format!("?wait={}ms", wait.as_millis())).unwrap_or_default();
+    let wait =
+        deadline.left().map(|wait| format!("?wait={}ms", wait.as_millis())).unwrap_or_default();
     let path = format!("/v1/leases/{}{wait}", in_path(name.as_str()));
     let answer = agent.call(Method::DELETE, &path, None::<&()>).await?;
     let Released { released } = answer.parse()?;

@@ -1,4 +1,5 @@
-//! Commands that change the agent's own member: `meta`, `set-ready`, `drain`, `pause`, `resume`, `leave`.
+//! Commands that change the agent's own member: `meta`, `set-ready`, `drain`, `pause`, `resume`,
+//! `leave`.
 
 use std::time::Duration;
 

@@ -28,7 +28,10 @@ struct Filter {
 
 impl Filter {
     fn query(&self) -> String {
-        let meta = self.meta.iter().map(|(key, value)| format!("&meta.{}={}", in_path(key), in_path(value)));
+        let meta = self
+            .meta
+            .iter()
+            .map(|(key, value)| format!("&meta.{}={}", in_path(key), in_path(value)));
         let zone = self.zone.iter().map(|zone| format!("&zone={}", in_path(zone)));
         format!("include-unready={}{}", self.include_unready, meta.chain(zone).collect::<String>())
     }
@@ -107,8 +110,9 @@ pub(crate) struct Holder {
 impl Holder {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let path = format!("/v1/holders/{}?watch={}", in_path(self.name.as_str()), self.watch);
-        let name =
-            |lease: LeaseHolder| lease.holder.map(|holder| plain(holder.node.as_str())).unwrap_or_default();
+        let name = |lease: LeaseHolder| {
+            lease.holder.map(|holder| plain(holder.node.as_str())).unwrap_or_default()
+        };
         if self.watch {
             return follow(shell, &path, name).await;
         }
@@ -130,7 +134,8 @@ async fn follow<T: DeserializeOwned>(
     let mut lines = shell.agent().await?.lines(path, "application/x-ndjson").await?;
     let mut last = None;
     while let Some(line) = lines.next().await? {
-        let text = if shell.json { line } else { as_text(Answer(line.into()).parse()?).into_bytes() };
+        let text =
+            if shell.json { line } else { as_text(Answer(line.into()).parse()?).into_bytes() };
         // A change may concern only what the text leaves out.
         if last.as_ref() != Some(&text) {
             print::line(last.insert(text))?;

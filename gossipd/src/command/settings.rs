@@ -7,7 +7,8 @@ use crate::failure::Failure;
 use crate::print::Table;
 use crate::settings::{self, Settings};
 
-/// Takes the options and variables of `run`. If there are none, this shows what the running agent was started with
+/// Takes the options and variables of `run`. If there are none, this shows what the running agent
+/// was started with
 #[derive(Debug, clap::Args)]
 pub(crate) struct Of {
     #[command(flatten)]

@@ -40,7 +40,8 @@ pub(crate) enum StateCommand {
         #[arg(long, value_name = "DURATION", value_parser = duration)]
         ttl: Option<Duration>,
     },
-    /// Print a member's value, byte for byte unless the output is a terminal. Status 1 if there is no such key
+    /// Print a member's value, byte for byte unless the output is a terminal. Status 1 if there is
+    /// no such key
     Get {
         /// Name of the member
         node: NodeId,
@@ -72,8 +73,8 @@ impl StateCommand {
     pub(crate) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         match self {
             Self::Set { key, value, file, ttl } => {
-                let value =
-                    file.map_or_else(|| Ok(value.unwrap_or_default().into_vec()), |file| read(&file))?;
+                let value = file
+                    .map_or_else(|| Ok(value.unwrap_or_default().into_vec()), |file| read(&file))?;
                 let ttl = ttl.map(|ttl| format!("?ttl={}us", ttl.as_micros())).unwrap_or_default();
                 shell.done(
                     &shell
@@ -93,8 +94,11 @@ impl StateCommand {
             }
             Self::List { node: Some(node), prefix } => {
                 let prefix = prefix.unwrap_or_default();
-                let path =
-                    format!("/v1/members/{}/state?prefix={}", in_path(node.as_str()), in_path(&prefix));
+                let path = format!(
+                    "/v1/members/{}/state?prefix={}",
+                    in_path(node.as_str()),
+                    in_path(&prefix)
+                );
                 shell.print(&shell.agent().await?.get(&path).await?, entries)
             }
             Self::Watch { prefix } => watch(shell, &prefix.unwrap_or_default()).await,
@@ -127,7 +131,9 @@ async fn get(shell: &Shell, node: &NodeId, key: &str) -> Result<(), Failure> {
     if shell.json {
         print::line(serde_json::to_string(&Entry::new(key, &value)).unwrap_or_default())
     } else if io::stdout().is_terminal() {
-        print::line(String::from_utf8_lossy(&value).lines().map(plain).collect::<Vec<_>>().join("\n"))
+        print::line(
+            String::from_utf8_lossy(&value).lines().map(plain).collect::<Vec<_>>().join("\n"),
+        )
     } else {
         print::bytes(&value)
     }
@@ -142,7 +148,9 @@ async fn watch(shell: &Shell, prefix: &str) -> Result<(), Failure> {
             continue;
         }
         let text = match Answer(line.into()).parse()? {
-            StateChange::Set { node, entry } => format!("{node} set {} = {}", entry.key, shown(&entry.value)),
+            StateChange::Set { node, entry } => {
+                format!("{node} set {} = {}", entry.key, shown(&entry.value))
+            }
             StateChange::Removed { node, key } => format!("{node} removed {key}"),
             StateChange::Status { node, status } => format!("{node} is {status}"),
             StateChange::Unknown => continue,
@@ -178,6 +186,8 @@ fn shown(value: &Value) -> String {
             Some((end, _)) => format!("{}… ({} bytes)", &text[..end], text.len()),
             None => text.clone(),
         },
-        Value::Base64(text) => format!("({} bytes, not text)", text.trim_end_matches('=').len() * 3 / 4),
+        Value::Base64(text) => {
+            format!("({} bytes, not text)", text.trim_end_matches('=').len() * 3 / 4)
+        }
     }
 }

@@ -18,9 +18,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Store {
-    /// Write the initial record unless there is a record, so that the first start need not wait for the grace period. It needs no agent
+    /// Write the initial record unless there is a record, so that the first start need not wait for
+    /// the grace period. It needs no agent
     ///
-    /// Run it once, and never at each start: after a deletion of the record, it lets a new member take over while old ones hold leases.
+    /// Run it once, and never at each start: after a deletion of the record, it lets a new member
+    /// take over while old ones hold leases.
     Init {
         /// Name of the cluster, for --store kubernetes
         #[arg(long)]
@@ -30,9 +32,11 @@ pub(crate) enum Store {
     },
     /// Make this member the only voter, after a majority of the voters was lost. All leases end
     ///
-    /// This waits for a lease length, because a command outlives its agent for that long, but not for the grace period.
+    /// This waits for a lease length, because a command outlives its agent for that long, but not
+    /// for the grace period.
     TakeOver {
-        /// Confirm that their processes have ended. If they are only cut off, a lease can get two holders
+        /// Confirm that their processes have ended. If they are only cut off, a lease can get two
+        /// holders
         #[arg(long, required = true)]
         voters_have_ended: bool,
     },
@@ -40,7 +44,9 @@ pub(crate) enum Store {
 
 pub(crate) async fn run(command: Option<Store>, shell: &Shell) -> Result<(), Failure> {
     match command {
-        None => shell.print(&shell.agent().await?.get("/v1/store").await?, |status| describe(&status)),
+        None => {
+            shell.print(&shell.agent().await?.get("/v1/store").await?, |status| describe(&status))
+        }
         Some(Store::Init { cluster, options }) => init(shell, &options, cluster.as_deref()).await,
         Some(Store::TakeOver { .. }) => take_over(shell).await,
     }
@@ -53,7 +59,9 @@ fn describe(status: &answer::Store) -> String {
         (None, None) => "none has ended yet".to_owned(),
     };
     let vote = match (status.voter, status.vouches_for) {
-        (true, Some(left)) => format!("yes, and can renew leases for {left:.0} s without the store"),
+        (true, Some(left)) => {
+            format!("yes, and can renew leases for {left:.0} s without the store")
+        }
         (true, None) => "yes".to_owned(),
         (false, _) => "no".to_owned(),
     };
@@ -63,9 +71,15 @@ fn describe(status: &answer::Store) -> String {
         ("last request", state),
         ("voter", vote),
         ("grace period", status.grace.map_or("never".to_owned(), |grace| format!("{grace} s"))),
-        ("takeover", status.takeover.as_ref().map_or("none pending".to_owned(), answer::Takeover::describe)),
+        (
+            "takeover",
+            status.takeover.as_ref().map_or("none pending".to_owned(), answer::Takeover::describe),
+        ),
         ("record", format!("{} bytes", status.record_bytes)),
-        ("requests", format!("{reads} reads, {writes} writes, {conflicts} conflicts, {errors} errors")),
+        (
+            "requests",
+            format!("{reads} reads, {writes} writes, {conflicts} conflicts, {errors} errors"),
+        ),
     ] {
         table.row([name, &value]);
     }
@@ -74,15 +88,17 @@ fn describe(status: &answer::Store) -> String {
 
 async fn init(shell: &Shell, options: &StoreOptions, cluster: Option<&str>) -> Result<(), Failure> {
     let store = options.open(cluster)?;
-    let mut store =
-        store.ok_or_else(|| Failure::Arguments("name the store with --store, as for `run`".to_owned()))?;
+    let mut store = store.ok_or_else(|| {
+        Failure::Arguments("name the store with --store, as for `run`".to_owned())
+    })?;
     let fail = || Failure::system("cannot write the initial record");
     // Reading first finds an endpoint that works, and a Lease that belongs to another program.
     let changed = store.read().await.map_err(fail())?.is_none()
         && store.swap(None, INITIAL_RECORD.as_bytes()).await.map_err(fail())?.is_some();
     if shell.json {
         return print::line(
-            serde_json::to_vec(&Changed { changed }).map_err(Failure::system("cannot write JSON"))?,
+            serde_json::to_vec(&Changed { changed })
+                .map_err(Failure::system("cannot write JSON"))?,
         );
     }
     print::line(if changed {
@@ -101,8 +117,10 @@ async fn take_over(shell: &Shell) -> Result<(), Failure> {
     loop {
         let now = status().await?;
         // The member may learn of a longer lease length from the store.
-        let remaining =
-            now.takeover.as_ref().and_then(|takeover| Duration::try_from_secs_f64(takeover.remaining?).ok());
+        let remaining = now
+            .takeover
+            .as_ref()
+            .and_then(|takeover| Duration::try_from_secs_f64(takeover.remaining?).ok());
         if let Some(remaining) = remaining.filter(|remaining| *remaining > longest_wait) {
             eprintln!(
                 "waiting {:.0} s, until the leases that the voters have renewed have expired",
@@ -114,8 +132,10 @@ async fn take_over(shell: &Shell) -> Result<(), Failure> {
             return shell.done(&answer);
         }
         if Instant::now() > deadline {
-            let cause =
-                now.error.as_deref().unwrap_or("the voters have changed meanwhile, see `gossipd voters`");
+            let cause = now
+                .error
+                .as_deref()
+                .unwrap_or("the voters have changed meanwhile, see `gossipd voters`");
             return Err(Failure::Failed(format!("this member has not taken over: {cause}")));
         }
         sleep(POLL_INTERVAL).await;

@@ -19,7 +19,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Voters {
-    /// The new voters: 1 to 9 members, each with --data. Without names, this shows the health of the voters
+    /// The new voters: 1 to 9 members, each with --data. Without names, this shows the health of
+    /// the voters
     #[arg(value_delimiter = ',', value_parser = part)]
     names: Vec<String>,
 }
@@ -35,7 +36,10 @@ impl Voters {
             Report::Votes { voters, message, .. } => {
                 let mut table = Table::new(&["voter", "is"]);
                 for voter in &voters {
-                    table.row([voter.node.to_string(), voter.condition.to_string().replace('_', " ")]);
+                    table.row([
+                        voter.node.to_string(),
+                        voter.condition.to_string().replace('_', " "),
+                    ]);
                 }
                 format!("{table}\n\n{}", plain(&message))
             }
@@ -46,19 +50,22 @@ impl Voters {
 
 /// Asks for other voters, and waits until they vote.
 async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
-    let before = shell.agent().await?.get("/v1/view").await?.parse::<gossip::report::View>()?.voters;
+    let before =
+        shell.agent().await?.get("/v1/view").await?.parse::<gossip::report::View>()?.voters;
     voters.sort_unstable();
     let same = before.iter().map(|name| name.as_str()).eq(voters.iter().map(String::as_str));
     let events = shell.agent().await?.outcomes().await?;
     let wanted = answer::Voters { voters: voters.clone() };
     shell.agent().await?.call(Method::PUT, "/v1/voters", Some(&wanted)).await?;
     eprintln!(
-        "waiting for a majority of the voters. The request stands for a minute, also if you end this command"
+        "waiting for a majority of the voters. The request stands for a minute, also if you end \
+         this command"
     );
     outcome(events, &voters, same).await
 }
 
-/// A reconfiguration resets the voters' health. Waits briefly for their heartbeats, so as not to report an outage.
+/// A reconfiguration resets the voters' health. Waits briefly for their heartbeats, so as not to
+/// report an outage.
 async fn wait_until_heard(shell: &Shell) -> Result<(), Failure> {
     for _ in 0..POLLS_MAX {
         match shell.agent().await?.get("/v1/votes").await?.parse()? {
@@ -73,15 +80,19 @@ async fn wait_until_heard(shell: &Shell) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Waits until a view names these voters. If they are the `same` as before, their new disks are to get the votes, and only a view after
-/// the change has begun says that.
+/// Waits until a view names these voters. If they are the `same` as before, their new disks are to
+/// get the votes, and only a view after the change has begun says that.
 async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(), Failure> {
     let mut began = !same;
     while let Some(event) = events.event().await? {
         match event.line.report {
             Report::View(view) => {
                 began |= view.next.is_some();
-                let vote = view.voters.iter().map(|name| name.as_str()).eq(voters.iter().map(String::as_str));
+                let vote = view
+                    .voters
+                    .iter()
+                    .map(|name| name.as_str())
+                    .eq(voters.iter().map(String::as_str));
                 if began && vote && view.next.is_none() {
                     return Ok(());
                 }
@@ -94,10 +105,12 @@ async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(),
             Report::RequestDenied { reason, .. } => {
                 let why = match reason {
                     DenialReason::Lapsed => {
-                        "some of them were not there for a minute: start them with --data, and ask again"
+                        "some of them were not there for a minute: start them with --data, and ask \
+                         again"
                     }
                     DenialReason::Overtaken => {
-                        "the voters have changed in another way since: ask again if you still want it"
+                        "the voters have changed in another way since: ask again if you still want \
+                         it"
                     }
                     _ => "the voters have denied it",
                 };
@@ -123,13 +136,21 @@ pub(crate) async fn level(raise: Option<Level>, shell: &Shell) -> Result<(), Fai
     }
     let answer = agent.get("/v1/level").await?;
     shell.print(&answer, |level: Report| match level {
-        Report::Level { level, next: None, .. } => format!("cluster version {level}, the highest of this release"),
+        Report::Level { level, next: None, .. } => {
+            format!("cluster version {level}, the highest of this release")
+        }
         Report::Level { level, next: Some(next), behind, .. } if behind.is_empty() => {
-            format!("cluster version {level}. It becomes {next} once all have run this release for long enough (--raise-after)")
+            format!(
+                "cluster version {level}. It becomes {next} once all have run this release for \
+                 long enough (--raise-after)"
+            )
         }
         Report::Level { level, next: Some(next), behind, .. } => {
             let behind: Vec<_> = behind.iter().map(|name| plain(name.as_str())).collect();
-            format!("cluster version {level}. Upgrade or start {}: they keep it from becoming {next}", behind.join(", "))
+            format!(
+                "cluster version {level}. Upgrade or start {}: they keep it from becoming {next}",
+                behind.join(", ")
+            )
         }
         _ => "the agent's answer is of another release".to_owned(),
     })

@@ -19,7 +19,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 pub(crate) struct Wait {
     #[command(subcommand)]
     until: Until,
-    /// How long to wait, for instance 30s. Then the exit status is 75. 0 checks once [default: as long as it takes]
+    /// How long to wait, for instance 30s. Then the exit status is 75. 0 checks once [default: as
+    /// long as it takes]
     #[arg(long, global = true, value_name = "DURATION", value_parser = duration)]
     timeout: Option<Duration>,
 }
@@ -45,7 +46,8 @@ impl Wait {
                 Ok(Some(answer)) => return shell.done(&answer),
                 Ok(None) => self.until.missing(),
                 Err(failure) if failure.is_temporary() => {
-                    if matches!(failure, Failure::NoAgent { .. }) && !std::mem::replace(&mut announced, true)
+                    if matches!(failure, Failure::NoAgent { .. })
+                        && !std::mem::replace(&mut announced, true)
                     {
                         eprintln!("waiting for an agent at {}", shell.socket.display());
                     }
@@ -67,16 +69,21 @@ impl Until {
     /// Why the condition does not hold.
     fn missing(&self) -> String {
         match self {
-            Self::Ready => "this member has not met the cluster yet: see `gossipd doctor`".to_owned(),
+            Self::Ready => {
+                "this member has not met the cluster yet: see `gossipd doctor`".to_owned()
+            }
             Self::Quorum => {
                 "there are no voters, or no majority is in reach: see `gossipd voters`".to_owned()
             }
-            Self::Member { name } => format!("{name} is no member that may be sent work: see `gossipd why`"),
+            Self::Member { name } => {
+                format!("{name} is no member that may be sent work: see `gossipd why`")
+            }
             Self::Gone { name } => format!("{name} is still a member: see `gossipd why`"),
         }
     }
 
-    /// Checks the condition after each event of one agent. `None` if that agent ends, or the deadline passes.
+    /// Checks the condition after each event of one agent. `None` if that agent ends, or the
+    /// deadline passes.
     async fn follow(&self, shell: &Shell, deadline: Deadline) -> Result<Option<Answer>, Failure> {
         let agent = async || Ok::<_, Failure>(shell.agent().await?.until(deadline));
         // The condition is checked even if the agent has no room for another stream.

@@ -19,7 +19,8 @@ pub(crate) struct Watch {
 
 impl Watch {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
-        let path = format!("/v1/events?all={}&past={}&opinions={}", self.all, self.past, self.opinions);
+        let path =
+            format!("/v1/events?all={}&past={}&opinions={}", self.all, self.past, self.opinions);
         let accept = if shell.json { "application/x-ndjson" } else { "text/plain" };
         let mut lines = shell.agent().await?.lines(&path, accept).await?;
         while let Some(line) = lines.next().await? {

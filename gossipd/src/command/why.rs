@@ -32,7 +32,8 @@ fn describe(about: &About) -> String {
         _ = write!(text, "\n{line}");
     };
     if about.addr.is_some() && about.verdict == Verdict::Undecided {
-        say("There is no verdict: the cluster has no voters, too few are heard, or they do not agree."
+        say("There is no verdict: the cluster has no voters, too few are heard, or they do not \
+             agree."
             .to_owned());
     }
     if about.addr.is_some() && !about.usable {
@@ -47,7 +48,8 @@ fn describe(about: &About) -> String {
     if let Some(clock) = &about.clock {
         let [least, most] = clock.ahead.map(|seconds| seconds * 1e3);
         say(format!(
-            "Its wall clock is ahead of this host's by {least:.1} ms at least, and {most:.1} ms at most."
+            "Its wall clock is ahead of this host's by {least:.1} ms at least, and {most:.1} ms \
+             at most."
         ));
     }
     if let Some(vote) = about.vote {
@@ -94,7 +96,9 @@ fn why_unusable(about: &About) -> String {
         (_, Verdict::Alive | Verdict::Undecided, _) if about.accusers >= 2 => {
             format!("{} members suspect it", about.accusers)
         }
-        (_, Verdict::Alive | Verdict::Undecided, _) => "this member has not heard it yet".to_owned(),
+        (_, Verdict::Alive | Verdict::Undecided, _) => {
+            "this member has not heard it yet".to_owned()
+        }
         (_, verdict, _) => format!("it is {verdict}"),
     }
 }
@@ -105,8 +109,9 @@ fn opinions(suspicions: &[ObserverOpinion]) -> Table {
     let mut sorted: Vec<&ObserverOpinion> = suspicions.iter().collect();
     sorted.sort_by_key(|said| (said.opinion == Opinion::Trust, &said.observer));
     for said in sorted {
-        let since =
-            said.since.map_or("-".to_owned(), |since| format!("{}, {}", time::show(since), time::ago(since)));
+        let since = said
+            .since
+            .map_or("-".to_owned(), |since| format!("{}, {}", time::show(since), time::ago(since)));
         let reason = said.reason.map_or("-".to_owned(), |reason| reason.to_string());
         table.row([
             said.observer.to_string(),
@@ -166,8 +171,12 @@ mod tests {
         assert!(text.starts_with(
             r"<b>db</b>\u{202e} is dead, as the voters have decided in view 0. It is no member."
         ));
-        let (suspects, trusts) = (text.find("b         suspect  5.2"), text.find("a         trust    0.0"));
+        let (suspects, trusts) =
+            (text.find("b         suspect  5.2"), text.find("a         trust    0.0"));
         assert!(suspects.is_some() && suspects < trusts, "{text}");
-        assert!(text.lines().any(|line| line.starts_with("b ") && line.ends_with(" refused")), "{text}");
+        assert!(
+            text.lines().any(|line| line.starts_with("b ") && line.ends_with(" refused")),
+            "{text}"
+        );
     }
 }

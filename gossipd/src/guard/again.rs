@@ -1,5 +1,5 @@
-//! `--again`: how the inner guard tells the relay that it has ended the command. The exit status cannot say that, because a command may
-//! exit with the same.
+//! `--again`: how the inner guard tells the relay that it has ended the command. The exit status
+//! cannot say that, because a command may exit with the same.
 
 use std::fs::File;
 use std::io::{self, PipeReader, PipeWriter, Read as _, Write as _};

@@ -5,21 +5,27 @@ use std::os::fd::OwnedFd;
 use std::time::Duration;
 
 use rustix::time::{
-    Itimerspec, TimerfdClockId, TimerfdFlags, TimerfdTimerFlags, Timespec, timerfd_create, timerfd_settime,
+    Itimerspec, TimerfdClockId, TimerfdFlags, TimerfdTimerFlags, Timespec, timerfd_create,
+    timerfd_settime,
 };
 use tokio::io::Interest;
 use tokio::io::unix::AsyncFd;
 
-/// An alarm clock. If the host sleeps too long, it rings as soon as the host wakes up, which ordinary timers do not.
+/// An alarm clock. If the host sleeps too long, it rings as soon as the host wakes up, which
+/// ordinary timers do not.
 #[derive(Debug)]
 pub(super) struct Alarm(AsyncFd<OwnedFd>);
 
 impl Alarm {
     pub(super) fn new() -> io::Result<Self> {
-        let timer = timerfd_create(TimerfdClockId::Boottime, TimerfdFlags::NONBLOCK | TimerfdFlags::CLOEXEC)?;
+        let timer = timerfd_create(
+            TimerfdClockId::Boottime,
+            TimerfdFlags::NONBLOCK | TimerfdFlags::CLOEXEC,
+        )?;
         #[allow(
             deprecated,
-            reason = "its successor is unsafe, for types that may change their descriptor: this one does not"
+            reason = "its successor is unsafe, for types that may change their descriptor: this \
+                      one does not"
         )]
         AsyncFd::with_interest(timer, Interest::READABLE).map(Self)
     }
@@ -27,7 +33,8 @@ impl Alarm {
     /// Waits that long. A new call takes the place of the one before.
     pub(super) async fn sleep(&self, wait: Duration) -> io::Result<()> {
         // Zero would switch the timer off.
-        let it_value = Timespec::try_from(wait.max(Duration::from_nanos(1))).map_err(io::Error::other)?;
+        let it_value =
+            Timespec::try_from(wait.max(Duration::from_nanos(1))).map_err(io::Error::other)?;
         let once = Itimerspec { it_interval: Timespec::default(), it_value };
         timerfd_settime(&self.0, TimerfdTimerFlags::empty(), &once)?;
         loop {
@@ -54,7 +61,8 @@ mod tests {
             assert!(Moment::now().boot - before.boot >= wait);
         }
         // One that is given up does not disturb the next.
-        let given_up = tokio::time::timeout(Duration::from_millis(1), alarm.sleep(Duration::from_secs(60)));
+        let given_up =
+            tokio::time::timeout(Duration::from_millis(1), alarm.sleep(Duration::from_secs(60)));
         assert!(given_up.await.is_err());
         let before = Moment::now();
         alarm.sleep(Duration::from_millis(10)).await.expect("rings");

@@ -40,9 +40,10 @@ pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<E
         Err(status) => return Ok(status.into()),
     };
 
-    let tree =
-        ProcessTree::start(&mut start::command(task, context, &session.granted)).map_err(cannot_guard())?;
-    // A process group of its own would not do: as the command's parent, it would keep an orphaned group from counting as one.
+    let tree = ProcessTree::start(&mut start::command(task, context, &session.granted))
+        .map_err(cannot_guard())?;
+    // A process group of its own would not do: as the command's parent, it would keep an orphaned
+    // group from counting as one.
     setsid().map_err(cannot_guard())?;
     let plan = Plan::new(session.granted.until, session.granted.length, task.grace);
     let mut guard =
@@ -50,14 +51,17 @@ pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<E
     guard.run().await.map_err(cannot_guard())?;
     session::release(task, &context.id).await;
     if guard.has_ended {
-        guard.log.write(&format!("lease \"{}\" {}, so the command was ended", task.lease, guard.why));
+        guard
+            .log
+            .write(&format!("lease \"{}\" {}, so the command was ended", task.lease, guard.why));
         losses.into_iter().for_each(LossReporter::report);
         return Ok(EXIT_LOST.into());
     }
     Ok(guard.tree.status().map_or(1, process_tree::exit_status).into())
 }
 
-/// Waits for the lease. After a signal that would have ended the command, it is never started, and this returns the exit status.
+/// Waits for the lease. After a signal that would have ended the command, it is never started, and
+/// this returns the exit status.
 async fn acquire(
     task: &Task,
     context: &Context,
@@ -70,7 +74,8 @@ async fn acquire(
         let is_stopped = job.is_stopped;
         let interruption = async {
             loop {
-                // This guard is still in the job's process group. Only the relay reports stops in their order.
+                // This guard is still in the job's process group. Only the relay reports stops in
+                // their order.
                 let (received, is_reported) = tokio::select! {
                     reported = job.pipe.next() => (reported?, true),
                     own = job.signals.next() => match own.ok()? {
@@ -90,7 +95,8 @@ async fn acquire(
             biased;
             interruption = interruption => interruption,
             // A stopped job must not take the lease, and start the command in the background.
-            session = Session::acquire(task, context, deadline, log), if !is_stopped => return session.map(Ok),
+            session = Session::acquire(task, context, deadline, log),
+                if !is_stopped => return session.map(Ok),
         };
         // The grant may have been on its way.
         session::release(task, &context.id).await;
@@ -125,7 +131,8 @@ impl Job {
         Ok(Self { relay, group, signals, pipe, is_stopped: false, is_orphaned: false })
     }
 
-    /// Waits for a signal to the relay or to this guard. `None` if only the state of a process has changed. Cancel safe.
+    /// Waits for a signal to the relay or to this guard. `None` if only the state of a process has
+    /// changed. Cancel safe.
     async fn next(&mut self) -> io::Result<Option<Received>> {
         tokio::select! {
             // SIGCONT only wakes this guard.
@@ -144,7 +151,8 @@ impl Job {
         if !to_group {
             _ = kill_process(command, signal);
         } else if process_tree::group_of(command) != self.group {
-            // Programs such as `timeout` start a group. As the leader of the job they would have stayed in the job's.
+            // Programs such as `timeout` start a group. As the leader of the job they would have
+            // stayed in the job's.
             _ = kill_process_group(command, signal).or_else(|_| kill_process(command, signal));
         }
     }
@@ -223,7 +231,8 @@ impl Guard {
         Ok(())
     }
 
-    /// Reads the renewals that have arrived already. If this process was held up, there may be many.
+    /// Reads the renewals that have arrived already. If this process was held up, there may be
+    /// many.
     async fn catch_up(&mut self) {
         loop {
             let yields = async {
@@ -255,10 +264,13 @@ impl Guard {
         self.tree.kill_all();
         self.kills = self.kills.saturating_add(1);
         if self.kills == KILL_ROUNDS_MAX {
-            let left: Vec<_> =
-                process_tree::descendants().iter().map(|pid| pid.as_raw_nonzero().to_string()).collect();
+            let left: Vec<_> = process_tree::descendants()
+                .iter()
+                .map(|pid| pid.as_raw_nonzero().to_string())
+                .collect();
             self.log.write(&format!(
-                "cannot kill {}: it hangs in the kernel, or has become another user. Only the token keeps it from writing now",
+                "cannot kill {}: it hangs in the kernel, or has become another user. Only the \
+                 token keeps it from writing now",
                 left.join(", ")
             ));
         }

@@ -8,8 +8,8 @@ use std::time::Duration;
 /// How long a message may wait for a reader when the guard exits.
 const FLUSH_TIMEOUT: Duration = Duration::from_millis(200);
 
-/// Writes on standard error. That may be a pipe which the command has filled, and a guard must never wait for its reader. So each
-/// message has a thread of its own.
+/// Writes on standard error. That may be a pipe which the command has filled, and a guard must
+/// never wait for its reader. So each message has a thread of its own.
 #[derive(Debug, Default)]
 pub(super) struct Log {
     pending: Vec<Receiver<()>>,

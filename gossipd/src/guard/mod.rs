@@ -1,4 +1,5 @@
-//! `gossipd lease hold`: a command that is dead, with all that it started, before its lease can be granted to another holder.
+//! `gossipd lease hold`: a command that is dead, with all that it started, before its lease can be
+//! granted to another holder.
 //!
 //! # The processes
 //!
@@ -7,26 +8,32 @@
 //!                            └── agent (a connection, for as long as the lease is held)
 //! ```
 //!
-//! - The **relay** is the process that the user started. It stands in for the command: it forwards signals, is stopped while the
-//!   command is, and exits with its status. It kills nothing, since it may have inherited other children through `exec`, or be PID 1.
-//!   With `--again`, it starts new guards after the lease was lost ([`again`]).
-//! - The **inner guard** acquires the lease and starts the command. The agent tells it when the lease expires, on two clocks of the
-//!   host, and renews that four times per lease length. When only the grace period is left, all processes get SIGTERM, and before the
-//!   expiry SIGKILL ([`plan`]). An agent that is silent, for whatever reason, renews nothing.
+//! - The **relay** is the process that the user started. It stands in for the command: it forwards
+//!   signals, is stopped while the command is, and exits with its status. It kills nothing, since
+//!   it may have inherited other children through `exec`, or be PID 1. With `--again`, it starts
+//!   new guards after the lease was lost ([`again`]).
+//! - The **inner guard** acquires the lease and starts the command. The agent tells it when the
+//!   lease expires, on two clocks of the host, and renews that four times per lease length. When
+//!   only the grace period is left, all processes get SIGTERM, and before the expiry SIGKILL
+//!   ([`plan`]). An agent that is silent, for whatever reason, renews nothing.
 //! - The **outer guard** kills what is left if the inner one dies.
-//! - Both guards are child subreapers ([`process_tree`]), so they also find a daemon that has left its parent, group and session.
-//! - The kernel kills the command when the inner guard dies (`PR_SET_PDEATHSIG`). A process has to request that itself, so the command
-//!   starts as `gossipd` and then calls `exec` ([`start`]).
-//! - The **agent** releases a lease at once only if a guard says that no process is left, or if the guards' cgroup is empty. If the
-//!   connection just ends, it keeps the lease for as long as it has promised, and for at least two seconds (`client_leases`).
+//! - Both guards are child subreapers ([`process_tree`]), so they also find a daemon that has left
+//!   its parent, group and session.
+//! - The kernel kills the command when the inner guard dies (`PR_SET_PDEATHSIG`). A process has to
+//!   request that itself, so the command starts as `gossipd` and then calls `exec` ([`start`]).
+//! - The **agent** releases a lease at once only if a guard says that no process is left, or if the
+//!   guards' cgroup is empty. If the connection just ends, it keeps the lease for as long as it has
+//!   promised, and for at least two seconds (`client_leases`).
 //!
 //! # Signals and job control
 //!
-//! The command stays in the relay's process group, so the terminal and the shell treat it as they would without `lease hold`. The inner
-//! guard moves to a session of its own, and keeps running when the group is stopped or killed.
+//! The command stays in the relay's process group, so the terminal and the shell treat it as they
+//! would without `lease hold`. The inner guard moves to a session of its own, and keeps running
+//! when the group is stopped or killed.
 //!
-//! A signal to the group has reached the command already, and one to the relay alone has not. The kernel does not say which kind it is.
-//! So the outer guard stays in the group, and marks the signals that it has received too ([`pipe`]); the inner guard forwards the others.
+//! A signal to the group has reached the command already, and one to the relay alone has not. The
+//! kernel does not say which kind it is. So the outer guard stays in the group, and marks the
+//! signals that it has received too ([`pipe`]); the inner guard forwards the others.
 //!
 //! # Failures
 //!
@@ -48,9 +55,10 @@
 //! The command can write after the next grant, and the resource has to refuse it, if
 //!
 //! - the relay and both guards are stopped together, or the whole host is, or they get no CPU time;
-//! - both guards are killed in the same moment, and the command has started other processes (systemd and containers kill those too);
-//! - the agent releases all leases because the host's clock is wrong (`--on-wrong-clock step-down`): SIGKILL follows at once, but the
-//!   next holder may be as fast;
+//! - both guards are killed in the same moment, and the command has started other processes
+//!   (systemd and containers kill those too);
+//! - the agent releases all leases because the host's clock is wrong
+//!   (`--on-wrong-clock step-down`): SIGKILL follows at once, but the next holder may be as fast;
 //! - a process hangs in the kernel, or has become another user whom the guards may not kill;
 //! - a write to a remote resource is already under way.
 
@@ -74,7 +82,8 @@ use self::start::{Context, Role};
 pub(crate) use self::task::Task;
 use crate::failure::Failure;
 
-/// Runs a command while a lease is held, and returns its exit status. All four processes start here, with the same arguments.
+/// Runs a command while a lease is held, and returns its exit status. All four processes start
+/// here, with the same arguments.
 pub(crate) async fn run(task: &Task) -> Result<ExitCode, Failure> {
     let Some(context) = Context::from_env()? else { return relay::run(task).await };
     match context.role {

@@ -1,4 +1,5 @@
-//! The outer guard: kills what is left if the inner guard dies, and marks the signals that went to the whole process group.
+//! The outer guard: kills what is left if the inner guard dies, and marks the signals that went to
+//! the whole process group.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -20,7 +21,8 @@ use crate::failure::Failure;
 pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<ExitCode, Failure> {
     let status = guard(context, pipe).await.map_err(cannot_guard())?;
     if status.is_some_and(WaitStatus::signaled) {
-        // No process is left. If the agent does not learn that, it waits until the lease has expired.
+        // No process is left. If the agent does not learn that, it waits until the lease has
+        // expired.
         session::release(task, &context.id).await;
         Log::default().write("a guard of the command was killed, so the command was killed too");
     }
@@ -31,9 +33,11 @@ pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<E
 async fn guard(context: &Context, pipe: RawFd) -> io::Result<Option<WaitStatus>> {
     start::become_guard()?;
     let (mut signals, mut from_relay) = (Signals::listen()?, Receiver::inherit(pipe)?);
-    let (mut tree, to_inner) = ProcessTree::start_guard(|pipe| context.with(Role::Inner { pipe }).command())?;
+    let (mut tree, to_inner) =
+        ProcessTree::start_guard(|pipe| context.with(Role::Inner { pipe }).command())?;
     let mut to_inner = Some(to_inner);
-    // The last sender of each signal that this process has received, and the relay has not reported yet.
+    // The last sender of each signal that this process has received, and the relay has not reported
+    // yet.
     let mut senders = BTreeMap::new();
     while tree.reap()? {
         tree.wake();
@@ -42,10 +46,13 @@ async fn guard(context: &Context, pipe: RawFd) -> io::Result<Option<WaitStatus>>
             tree.kill_all();
         }
         tokio::select! {
-            own = signals.next() => senders.extend(own?.map(|own| (own.signal.as_raw(), own.sender))),
+            own = signals.next() => senders.extend(
+                own?.map(|own| (own.signal.as_raw(), own.sender))
+            ),
             reported = from_relay.next(), if to_inner.is_some() => match (reported, &to_inner) {
                 (Some(reported), Some(to_inner)) => {
-                    // Linux signals the youngest member of a group first, so this process has its copy by now.
+                    // Linux signals the youngest member of a group first, so this process has its
+                    // copy by now.
                     while let Some(own) = signals.try_next()? {
                         senders.insert(own.signal.as_raw(), own.sender);
                     }

@@ -1,5 +1,6 @@
-//! The pipe from the relay to the outer guard, and from that to the inner one. It carries signals, and its end says that the writer has
-//! died. Unlike signals themselves, its messages are never merged.
+//! The pipe from the relay to the outer guard, and from that to the inner one. It carries signals,
+//! and its end says that the writer has died. Unlike signals themselves, its messages are never
+//! merged.
 
 use std::io::{self, PipeReader, PipeWriter, Write as _};
 use std::os::fd::RawFd;
@@ -41,7 +42,8 @@ impl Receiver {
         Ok(Self(pipe))
     }
 
-    /// Waits for the next signal. `None` once the writer has died. Cancel safe, since a pipe never splits so short a write.
+    /// Waits for the next signal. `None` once the writer has died. Cancel safe, since a pipe never
+    /// splits so short a write.
     pub(super) async fn next(&mut self) -> Option<Received> {
         let mut message = [0; 6];
         self.0.read_exact(&mut message).await.ok()?;

@@ -1,12 +1,15 @@
-//! When the command gets SIGTERM and SIGKILL. This only decides: it reads no clock and sends no signal.
+//! When the command gets SIGTERM and SIGKILL. This only decides: it reads no clock and sends no
+//! signal.
 
 use std::time::Duration;
 
 use crate::clock::Moment;
 
-/// SIGKILL comes that long before the end of the lease, or a tenth of it if that is less. A busy host may let the guard wait.
+/// SIGKILL comes that long before the end of the lease, or a tenth of it if that is less. A busy
+/// host may let the guard wait.
 const MARGIN_MAX: Duration = Duration::from_millis(100);
-/// What a command leaves behind has so long to end by itself, for instance a `tee` that still writes the last lines.
+/// What a command leaves behind has so long to end by itself, for instance a `tee` that still
+/// writes the last lines.
 const LINGER: Duration = Duration::from_secs(1);
 
 /// What has to be done now.
@@ -37,7 +40,15 @@ pub(super) struct Plan {
 
 impl Plan {
     pub(super) fn new(until: Moment, length: Duration, grace: Option<Duration>) -> Self {
-        Self { until, length, grace, latest: None, recalled: false, terminated: false, killing: false }
+        Self {
+            until,
+            length,
+            grace,
+            latest: None,
+            recalled: false,
+            terminated: false,
+            killing: false,
+        }
     }
 
     /// Takes a renewal from the agent.
@@ -88,7 +99,8 @@ impl Plan {
             return Step::Terminate;
         }
         let wait = if self.terminated { left } else { left - self.grace() };
-        // The alarm goes by one clock, and the other may be a little faster. So wake up slightly early.
+        // The alarm goes by one clock, and the other may be a little faster. So wake up slightly
+        // early.
         Step::Wait(wait - wait / 1024)
     }
 }
@@ -126,7 +138,11 @@ mod tests {
         assert_eq!(next(&mut plan, Duration::ZERO), (700 * MS, Step::Terminate));
         assert_eq!(next(&mut plan, 700 * MS), (900 * MS, Step::Kill));
         plan.renew(at(9 * SECOND), SECOND);
-        assert_eq!(plan.step(at(SECOND)), Step::Kill, "what has begun to be killed does not live on");
+        assert_eq!(
+            plan.step(at(SECOND)),
+            Step::Kill,
+            "what has begun to be killed does not live on"
+        );
     }
 
     #[test]

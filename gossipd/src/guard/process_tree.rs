@@ -1,7 +1,8 @@
 //! The descendants of this process: how they are found, signalled and reaped.
 //!
-//! A guard is a child subreaper: a descendant whose parent has ended becomes its child. The kernel lists a process's own children even
-//! where `/proc` hides them (`hidepid`). So repeated rounds of SIGKILL reach every descendant, one generation per round at worst.
+//! A guard is a child subreaper: a descendant whose parent has ended becomes its child. The kernel
+//! lists a process's own children even where `/proc` hides them (`hidepid`). So repeated rounds of
+//! SIGKILL reach every descendant, one generation per round at worst.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -36,7 +37,9 @@ impl ProcessTree {
     }
 
     /// Starts a guard that inherits the reading end of a pipe.
-    pub(super) fn start_guard(command: impl FnOnce(RawFd) -> Command) -> io::Result<(Self, Sender)> {
+    pub(super) fn start_guard(
+        command: impl FnOnce(RawFd) -> Command,
+    ) -> io::Result<(Self, Sender)> {
         let (sender, reader) = pipe::open()?;
         Ok((Self::start(&mut command(reader.as_raw_fd()))?, sender))
     }
@@ -79,7 +82,8 @@ impl ProcessTree {
         }
     }
 
-    /// Sends SIGKILL to all descendants. Some may be new or hidden, so repeat this until none is left.
+    /// Sends SIGKILL to all descendants. Some may be new or hidden, so repeat this until none is
+    /// left.
     pub(super) fn kill_all(&self) {
         // The root does not have to wait for the search.
         for pid in self.root().into_iter().chain(std::iter::once_with(descendants).flatten()) {
@@ -112,17 +116,18 @@ pub(super) fn group_of(pid: Pid) -> Option<i32> {
 
 /// Says why `/proc` could not lead to all descendants, if that is so.
 pub(super) fn check_proc() -> Result<(), &'static str> {
-    if !fs::read_link("/proc/self").is_ok_and(|own| own == Path::new(&std::process::id().to_string())) {
-        return Err(
-            "/proc is missing or belongs to another PID namespace, so the processes of the command could not be found: \
-                    mount it (unshare --mount-proc)",
-        );
+    if !fs::read_link("/proc/self")
+        .is_ok_and(|own| own == Path::new(&std::process::id().to_string()))
+    {
+        return Err("/proc is missing or belongs to another PID namespace, so the processes of \
+                    the command could not be found: mount it (unshare --mount-proc)");
     }
-    if !lists_children() && hides_processes(&fs::read_to_string("/proc/self/mounts").unwrap_or_default()) {
-        return Err(
-            "/proc hides processes, and this kernel does not list children (CONFIG_PROC_CHILDREN), so a daemon of the command \
-                    could outlive the lease: mount /proc without hidepid (systemd: ProtectProc=default)",
-        );
+    if !lists_children()
+        && hides_processes(&fs::read_to_string("/proc/self/mounts").unwrap_or_default())
+    {
+        return Err("/proc hides processes, and this kernel does not list children \
+                    (CONFIG_PROC_CHILDREN), so a daemon of the command could outlive the lease: \
+                    mount /proc without hidepid (systemd: ProtectProc=default)");
     }
     Ok(())
 }
@@ -156,9 +161,14 @@ fn walk(children: impl Fn(i32) -> Vec<i32>) -> Vec<Pid> {
 /// The children of all threads of a process. It may end at any moment.
 fn listed_children(pid: i32) -> Vec<i32> {
     let threads = fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
-    let lists: Vec<_> =
-        threads.filter_map(|thread| fs::read_to_string(thread.path().join("children")).ok()).collect();
-    lists.iter().flat_map(|list| list.split_ascii_whitespace()).filter_map(|pid| pid.parse().ok()).collect()
+    let lists: Vec<_> = threads
+        .filter_map(|thread| fs::read_to_string(thread.path().join("children")).ok())
+        .collect();
+    lists
+        .iter()
+        .flat_map(|list| list.split_ascii_whitespace())
+        .filter_map(|pid| pid.parse().ok())
+        .collect()
 }
 
 /// The same for kernels that do not list children, from the parents of all processes.
@@ -193,7 +203,8 @@ mod tests {
 
     #[test]
     fn the_last_mount_says_whether_processes_are_hidden() {
-        let (open, hiding) = ("proc /proc proc rw 0 0\n", "proc /proc proc rw,hidepid=invisible 0 0\n");
+        let (open, hiding) =
+            ("proc /proc proc rw 0 0\n", "proc /proc proc rw,hidepid=invisible 0 0\n");
         assert!(hides_processes(&[open, hiding].concat()));
         assert!(!hides_processes(&[hiding, open, "proc /mnt proc rw,hidepid=2 0 0\n"].concat()));
     }
@@ -205,10 +216,14 @@ mod tests {
         let mut shell = shell.spawn().expect("there is a shell");
         let mut line = String::new();
         let output = shell.stdout.take().expect("piped");
-        io::BufRead::read_line(&mut io::BufReader::new(output), &mut line).expect("it prints the id");
+        io::BufRead::read_line(&mut io::BufReader::new(output), &mut line)
+            .expect("it prints the id");
         let sleeper = line.trim().parse().ok().and_then(Pid::from_raw).expect("a process");
         for found in [descendants(), walk(scanned_children())] {
-            assert!(found.contains(&sleeper) && found.contains(&Pid::from_child(&shell)), "{found:?}");
+            assert!(
+                found.contains(&sleeper) && found.contains(&Pid::from_child(&shell)),
+                "{found:?}"
+            );
         }
         kill_process(sleeper, Signal::KILL).expect("it still sleeps");
         shell.wait().expect("it ends");

@@ -21,21 +21,24 @@ pub(super) async fn run(task: &Task) -> Result<ExitCode, Failure> {
     }
     let status = process_tree::exit_status(status);
     if interrupted && status == signals::exit_status(Signal::INT) {
-        // After Ctrl-C, a shell abandons its loop or script only if the command has died of the signal.
+        // After Ctrl-C, a shell abandons its loop or script only if the command has died of the
+        // signal.
         signals::raise_interrupt();
     }
     Ok(status.into())
 }
 
-/// Forwards signals until the last outer guard has ended. Returns how it ended, and whether the terminal has sent SIGINT.
+/// Forwards signals until the last outer guard has ended. Returns how it ended, and whether the
+/// terminal has sent SIGINT.
 async fn relay(again: bool) -> io::Result<(WaitStatus, bool)> {
     let mask = Mask::current()?;
     let mut signals = Signals::listen()?;
     let mut losses = again.then(Losses::open).transpose()?;
     let (mut is_repeat, mut interrupted, mut asked_to_end) = (false, false, false);
     loop {
-        let context =
-            |pipe| Context::new(Role::Outer { pipe }, mask, losses.as_ref().map(Losses::fd), is_repeat);
+        let context = |pipe| {
+            Context::new(Role::Outer { pipe }, mask, losses.as_ref().map(Losses::fd), is_repeat)
+        };
         let (mut tree, pipe) = ProcessTree::start_guard(|pipe| context(pipe).command())?;
         let status = loop {
             tree.reap()?;
@@ -45,7 +48,8 @@ async fn relay(again: bool) -> io::Result<(WaitStatus, bool)> {
             tree.wake();
             if let Some(received) = signals.next().await? {
                 interrupted |= received.signal == Signal::INT && received.sender == signals::KERNEL;
-                asked_to_end |= [Signal::TERM, Signal::INT, Signal::QUIT].contains(&received.signal);
+                asked_to_end |=
+                    [Signal::TERM, Signal::INT, Signal::QUIT].contains(&received.signal);
                 pipe.send(received);
             }
         };

@@ -25,7 +25,8 @@ const LINE_MAX: usize = 16 << 10;
 const RELEASE_TIMEOUT: Duration = Duration::from_secs(1);
 /// The time between two attempts to reach the next agent. The lease is running out meanwhile.
 const RECONNECT_INTERVAL: Duration = Duration::from_millis(20);
-/// Two readings of one clock may seem to be in the wrong order by that much, as JSON has rounded them.
+/// Two readings of one clock may seem to be in the wrong order by that much, as JSON has rounded
+/// them.
 const ROUNDING: Duration = Duration::from_millis(1);
 
 /// A lease that this guard holds.
@@ -37,7 +38,8 @@ pub(super) struct Session {
 }
 
 impl Session {
-    /// Waits for the lease until the deadline. If the agent restarts meanwhile, the next one is asked.
+    /// Waits for the lease until the deadline. If the agent restarts meanwhile, the next one is
+    /// asked.
     pub(super) async fn acquire(
         task: &Task,
         context: &Context,
@@ -60,19 +62,27 @@ impl Session {
         }
     }
 
-    async fn try_acquire(task: &Task, id: &str, deadline: Deadline, log: &mut Log) -> Result<Self, Failure> {
+    async fn try_acquire(
+        task: &Task,
+        id: &str,
+        deadline: Deadline,
+        log: &mut Log,
+    ) -> Result<Self, Failure> {
         let mut client = Client::connect(&task.socket).await?.until(deadline);
         match client.get("/v1/leases").await?.parse::<Leases>()?.length() {
             Some(length) => check_grace(task.grace, length)?,
             None => log.write_once(
-                "this cluster has no voters yet, so no lease can be granted: it needs 3 or 5 members with --voters and --data, or a --store that answers",
+                "this cluster has no voters yet, so no lease can be granted: it needs 3 or 5 \
+                 members with --voters and --data, or a --store that answers",
             ),
         }
-        let wait = deadline.left().map(|wait| format!("&wait={}ms", wait.as_micros().div_ceil(1000)));
+        let wait =
+            deadline.left().map(|wait| format!("&wait={}ms", wait.as_micros().div_ceil(1000)));
         let path = format!("{}&renewals", path(task, id));
         let asked = Moment::now();
         let mut renewals =
-            Renewals::open(client, Method::POST, &(path.clone() + &wait.unwrap_or_default())).await?;
+            Renewals::open(client, Method::POST, &(path.clone() + &wait.unwrap_or_default()))
+                .await?;
         let granted = deadline.run(renewals.next()).await;
         let granted = granted.ok_or_else(|| Failure::NoAnswer { socket: task.socket.clone() })?;
         let granted = granted.ok_or_else(|| Failure::Refused(Problem::leaving()))?;
@@ -94,8 +104,14 @@ impl Session {
     }
 }
 
-/// Reads renewals, and resumes the lease whenever the connection ends. Returns when the lease is over, or unknown to the agent.
-async fn follow(mut renewals: Renewals, socket: PathBuf, path: String, latest: watch::Sender<Held>) {
+/// Reads renewals, and resumes the lease whenever the connection ends. Returns when the lease is
+/// over, or unknown to the agent.
+async fn follow(
+    mut renewals: Renewals,
+    socket: PathBuf,
+    path: String,
+    latest: watch::Sender<Held>,
+) {
     loop {
         while let Some(renewal) = renewals.next().await {
             let is_lost = renewal.state == HeldState::Lost;
@@ -105,7 +121,11 @@ async fn follow(mut renewals: Renewals, socket: PathBuf, path: String, latest: w
         }
         renewals = loop {
             sleep(RECONNECT_INTERVAL).await;
-            match async { Renewals::open(Client::connect(&socket).await?, Method::PUT, &path).await }.await {
+            match async {
+                Renewals::open(Client::connect(&socket).await?, Method::PUT, &path).await
+            }
+            .await
+            {
                 Ok(renewals) => break renewals,
                 // A new socket gets its permissions a moment after it appears.
                 Err(Failure::NoAccess { .. }) => {}
@@ -116,10 +136,14 @@ async fn follow(mut renewals: Renewals, socket: PathBuf, path: String, latest: w
     }
 }
 
-/// Tells the agent that no process works under the lease any more. If it does not learn that, the lease ends a little later.
+/// Tells the agent that no process works under the lease any more. If it does not learn that, the
+/// lease ends a little later.
 pub(super) async fn release(task: &Task, id: &str) {
     let call = async {
-        Client::connect(&task.socket).await?.call(Method::DELETE, &path(task, id), None::<&()>).await
+        Client::connect(&task.socket)
+            .await?
+            .call(Method::DELETE, &path(task, id), None::<&()>)
+            .await
     };
     _ = timeout(RELEASE_TIMEOUT, call).await;
 }
@@ -128,27 +152,29 @@ fn path(task: &Task, id: &str) -> String {
     format!("/v1/leases/{}?id={id}", in_path(task.lease.as_str()))
 }
 
-/// Refuses a grace period that would end the command while all is well. This happens before the wait, which may take days.
+/// Refuses a grace period that would end the command while all is well. This happens before the
+/// wait, which may take days.
 fn check_grace(grace: Option<Duration>, length: Duration) -> Result<(), Failure> {
     match grace {
         Some(grace) if grace > longest_grace(length) => Err(Failure::Arguments(format!(
-            "--grace {grace:?} is more than a third of a lease, which lasts {length:?}: make leases longer first, with `gossipd lease \
-             length {:?}`",
+            "--grace {grace:?} is more than a third of a lease, which lasts {length:?}: make \
+             leases longer first, with `gossipd lease length {:?}`",
             grace.saturating_mul(3)
         ))),
         _ => Ok(()),
     }
 }
 
-/// The agent states the expiry on its own clocks. A forwarded socket leads to another host, which has others.
+/// The agent states the expiry on its own clocks. A forwarded socket leads to another host, which
+/// has others.
 fn check_clocks(granted: &Held, asked: Moment) -> Result<(), Failure> {
     let written = granted.until.minus(granted.good_for);
     let (asked, now) = (asked.minus(ROUNDING), Moment::now().plus(ROUNDING));
     if written.earliest(asked) == asked && written.latest(now) == now {
         return Ok(());
     }
-    let message = "the agent has other clocks than this process: run `gossipd lease hold` on the agent's own host, and in no time \
-                   namespace of its own";
+    let message = "the agent has other clocks than this process: run `gossipd lease hold` on the \
+                   agent's own host, and in no time namespace of its own";
     Err(Failure::Failed(message.to_owned()))
 }
 
@@ -166,7 +192,8 @@ impl Renewals {
         if let Some(group) = cgroup::own() {
             client.set_header(cgroup::HEADER, group);
         }
-        let body = client.open(method, path, "application/x-ndjson", None::<&()>).await?.into_body();
+        let body =
+            client.open(method, path, "application/x-ndjson", None::<&()>).await?.into_body();
         Ok(Self { body, unread: Vec::new(), _client: client })
     }
 

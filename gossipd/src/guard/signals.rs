@@ -1,5 +1,6 @@
-//! The signals of the relay and the guards. They are blocked and read from a `signalfd`, which names their sender and leaves their
-//! dispositions as they are: the command inherits what `nohup` has ignored.
+//! The signals of the relay and the guards. They are blocked and read from a `signalfd`, which
+//! names their sender and leaves their dispositions as they are: the command inherits what `nohup`
+//! has ignored.
 
 use std::fs;
 use std::io;
@@ -32,17 +33,21 @@ pub(super) struct Signals {
 }
 
 impl Signals {
-    /// From now on, these signals neither end nor stop this process. Call it before any thread is started.
+    /// From now on, these signals neither end nor stop this process. Call it before any thread is
+    /// started.
     pub(super) fn listen() -> io::Result<Self> {
         use Named::*;
         // These concern the process itself. SIGKILL and SIGSTOP cannot be blocked.
-        let own = [SIGCHLD, SIGPIPE, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS, SIGXCPU, SIGXFSZ];
+        let own =
+            [SIGCHLD, SIGPIPE, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS, SIGXCPU, SIGXFSZ];
         let forwarded: SigSet = Named::iterator().filter(|signal| !own.contains(signal)).collect();
         forwarded.thread_set_mask()?;
-        let forwarded = SignalFd::with_flags(&forwarded, SfdFlags::SFD_NONBLOCK | SfdFlags::SFD_CLOEXEC)?;
+        let forwarded =
+            SignalFd::with_flags(&forwarded, SfdFlags::SFD_NONBLOCK | SfdFlags::SFD_CLOEXEC)?;
         #[allow(
             deprecated,
-            reason = "its successor is unsafe, for types that may change their descriptor: this one does not"
+            reason = "its successor is unsafe, for types that may change their descriptor: this \
+                      one does not"
         )]
         let forwarded = AsyncFd::with_interest(forwarded, Interest::READABLE)?;
         Ok(Self { child: unix::signal(SignalKind::child())?, forwarded })
@@ -87,7 +92,8 @@ impl Mask {
 
     /// Blocks these signals, and no others.
     pub(super) fn restore(self) -> io::Result<()> {
-        let blocked: SigSet = Named::iterator().filter(|&signal| self.contains(signal as i32)).collect();
+        let blocked: SigSet =
+            Named::iterator().filter(|&signal| self.contains(signal as i32)).collect();
         Ok(blocked.thread_set_mask()?)
     }
 

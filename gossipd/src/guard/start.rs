@@ -1,4 +1,5 @@
-//! How the guards and the command are started: each as this program again, with its role in a variable.
+//! How the guards and the command are started: each as this program again, with its role in a
+//! variable.
 
 use std::env;
 use std::error::Error;
@@ -9,7 +10,9 @@ use std::os::unix::process::CommandExt as _;
 use std::path;
 use std::process::{Command, ExitCode};
 
-use rustix::process::{Pid, Signal, getpid, getppid, set_child_subreaper, set_parent_process_death_signal};
+use rustix::process::{
+    Pid, Signal, getpid, getppid, set_child_subreaper, set_parent_process_death_signal,
+};
 use serde::{Deserialize, Serialize};
 
 use super::signals::Mask;
@@ -31,7 +34,8 @@ pub(super) struct Context {
     pub(super) id: String,
     /// With `--again`: the pipe for reporting a lost lease.
     pub(super) losses: Option<RawFd>,
-    /// Whether an earlier run of the command has lost the lease, so that the socket is known to be right.
+    /// Whether an earlier run of the command has lost the lease, so that the socket is known to be
+    /// right.
     pub(super) is_repeat: bool,
     /// The signals that were blocked when the relay was started.
     blocked: Mask,
@@ -55,7 +59,9 @@ impl Context {
     /// `None` in the relay.
     pub(super) fn from_env() -> Result<Option<Self>, Failure> {
         let context = env::var(VARIABLE).ok().map(|text| serde_json::from_str(&text)).transpose();
-        context.map_err(|_| Failure::Arguments(format!("{VARIABLE} is set by gossipd only: remove it")))
+        context.map_err(|_| {
+            Failure::Arguments(format!("{VARIABLE} is set by gossipd only: remove it"))
+        })
     }
 
     pub(super) fn with(&self, role: Role) -> Self {
@@ -86,7 +92,8 @@ pub(super) fn become_guard() -> io::Result<()> {
 
 /// The process that becomes the command.
 pub(super) fn command(task: &Task, context: &Context, granted: &Held) -> Command {
-    let mut command = context.with(Role::Command { guard: getpid().as_raw_nonzero().get() }).command();
+    let mut command =
+        context.with(Role::Command { guard: getpid().as_raw_nonzero().get() }).command();
     command
         .env("GOSSIP_LEASE", task.lease.as_str())
         .env("GOSSIP_TOKEN", granted.token.to_string())
@@ -97,7 +104,8 @@ pub(super) fn command(task: &Task, context: &Context, granted: &Held) -> Command
     command
 }
 
-/// Becomes the command, which dies with its guard. Returns only if that fails, with the status that shells use.
+/// Becomes the command, which dies with its guard. Returns only if that fails, with the status that
+/// shells use.
 pub(super) fn exec(task: &Task, context: &Context, guard: i32) -> Result<ExitCode, Failure> {
     set_parent_process_death_signal(Some(Signal::KILL)).map_err(cannot_guard())?;
     if getppid() != Pid::from_raw(guard) {

@@ -1,4 +1,5 @@
-//! Everything about one node: who suspects it and since when, what was decided, how it can be reached.
+//! Everything about one node: who suspects it and since when, what was decided, how it can be
+//! reached.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,10 +17,14 @@ use crate::event_log::Entry;
 /// The largest number of events in an answer.
 const EVENTS_MAX: usize = 40;
 
-pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<About>, Problem> {
+pub(super) async fn about(
+    ToRead(agent): ToRead,
+    Named(name): Named,
+) -> Result<Json<About>, Problem> {
     let id = NodeId::new(&name).map_err(|error| Problem::invalid(error.to_string()))?;
     let node = agent.node();
-    let (member, verdict, view) = (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);
+    let (member, verdict, view) =
+        (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);
     let mut entries = agent.event_log().entries();
     entries.retain(|entry| entry.subject.as_ref() == Some(&id));
     if member.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
@@ -32,8 +37,10 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     let votes = node.voter_health().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
     let described_member = member.as_ref().map(Member::from);
-    let (usable, unreachable) =
-        described_member.as_ref().map(|member| (member.usable, member.unreachable)).unwrap_or_default();
+    let (usable, unreachable) = described_member
+        .as_ref()
+        .map(|member| (member.usable, member.unreachable))
+        .unwrap_or_default();
     let listed = described_member.map(|member| member.member);
     let record = member.as_ref().map(|member| &member.record);
     let held = |said: Suspicion| {
@@ -49,7 +56,9 @@ pub(super) async fn about(ToRead(agent): ToRead, Named(name): Named) -> Result<J
     Ok(Json(About {
         verdict: verdict.into(),
         epoch: match verdict {
-            Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => Some(epoch),
+            Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch } => {
+                Some(epoch)
+            }
             Verdict::Alive | Verdict::Undecided => None,
         },
         incarnation: record
@@ -88,7 +97,11 @@ fn described(entry: &Entry) -> DescribedEvent {
 /// The last incarnation of a former member that is on record.
 fn last_incarnation(view: &View, id: &NodeId) -> Option<Incarnation> {
     let view = report::View::from(view);
-    view.dead.iter().chain(&view.left).find(|ended| ended.node == *id).map(|ended| ended.incarnation)
+    view.dead
+        .iter()
+        .chain(&view.left)
+        .find(|ended| ended.node == *id)
+        .map(|ended| ended.incarnation)
 }
 
 /// When an observer came to its opinion, if its latest change is that.
@@ -110,8 +123,11 @@ fn since(entries: &[Arc<Entry>], own: &NodeId, said: &Suspicion) -> Option<f64> 
 fn reason(entries: &[Arc<Entry>], said: &Suspicion, since: f64) -> Option<report::SuspicionReason> {
     let mut recent = entries.iter().rev().take_while(|entry| entry.record.time >= since);
     let given = recent.find_map(|entry| match &entry.record.line.report {
-        Report::SuspicionReason { observer, reason, .. } if *observer == said.observer => Some(*reason),
+        Report::SuspicionReason { observer, reason, .. } if *observer == said.observer => {
+            Some(*reason)
+        }
         _ => None,
     });
-    (said.opinion == gossip::Opinion::Suspect).then(|| given.unwrap_or(report::SuspicionReason::Silence))
+    (said.opinion == gossip::Opinion::Suspect)
+        .then(|| given.unwrap_or(report::SuspicionReason::Silence))
 }

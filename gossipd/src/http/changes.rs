@@ -1,4 +1,5 @@
-//! Requests that change something, except leases. The outcome of what the voters decide is an event.
+//! Requests that change something, except leases. The outcome of what the voters decide is an
+//! event.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -24,7 +25,11 @@ type Done = Result<Json<Changed>, Problem>;
 type Asked = Result<(StatusCode, Json<Changed>), Problem>;
 
 /// The body is the value.
-pub(super) async fn set_metadata(ToUse(agent): ToUse, Named(key): Named, Text(value): Text) -> Done {
+pub(super) async fn set_metadata(
+    ToUse(agent): ToUse,
+    Named(key): Named,
+    Text(value): Text,
+) -> Done {
     change(&agent, &key, Some(&value)).await
 }
 
@@ -59,7 +64,9 @@ pub(super) async fn change_voters(
     agent.refuse_if_leaving()?;
     let mut named = BTreeSet::new();
     if let Some(twice) = voters.iter().find(|name| !named.insert(*name)) {
-        return Err(Problem::invalid(format!("voters: {twice:?} is named twice: name each voter once")));
+        return Err(Problem::invalid(format!(
+            "voters: {twice:?} is named twice: name each voter once"
+        )));
     }
     agent.node().change_voters(voters).await?;
     Ok(ASKED)
@@ -89,7 +96,10 @@ pub(super) async fn raise_level(ToManage(agent): ToManage) -> Asked {
     Ok(ASKED)
 }
 
-pub(super) async fn pause(ToManage(agent): ToManage, JsonBody(Length { length }): JsonBody<Length>) -> Asked {
+pub(super) async fn pause(
+    ToManage(agent): ToManage,
+    JsonBody(Length { length }): JsonBody<Length>,
+) -> Asked {
     agent.refuse_if_leaving()?;
     let longest = duration(&length).map_err(Problem::invalid)?;
     if longest > PAUSE_MAX {

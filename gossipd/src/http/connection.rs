@@ -1,8 +1,9 @@
 //! A client's connection, with a write timeout and support for half-close.
 //!
-//! A client that has only closed its sending side (`nc -N`, some health checks) looks like one that has gone, and hyper drops its
-//! request. So the end of the input is held back from hyper until a finite answer is written. A stream, or a request for a lease,
-//! ends with the input: nothing else shows that its client has gone.
+//! A client that has only closed its sending side (`nc -N`, some health checks) looks like one that
+//! has gone, and hyper drops its request. So the end of the input is held back from hyper until a
+//! finite answer is written. A stream, or a request for a lease, ends with the input: nothing else
+//! shows that its client has gone.
 
 use std::io;
 use std::pin::Pin;
@@ -44,7 +45,11 @@ impl<S> Connection<S> {
         Self { stream, answering, write_timer: None, half_close_timer: None }
     }
 
-    fn wait<T>(&mut self, cx: &mut Context<'_>, outcome: Poll<io::Result<T>>) -> Poll<io::Result<T>> {
+    fn wait<T>(
+        &mut self,
+        cx: &mut Context<'_>,
+        outcome: Poll<io::Result<T>>,
+    ) -> Poll<io::Result<T>> {
         if outcome.is_ready() {
             self.write_timer = None;
             return outcome;
@@ -66,13 +71,18 @@ impl<S: AsyncRead + Unpin> AsyncRead for Connection<S> {
         if to.filled().len() > before || !is_busy {
             return Poll::Ready(Ok(()));
         }
-        let timer = self.half_close_timer.get_or_insert_with(|| Box::pin(sleep(HALF_CLOSE_TIMEOUT)));
+        let timer =
+            self.half_close_timer.get_or_insert_with(|| Box::pin(sleep(HALF_CLOSE_TIMEOUT)));
         timer.as_mut().poll(cx).map(Ok)
     }
 }
 
 impl<S: AsyncWrite + Unpin> AsyncWrite for Connection<S> {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         let outcome = Pin::new(&mut self.stream).poll_write(cx, bytes);
         if outcome.is_ready() && self.half_close_timer.is_some() {
             // The end of the input may be due now.

@@ -16,7 +16,8 @@ use crate::print::time;
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Wanted {
-    /// Those after this one. `Last-Event-ID` overrides it, and `all`: an `EventSource` reconnects to the same URL.
+    /// Those after this one. `Last-Event-ID` overrides it, and `all`: an `EventSource` reconnects
+    /// to the same URL.
     after: Option<EventId>,
     /// All that are kept, before those to come.
     #[serde(default)]
@@ -47,14 +48,19 @@ pub(super) async fn events(
     let own = agent.node().id().clone();
     let is_wanted = move |entry: &Entry| wanted.opinions.0 || !is_opinion_of_another(entry, &own);
     if wanted.past.0 {
-        let is_read =
-            |id: EventId| last.is_some_and(|last: EventId| last.boot == id.boot && id.number <= last.number);
-        let entries = log.entries().into_iter().filter(|entry| is_wanted(entry) && !is_read(entry.record.id));
+        let is_read = |id: EventId| {
+            last.is_some_and(|last: EventId| last.boot == id.boot && id.number <= last.number)
+        };
+        let entries =
+            log.entries().into_iter().filter(|entry| is_wanted(entry) && !is_read(entry.record.id));
         let past: Vec<u8> = entries.flat_map(|entry| write(format, &entry)).collect();
         return Ok(([(header::CONTENT_TYPE, format.content_type())], past).into_response());
     }
-    let mut reader =
-        if wanted.all.0 && last.is_none() { log.read_all() } else { log.read(last.or(wanted.after)) };
+    let mut reader = if wanted.all.0 && last.is_none() {
+        log.read_all()
+    } else {
+        log.read(last.or(wanted.after))
+    };
     watcher.stream(wanted.keepalive.0, async move |out| {
         while let Some(read) = reader.next().await {
             match read {
@@ -68,12 +74,15 @@ pub(super) async fn events(
 
 fn is_opinion_of_another(entry: &Entry, own: &gossip::NodeId) -> bool {
     match &entry.record.line.report {
-        Report::Opinion { observer, .. } | Report::SuspicionReason { observer, .. } => observer != own,
+        Report::Opinion { observer, .. } | Report::SuspicionReason { observer, .. } => {
+            observer != own
+        }
         _ => false,
     }
 }
 
-/// Stands for events that are no longer kept. A reader that resumes from its id gets the oldest event that is kept.
+/// Stands for events that are no longer kept. A reader that resumes from its id gets the oldest
+/// event that is kept.
 fn lost(count: u64, before: EventId) -> Entry {
     let id = EventId { number: before.number - 1, ..before };
     let text = match count {

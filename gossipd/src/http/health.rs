@@ -1,6 +1,7 @@
 //! Metrics and health probes.
 //!
-//! No probe fails for a lost majority unless it asks for `?quorum`: restarts would take away the voters that are left.
+//! No probe fails for a lost majority unless it asks for `?quorum`: restarts would take away the
+//! voters that are left.
 
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
@@ -17,7 +18,8 @@ pub(super) async fn metrics(ToProbe(agent): ToProbe) -> Result<impl IntoResponse
     Ok(([(header::CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8")], metrics))
 }
 
-/// Fails when the thread of the member has not answered for some seconds: only a restart helps then.
+/// Fails when the thread of the member has not answered for some seconds: only a restart helps
+/// then.
 pub(super) async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str, Problem> {
     // A member that waits for DNS is healthy.
     let Ok(ToProbe(agent)) = agent else { return Ok("starting\n") };
@@ -31,8 +33,9 @@ pub(super) async fn live(agent: Result<ToProbe, Problem>) -> Result<&'static str
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Demands {
-    /// Also whether leases can be held here. It makes a rolling update stop one voter at a time.
-    /// It ignores draining and readiness: a drained voter still votes, and must not hold up the update.
+    /// Also whether leases can be held here. It makes a rolling update stop one voter at a time. It
+    /// ignores draining and readiness: a drained voter still votes, and must not hold up the
+    /// update.
     #[serde(default)]
     quorum: Flag,
 }
@@ -43,9 +46,12 @@ pub(super) async fn ready(
 ) -> Result<&'static str, Problem> {
     let node = agent.node();
     agent.refuse_if_leaving()?;
-    let not = |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));
-    // A member whose voters are lost has nobody to catch up with, and its application need not wait for the takeover.
-    if !is_ready(node).await? && !node.store_status().await?.is_some_and(|store| store.voters_lost) {
+    let not =
+        |word, message: &str| Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, word, message));
+    // A member whose voters are lost has nobody to catch up with, and its application need not wait
+    // for the takeover.
+    if !is_ready(node).await? && !node.store_status().await?.is_some_and(|store| store.voters_lost)
+    {
         return Err(Problem::joining());
     }
     if node.quorum_status() == QuorumStatus::Evicted {

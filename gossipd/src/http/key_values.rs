@@ -36,7 +36,8 @@ impl<S: Send + Sync> FromRequest<S> for ValueBody {
 
     async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
         let too_large = || {
-            let message = format!("the value has more than {VALUE_MAX} bytes: split it over several keys");
+            let message =
+                format!("the value has more than {VALUE_MAX} bytes: split it over several keys");
             Problem::new(StatusCode::PAYLOAD_TOO_LARGE, "invalid", message)
         };
         let len = request.body().size_hint();
@@ -74,7 +75,10 @@ pub(super) async fn set(
     write(&agent, batch).await
 }
 
-pub(super) async fn remove(ToUse(agent): ToUse, Named(key): Named) -> Result<Json<Written>, Problem> {
+pub(super) async fn remove(
+    ToUse(agent): ToUse,
+    Named(key): Named,
+) -> Result<Json<Written>, Problem> {
     write(&agent, Batch::new().remove(key)).await
 }
 
@@ -100,9 +104,11 @@ pub(super) async fn all(
 ) -> Result<Response, Problem> {
     let state = agent.node().state();
     if params.watch.0 {
-        let (changes, format) = (state.subscribe(params.prefix.unwrap_or_default()), watcher.format);
-        return watcher
-            .stream(params.keepalive.0, async move |out| _ = follow(changes, format, Parts::new(out)).await);
+        let (changes, format) =
+            (state.subscribe(params.prefix.unwrap_or_default()), watcher.format);
+        return watcher.stream(params.keepalive.0, async move |out| {
+            _ = follow(changes, format, Parts::new(out)).await;
+        });
     }
     if params.prefix.is_some() {
         return Err(Problem::invalid(
@@ -110,7 +116,8 @@ pub(super) async fn all(
         ));
     }
     require_caught_up(&agent).await?;
-    let members = state.snapshot().iter().map(|(node, state)| StateSize::new(node, state)).collect();
+    let members =
+        state.snapshot().iter().map(|(node, state)| StateSize::new(node, state)).collect();
     Ok(Json(StateSizes { members }).into_response())
 }
 
@@ -119,7 +126,9 @@ async fn follow(mut changes: Subscription, format: Format, mut parts: Parts) -> 
     loop {
         match changes.next().await? {
             Change::Set { member: node, key, value, .. } => {
-                parts.push_entry(&key, &value, |entry| item(StateChange::Set { node, entry })).await?;
+                parts
+                    .push_entry(&key, &value, |entry| item(StateChange::Set { node, entry }))
+                    .await?;
             }
             Change::Removed { member: node, key, .. } => {
                 parts.push(&item(StateChange::Removed { node, key })).await?;
@@ -154,10 +163,14 @@ pub(super) async fn entries(
 
 async fn list(node: &NodeId, state: &MemberState, prefix: &str, mut parts: Parts) -> Option<()> {
     let (node, status, version) = (json!(node), state.status(), state.version());
-    parts.push(&format!(r#"{{"node":{node},"status":"{status}","version":{version},"entries":["#)).await?;
+    parts
+        .push(&format!(r#"{{"node":{node},"status":"{status}","version":{version},"entries":["#))
+        .await?;
     for (at, (key, value)) in state.with_prefix(prefix).enumerate() {
         parts.push(if at > 0 { "," } else { "" }).await?;
-        parts.push_entry(key, value, |entry| serde_json::to_string(&entry).unwrap_or_default()).await?;
+        parts
+            .push_entry(key, value, |entry| serde_json::to_string(&entry).unwrap_or_default())
+            .await?;
     }
     parts.push("]}").await?;
     parts.flush().await
@@ -197,8 +210,8 @@ pub(super) async fn value(
 
 /// The state of a member, which is empty if the member is listed and has written none.
 async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Problem> {
-    let node =
-        NodeId::new(name).map_err(|error| Problem::invalid(format!("the name of the member: {error}")))?;
+    let node = NodeId::new(name)
+        .map_err(|error| Problem::invalid(format!("the name of the member: {error}")))?;
     if let Some(state) = agent.node().state().of(&node) {
         return Ok((node, state));
     }
@@ -220,5 +233,7 @@ async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Pr
 /// Until then, "there is none" might only mean that it has not arrived.
 async fn require_caught_up(agent: &Agent) -> Result<(), Problem> {
     // The answer is there at once, or not yet.
-    Ok(timeout(Duration::ZERO, agent.node().state().caught_up()).await.map_err(|_| Problem::joining())??)
+    Ok(timeout(Duration::ZERO, agent.node().state().caught_up())
+        .await
+        .map_err(|_| Problem::joining())??)
 }

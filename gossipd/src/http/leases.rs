@@ -33,7 +33,10 @@ pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Proble
     Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()) }))
 }
 
-pub(super) async fn lease(ToRead(agent): ToRead, Named(name): Named) -> Result<Json<Lease>, Problem> {
+pub(super) async fn lease(
+    ToRead(agent): ToRead,
+    Named(name): Named,
+) -> Result<Json<Lease>, Problem> {
     let name = parse(&name)?;
     let view = agent.node().view().await?;
     agent.client_leases().refuse_if_handing_over()?;
@@ -72,8 +75,9 @@ pub(super) struct Ask {
 
 impl Ask {
     fn wait(&self) -> Result<Option<Duration>, Problem> {
-        let read =
-            |wait: &String| duration(wait).map_err(|problem| Problem::invalid(format!("wait: {problem}")));
+        let read = |wait: &String| {
+            duration(wait).map_err(|problem| Problem::invalid(format!("wait: {problem}")))
+        };
         self.wait.as_ref().map(read).transpose()
     }
 }
@@ -100,11 +104,17 @@ pub(super) async fn hold(
     // The client may have been moved to another group while it waited.
     let (renewals, cgroup) = (ask.renewals.0, cgroup.filter(|cgroup| !cgroup.is_empty()));
     Ok(stream::open(LINES, |out| {
-        agent.client_leases().serve(agent.node(), granted, ask.id, Some(Stream { out, renewals, cgroup }))
+        agent.client_leases().serve(
+            agent.node(),
+            granted,
+            ask.id,
+            Some(Stream { out, renewals, cgroup }),
+        )
     }))
 }
 
-/// Continues a lease on this connection, after the holder's previous one has ended. It never acquires one.
+/// Continues a lease on this connection, after the holder's previous one has ended. It never
+/// acquires one.
 pub(super) async fn resume(
     ToUse(agent): ToUse,
     Named(name): Named,
@@ -112,22 +122,26 @@ pub(super) async fn resume(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let name = parse(&name)?;
-    let id = ask
-        .id
-        .ok_or_else(|| Problem::invalid("id is missing: give the one with which the lease was acquired"))?;
+    let id = ask.id.ok_or_else(|| {
+        Problem::invalid("id is missing: give the one with which the lease was acquired")
+    })?;
     let cgroup = cgroup_of(&headers).await?;
     agent.client_leases().refuse_if_handing_over()?;
     let hold = agent.client_leases().get(&name).filter(|hold| hold.id() == Some(&id));
-    let hold =
-        hold.ok_or_else(|| Problem::not_found(format!("lease \"{name}\" is not held here with this id")))?;
+    let hold = hold.ok_or_else(|| {
+        Problem::not_found(format!("lease \"{name}\" is not held here with this id"))
+    })?;
     let renewals = ask.renewals.0;
     Ok(stream::open(LINES, async move |out| hold.resume(Stream { out, renewals, cgroup }).await))
 }
 
 /// Asks the agent to end, and to leave its leases for the next one.
-pub(super) async fn hand_over(ToManage(agent): ToManage) -> Result<(StatusCode, Json<Changed>), Problem> {
+pub(super) async fn hand_over(
+    ToManage(agent): ToManage,
+) -> Result<(StatusCode, Json<Changed>), Problem> {
     if !cfg!(target_os = "linux") {
-        let message = "a handover needs the clocks of Linux: use `gossipd leave`, and start the agent again";
+        let message =
+            "a handover needs the clocks of Linux: use `gossipd leave`, and start the agent again";
         return Err(Problem::new(StatusCode::NOT_IMPLEMENTED, "unsupported", message));
     }
     agent.refuse_if_leaving()?;
@@ -135,7 +149,8 @@ pub(super) async fn hand_over(ToManage(agent): ToManage) -> Result<(StatusCode, 
     Ok((StatusCode::ACCEPTED, Json(Changed { changed: true })))
 }
 
-/// With the id of the holder, gives the lease back. Without one, asks the holder to do so, and waits until it has.
+/// With the id of the holder, gives the lease back. Without one, asks the holder to do so, and
+/// waits until it has.
 pub(super) async fn give_back(
     ToUse(agent): ToUse,
     Named(name): Named,
@@ -158,8 +173,10 @@ pub(super) async fn give_back(
     }
     let Some(hold) = hold else {
         let view = agent.node().view().await?;
-        let grant = view.as_ref().and_then(|view| view.leases.get(&name)).ok_or_else(|| not_held(&name))?;
-        let message = format!("lease \"{name}\" is held on {}: ask the agent there", grant.owner.id);
+        let grant =
+            view.as_ref().and_then(|view| view.leases.get(&name)).ok_or_else(|| not_held(&name))?;
+        let message =
+            format!("lease \"{name}\" is held on {}: ask the agent there", grant.owner.id);
         return Err(Problem::new(StatusCode::CONFLICT, "elsewhere", message));
     };
     hold.recall();
@@ -169,17 +186,21 @@ pub(super) async fn give_back(
     answer(released)
 }
 
-/// The cgroup that a client has named, if this agent can see it. It is a header, because earlier agents refuse unknown parameters.
+/// The cgroup that a client has named, if this agent can see it. It is a header, because earlier
+/// agents refuse unknown parameters.
 async fn cgroup_of(headers: &HeaderMap) -> Result<Option<Cgroup>, Problem> {
     let Some(value) = headers.get(cgroup::HEADER) else { return Ok(None) };
     let inode = value.to_str().ok().and_then(|text| text.parse().ok()).ok_or_else(|| {
-        Problem::invalid(format!("Gossip-Cgroup: {value:?} is not the inode number of a cgroup's directory"))
+        Problem::invalid(format!(
+            "Gossip-Cgroup: {value:?} is not the inode number of a cgroup's directory"
+        ))
     })?;
     Ok(spawn_blocking(move || Cgroup::find(inode)).await.ok().flatten())
 }
 
 fn parse(name: &str) -> Result<LeaseName, Problem> {
-    LeaseName::new(name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))
+    LeaseName::new(name)
+        .map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))
 }
 
 fn not_held(name: &LeaseName) -> Problem {

@@ -10,8 +10,8 @@ use super::request::Params;
 use crate::access::ToRead;
 use crate::answer::{Member, Members, Problem};
 
-/// Up to this many members, all opinions are listed; beyond that only suspicions, of at most this many members. The node does
-/// nothing else while it collects them.
+/// Up to this many members, all opinions are listed; beyond that only suspicions, of at most this
+/// many members. The node does nothing else while it collects them.
 const MATRIX_MAX: usize = 64;
 
 /// `?usable`, and `meta.KEY=VALUE` any number of times.
@@ -23,12 +23,14 @@ pub(super) async fn members(
     for (name, value) in &params {
         match (name.strip_prefix("meta."), &**name, &**value) {
             (Some(key), ..) => {
-                members.retain(|member| member.member.metadata.get(key).is_some_and(|is| is == value));
+                members
+                    .retain(|member| member.member.metadata.get(key).is_some_and(|is| is == value));
             }
             (None, "usable", "" | "true") => members.retain(|member| member.usable),
             _ => {
-                let message =
-                    format!("there is no parameter {name}={value}: write usable, or meta.KEY=VALUE");
+                let message = format!(
+                    "there is no parameter {name}={value}: write usable, or meta.KEY=VALUE"
+                );
                 return Err(Problem::invalid(message));
             }
         }
@@ -53,7 +55,8 @@ async fn opinions(node: &Node) -> Result<Vec<HeldOpinion>, Stopped> {
     let mut opinions = Vec::new();
     for member in members.iter().filter(doubted).take(MATRIX_MAX) {
         let target = &member.record.identity.id;
-        let said = node.suspicion(target).await?.into_iter().filter(|said| said.opinion != Opinion::Trust);
+        let said =
+            node.suspicion(target).await?.into_iter().filter(|said| said.opinion != Opinion::Trust);
         opinions.extend(said.map(|said| HeldOpinion {
             observer: said.observer,
             target: target.clone(),

@@ -1,4 +1,5 @@
-//! What the agent answers, over its Unix socket and over HTTP. `routes` lists all routes; their handlers are grouped by subject.
+//! What the agent answers, over its Unix socket and over HTTP. `routes` lists all routes; their
+//! handlers are grouped by subject.
 
 mod about;
 mod changes;

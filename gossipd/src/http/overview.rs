@@ -20,7 +20,8 @@ use crate::event_log::Read;
 
 /// How often there is a new overview while nothing happens.
 const IDLE_INTERVAL: Duration = Duration::from_secs(1);
-/// In a large cluster an overview takes the node a while, and comes less often: it takes at most this part of the node's time.
+/// In a large cluster an overview takes the node a while, and comes less often: it takes at most
+/// this part of the node's time.
 const INTERVAL_PER_COST: u32 = 50;
 /// After an event the next overview comes this soon, with all that happens together.
 const EVENT_DELAY: Duration = Duration::from_millis(50);
@@ -48,7 +49,8 @@ impl Overviews {
         })
     }
 
-    /// Subscribes to the newest overview and all later ones. The first subscriber starts the producer.
+    /// Subscribes to the newest overview and all later ones. The first subscriber starts the
+    /// producer.
     fn subscribe(&self, agent: &Agent) -> watch::Receiver<Bytes> {
         let mut producer = self.producer();
         if let Some(overviews) = producer.upgrade() {
@@ -74,7 +76,11 @@ impl Overviews {
     }
 
     /// Makes overviews until there are no subscribers.
-    async fn produce(&self, agent: &Agent, overviews: &watch::Sender<Bytes>) -> Result<(), Stopped> {
+    async fn produce(
+        &self,
+        agent: &Agent,
+        overviews: &watch::Sender<Bytes>,
+    ) -> Result<(), Stopped> {
         let node = agent.node();
         let mut collector = Collector::new(cluster(agent), node.id().clone());
         // Events from before the first subscriber.
@@ -99,8 +105,12 @@ impl Overviews {
                     () = sleep_until(next) => break,
                     event = events.next() => match event {
                         Some(Read::Event(entry)) => {
-                            collector.hear(since_start(entry.record.line.t), &entry.record.line.report);
-                            next = next.min((Instant::now() + EVENT_DELAY).max(began + INTERVAL_MIN));
+                            collector.hear(
+                                since_start(entry.record.line.t), &entry.record.line.report
+                            );
+                            next = next.min(
+                                (Instant::now() + EVENT_DELAY).max(began + INTERVAL_MIN)
+                            );
                         }
                         Some(Read::Lost { .. }) => {}
                         // The node has stopped.

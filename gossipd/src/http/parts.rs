@@ -1,4 +1,5 @@
-//! Sends JSON with large values in small parts, so that a slow reader costs little memory. Escaping can make 6 MiB of one value.
+//! Sends JSON with large values in small parts, so that a slow reader costs little memory. Escaping
+//! can make 6 MiB of one value.
 
 use base64ct::{Base64, Encoding as _};
 
@@ -34,7 +35,8 @@ impl Parts {
         write: impl FnOnce(Entry) -> String,
     ) -> Option<()> {
         let text = str::from_utf8(value).ok();
-        let empty = if text.is_some() { Value::Text(String::new()) } else { Value::Base64(String::new()) };
+        let empty =
+            if text.is_some() { Value::Text(String::new()) } else { Value::Base64(String::new()) };
         let around = write(Entry { key: key.to_owned(), value: empty });
         let (before, after) = around.split_at(around.rfind('"')?);
         self.push(before).await?;
@@ -67,7 +69,9 @@ mod tests {
     #[tokio::test]
     async fn a_large_value_goes_in_small_parts_that_add_up_to_its_json() {
         let json = |entry| serde_json::to_string(&entry).expect("serializable");
-        for value in [vec![1; 50_000], vec![0xff; 50_000], "a€\"é".repeat(9000).into_bytes(), Vec::new()] {
+        for value in
+            [vec![1; 50_000], vec![0xff; 50_000], "a€\"é".repeat(9000).into_bytes(), Vec::new()]
+        {
             let expected = json(Entry::new("k\"", &value));
             let response = crate::stream::open("application/json", async move |out| {
                 let mut parts = Parts::new(out);

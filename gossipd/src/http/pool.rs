@@ -1,4 +1,5 @@
-//! Where to send work: the pool of usable members, the placement of a key on it, and the holder of a lease.
+//! Where to send work: the pool of usable members, the placement of a key on it, and the holder of
+//! a lease.
 
 use std::num::NonZeroUsize;
 
@@ -23,7 +24,8 @@ pub(super) async fn pool(
     Params(mut params): Params<Pairs>,
     watcher: Watcher,
 ) -> Result<Response, Problem> {
-    let (watch, keepalive) = (take_flag(&mut params, "watch")?, take_flag(&mut params, "keepalive")?);
+    let (watch, keepalive) =
+        (take_flag(&mut params, "watch")?, take_flag(&mut params, "keepalive")?);
     let filter = filter(params, "watch, keepalive")?;
     require_joined(agent.node()).await?;
     let pool = agent.pool().await?.clone();
@@ -32,9 +34,11 @@ pub(super) async fn pool(
         return Ok(Json(peers(agent.node(), members.iter())).into_response());
     }
     let format = watcher.format;
-    // Each item is the whole pool, so a client that reconnects or reads slowly needs no earlier one.
+    // Each item is the whole pool, so a client that reconnects or reads slowly needs no earlier
+    // one.
     watcher.stream(keepalive, async move |out| {
-        // The pool of a stopped node is empty, but the other members are still there: the stream ends without saying so.
+        // The pool of a stopped node is empty, but the other members are still there: the stream
+        // ends without saying so.
         while pool.node().identity().await.is_ok() {
             out.send(format.item(&peers(pool.node(), members.iter()))).await;
             let changed = pool.wait_for(|all| {
@@ -54,9 +58,9 @@ pub(super) async fn placement(
     let key = take(&mut params, "key")?
         .ok_or_else(|| Problem::invalid("the parameter key is missing: write ?key=KEY"))?;
     let count = take(&mut params, "replicas")?.map_or(Ok(NonZeroUsize::MIN), |count| {
-        count
-            .parse()
-            .map_err(|_| Problem::invalid(format!("replicas is {count:?}: write a whole number from 1")))
+        count.parse().map_err(|_| {
+            Problem::invalid(format!("replicas is {count:?}: write a whole number from 1"))
+        })
     })?;
     let across_zones = take_flag(&mut params, "across-zones")?;
     let filter = filter(params, "key=KEY, replicas=COUNT, across-zones")?;
@@ -84,8 +88,8 @@ pub(super) async fn holder(
     Params(params): Params<HolderParams>,
     watcher: Watcher,
 ) -> Result<Response, Problem> {
-    let lease =
-        LeaseName::new(&name).map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
+    let lease = LeaseName::new(&name)
+        .map_err(|error| Problem::invalid(format!("the name of the lease: {error}")))?;
     require_joined(agent.node()).await?;
     let describe = move |holder: Option<gossip::lease::Holder>| LeaseHolder {
         lease: lease.clone(),
@@ -131,11 +135,15 @@ fn filter(mut params: Pairs, others: &str) -> Result<Filter, Problem> {
     for (name, value) in params {
         let Some(key) = name.strip_prefix("meta.") else {
             let known = "meta.KEY=VALUE, zone=ZONE, include-unready";
-            return Err(Problem::invalid(format!("there is no parameter {name:?}: write {known}, {others}")));
+            return Err(Problem::invalid(format!(
+                "there is no parameter {name:?}: write {known}, {others}"
+            )));
         };
         filter = filter.with(key, value);
     }
-    filter.check().map_err(|error| Problem::invalid(format!("no member can match the filter: {error}")))?;
+    filter
+        .check()
+        .map_err(|error| Problem::invalid(format!("no member can match the filter: {error}")))?;
     Ok(filter)
 }
 

@@ -27,7 +27,10 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Params<T> {
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
         let refuse = |rejection: QueryRejection| Problem::invalid(rejection.body_text());
-        Query::from_request_parts(parts, state).await.map(|Query(params)| Self(params)).map_err(refuse)
+        Query::from_request_parts(parts, state)
+            .await
+            .map(|Query(params)| Self(params))
+            .map_err(refuse)
     }
 }
 
@@ -74,9 +77,13 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for JsonBody<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        let refuse =
-            |rejection: JsonRejection| Problem::new(rejection.status(), "invalid", rejection.body_text());
-        in_time(Json::from_request(request, state)).await?.map(|Json(given)| Self(given)).map_err(refuse)
+        let refuse = |rejection: JsonRejection| {
+            Problem::new(rejection.status(), "invalid", rejection.body_text())
+        };
+        in_time(Json::from_request(request, state))
+            .await?
+            .map(|Json(given)| Self(given))
+            .map_err(refuse)
     }
 }
 
@@ -88,15 +95,17 @@ impl<S: Send + Sync> FromRequest<S> for Text {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        let refuse =
-            |rejection: StringRejection| Problem::new(rejection.status(), "invalid", rejection.body_text());
+        let refuse = |rejection: StringRejection| {
+            Problem::new(rejection.status(), "invalid", rejection.body_text())
+        };
         in_time(String::from_request(request, state)).await?.map(Self).map_err(refuse)
     }
 }
 
 pub(super) async fn in_time<T>(read: impl Future<Output = T>) -> Result<T, Problem> {
     timeout(BODY_TIMEOUT, read).await.map_err(|_| {
-        let message = "the rest of the request did not arrive in time: send all that Content-Length promises";
+        let message =
+            "the rest of the request did not arrive in time: send all that Content-Length promises";
         Problem::new(StatusCode::REQUEST_TIMEOUT, "slow", message)
     })
 }

@@ -16,7 +16,12 @@ use crate::answer::Problem;
 fn table() -> Vec<(String, MethodRouter<AppState>)> {
     let overviews = Overviews::default();
     let api = [
-        (STREAM, get(async move |ToRead(agent): ToRead, watcher: Watcher| overviews.stream(&agent, watcher))),
+        (
+            STREAM,
+            get(async move |ToRead(agent): ToRead, watcher: Watcher| {
+                overviews.stream(&agent, watcher)
+            }),
+        ),
         ("v1/members", get(members::members)),
         ("v1/members/{name}", get(about::about).delete(changes::forget)),
         ("v1/members/{name}/state", get(key_values::entries)),
@@ -56,7 +61,8 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("livez", get(health::live)),
         ("readyz", get(health::ready)),
     ];
-    let page = FILES.iter().map(|file| (file.path, get(async move |_: ToRead| overview::serve(file))));
+    let page =
+        FILES.iter().map(|file| (file.path, get(async move |_: ToRead| overview::serve(file))));
     api.into_iter().chain(page).map(|(path, methods)| (format!("/{path}"), methods)).collect()
 }
 

@@ -48,14 +48,18 @@ impl Server {
         let (ending, served) = (watch::Sender::new(false), watch::Sender::new(()));
         limits::raise_open_files();
         for listener in listeners {
-            let acceptor =
-                Acceptor { router: router.clone(), ending: ending.subscribe(), _served: served.subscribe() };
+            let acceptor = Acceptor {
+                router: router.clone(),
+                ending: ending.subscribe(),
+                _served: served.subscribe(),
+            };
             match listener {
                 Listener::Unix(listener) => {
                     let (owner, group) = (Quota::new(Caller::Owner), Quota::new(Caller::Group));
                     tokio::spawn(acceptor.accept_all(listener, move |stream| {
                         // This fails only if the client has gone already.
-                        let is_owner = Caller::of_user(stream.peer_cred().ok()?.uid()) == Caller::Owner;
+                        let is_owner =
+                            Caller::of_user(stream.peer_cred().ok()?.uid()) == Caller::Owner;
                         Some(if is_owner { owner.clone() } else { group.clone() })
                     }));
                 }
@@ -116,8 +120,9 @@ impl Acceptor {
         let service = service_fn(|mut request: Request<Incoming>| {
             let wait = Wait::of(&request);
             let is_for_grant = matches!(wait, Some(Wait::Grant(_)));
-            let admitted =
-                refusal.clone().map_or_else(|| wait.map(|wait| quota.waiter(wait)).transpose(), Err);
+            let admitted = refusal
+                .clone()
+                .map_or_else(|| wait.map(|wait| quota.waiter(wait)).transpose(), Err);
             answering.set(!is_for_grant || admitted.is_err());
             request.extensions_mut().insert(quota.caller);
             request.extensions_mut().insert(quota.clone());

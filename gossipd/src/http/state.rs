@@ -1,4 +1,5 @@
-//! This member's status, and what the voters have decided. Most answers are those of `docs/events.md`.
+//! This member's status, and what the voters have decided. Most answers are those of
+//! `docs/events.md`.
 
 use axum::Json;
 use gossip::error::Stopped;
@@ -39,20 +40,29 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
 }
 
 pub(super) async fn own_metadata(node: &Node) -> Result<Metadata, Stopped> {
-    Ok(node.member(node.id()).await?.map(|member| member.record.metadata.clone()).unwrap_or_default())
+    Ok(node
+        .member(node.id())
+        .await?
+        .map(|member| member.record.metadata.clone())
+        .unwrap_or_default())
 }
 
 /// Whether the member has caught up with the cluster since it was started.
 pub(super) async fn is_ready(node: &Node) -> Result<bool, Stopped> {
     // The answer is there at once, or not yet.
-    timeout(std::time::Duration::ZERO, node.ready()).await.map_or(Ok(false), |ready| ready.map(|()| true))
+    timeout(std::time::Duration::ZERO, node.ready())
+        .await
+        .map_or(Ok(false), |ready| ready.map(|()| true))
 }
 
-/// Whether a lease could be granted here. In a large cluster, no majority vouches for a member without a vote before it wants one.
+/// Whether a lease could be granted here. In a large cluster, no majority vouches for a member
+/// without a vote before it wants one.
 pub(super) async fn has_quorum(agent: &Agent) -> Result<bool, Stopped> {
     let Some(votes) = agent.node().voter_health().await? else { return Ok(false) };
     let may = match agent.node().quorum_status() {
-        QuorumStatus::Unvoted => !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Well)),
+        QuorumStatus::Unvoted => {
+            !votes.voters.contains(&(agent.node().id().clone(), VoterCondition::Well))
+        }
         standing => standing == QuorumStatus::InQuorum,
     };
     Ok(may && votes.may_fail().is_some())
@@ -63,13 +73,21 @@ pub(super) async fn view(ToRead(agent): ToRead) -> Result<Json<View>, Problem> {
 }
 
 pub(super) async fn votes(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
-    agent.node().voter_health().await?.map(|votes| Json(Report::votes(&votes))).ok_or_else(Problem::no_voters)
+    agent
+        .node()
+        .voter_health()
+        .await?
+        .map(|votes| Json(Report::votes(&votes)))
+        .ok_or_else(Problem::no_voters)
 }
 
 pub(super) async fn keys(ToRead(agent): ToRead) -> Result<Json<Report>, Problem> {
     let keys = agent.node().keys().await?;
-    let none =
-        || Problem::not_found("this member has no keys, so anybody can read and forge: start it with --keys");
+    let none = || {
+        Problem::not_found(
+            "this member has no keys, so anybody can read and forge: start it with --keys",
+        )
+    };
     keys.map(|keys| Json(Report::keys(&keys))).ok_or_else(none)
 }
 

@@ -33,7 +33,11 @@ impl<S: Sync> FromRequestParts<S> for Watcher {
             _ => Format::Json,
         };
         let quota = parts.extensions.get().cloned().ok_or_else(|| {
-            Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "the request has no connection")
+            Problem::new(
+                StatusCode::INTERNAL_SERVER_ERROR,
+                "internal",
+                "the request has no connection",
+            )
         })?;
         Ok(Self { format, urgent: text("priority") == Some("u=0"), quota })
     }
@@ -42,15 +46,19 @@ impl<S: Sync> FromRequestParts<S> for Watcher {
 impl Watcher {
     /// Answers with what `write` sends, until it returns or the client disconnects.
     ///
-    /// Server-sent events always have keep-alives. Lines have them only if `keepalive` asks, because a client may parse every line.
+    /// Server-sent events always have keep-alives. Lines have them only if `keepalive` asks,
+    /// because a client may parse every line.
     pub(super) fn stream<F: Future<Output = ()> + Send + 'static>(
         self,
         keepalive: bool,
         write: impl FnOnce(Out) -> F,
     ) -> Result<Response, Problem> {
         let permit = self.quota.stream(self.urgent)?;
-        let keepalive =
-            if self.format == Format::ServerSent { Some(":\n\n") } else { keepalive.then_some("\n") };
+        let keepalive = if self.format == Format::ServerSent {
+            Some(":\n\n")
+        } else {
+            keepalive.then_some("\n")
+        };
         Ok(stream::open_with_keepalive(self.format.content_type(), keepalive, |out| {
             let (client, writing) = (out.clone(), write(out));
             async move {

@@ -25,7 +25,10 @@ impl Table {
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let width = |column: usize| {
-            self.rows.iter().filter_map(|row: &Vec<String>| Some(row.get(column)?.chars().count())).max()
+            self.rows
+                .iter()
+                .filter_map(|row: &Vec<String>| Some(row.get(column)?.chars().count()))
+                .max()
         };
         let widths: Vec<Option<usize>> =
             (0..self.rows.iter().map(Vec::len).max().unwrap_or(0)).map(width).collect();

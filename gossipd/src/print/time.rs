@@ -9,8 +9,9 @@ pub(crate) fn now() -> f64 {
 /// As `2026-07-01T12:00:03.250Z`.
 pub(crate) fn show(time: f64) -> String {
     // The year 9999 is the last that can be shown.
-    let since =
-        Duration::try_from_secs_f64(time).unwrap_or_default().min(Duration::from_secs(253_402_300_799));
+    let since = Duration::try_from_secs_f64(time)
+        .unwrap_or_default()
+        .min(Duration::from_secs(253_402_300_799));
     humantime::format_rfc3339_millis(UNIX_EPOCH + since).to_string()
 }
 

@@ -43,12 +43,18 @@ impl Agent {
     pub(crate) fn launch(name: &str, seed: Option<&Self>, more: &[&str]) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let socket = dir.path().join("api.sock");
-        let process =
-            Self::command_to_run(dir.path(), name, seed, more).spawn().expect("gossipd can be started");
+        let process = Self::command_to_run(dir.path(), name, seed, more)
+            .spawn()
+            .expect("gossipd can be started");
         Self { process, socket, dir }
     }
 
-    pub(crate) fn command_to_run(dir: &Path, name: &str, seed: Option<&Self>, more: &[&str]) -> Command {
+    pub(crate) fn command_to_run(
+        dir: &Path,
+        name: &str,
+        seed: Option<&Self>,
+        more: &[&str],
+    ) -> Command {
         let mut run = gossipd();
         run.arg("--socket").arg(dir.join("api.sock"));
         run.args(["run", "--cluster", "test", "--bind", "127.0.0.1:0", "--name", name]);
@@ -76,24 +82,29 @@ impl Agent {
     /// Kills the agent, and starts it with the same directory and no seed.
     pub(crate) fn restart(&mut self, name: &str, more: &[&str]) {
         self.kill();
-        self.process =
-            Self::command_to_run(self.dir(), name, None, more).spawn().expect("gossipd can be started");
+        self.process = Self::command_to_run(self.dir(), name, None, more)
+            .spawn()
+            .expect("gossipd can be started");
         self.ask(&["wait", "ready", "--timeout", SOON]);
     }
 
     /// The address that `--http` has bound.
     pub(crate) fn http_addr(&self) -> String {
         let settings = self.get("/v1/settings");
-        let http =
-            settings["settings"].as_array().and_then(|all| all.iter().find(|one| one["name"] == "http"));
+        let http = settings["settings"]
+            .as_array()
+            .and_then(|all| all.iter().find(|one| one["name"] == "http"));
         http.and_then(|http| http["value"].as_str()).expect("an address").to_owned()
     }
 
     /// The status of a request without a body, and the `error` of its answer.
     pub(crate) fn status(&self, method: &str, path: &str) -> (u16, String) {
-        let answer = self.send(format!("{method} {path} HTTP/1.0\r\nHost: localhost\r\n\r\n").as_bytes());
-        let status = answer.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-        let error = if status < 400 { None } else { body(&answer)["error"].as_str().map(str::to_owned) };
+        let answer =
+            self.send(format!("{method} {path} HTTP/1.0\r\nHost: localhost\r\n\r\n").as_bytes());
+        let status =
+            answer.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
+        let error =
+            if status < 400 { None } else { body(&answer)["error"].as_str().map(str::to_owned) };
         (status, error.unwrap_or_default())
     }
 
@@ -134,7 +145,10 @@ impl Agent {
             if answer.contains(says) {
                 return;
             }
-            assert!(began.elapsed() < Duration::from_secs(60), "{args:?} does not say {says:?}: {answer}");
+            assert!(
+                began.elapsed() < Duration::from_secs(60),
+                "{args:?} does not say {says:?}: {answer}"
+            );
             std::thread::sleep(Duration::from_millis(20));
         }
     }
@@ -158,8 +172,10 @@ impl Agent {
 
     /// What the agent answers to a GET that has to succeed.
     pub(crate) fn get(&self, path: &str) -> Value {
-        let answer = self
-            .send(format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").as_bytes());
+        let answer = self.send(
+            format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+                .as_bytes(),
+        );
         assert!(answer.starts_with("HTTP/1.1 200"), "{path}: {answer}");
         body(&answer)
     }

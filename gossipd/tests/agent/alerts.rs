@@ -1,4 +1,5 @@
-//! The alert rules and the queries of the manual, against the figures that members really have, and played by Prometheus's own tool.
+//! The alert rules and the queries of the manual, against the figures that members really have, and
+//! played by Prometheus's own tool.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -37,9 +38,14 @@ fn figures(text: &str) -> BTreeSet<&str> {
 #[tokio::test]
 async fn rules_and_queries_name_figures_that_members_have() {
     let disk = tempfile::tempdir().unwrap();
-    let one =
-        Node::builder("demo", "one").voters(["one"]).data_dir(disk.path()).start_on_thread().await.unwrap();
-    let two = Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await.unwrap();
+    let one = Node::builder("demo", "one")
+        .voters(["one"])
+        .data_dir(disk.path())
+        .start_on_thread()
+        .await
+        .unwrap();
+    let two =
+        Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await.unwrap();
     let three = Node::builder("other", "three").store(Unreachable).start_on_thread().await.unwrap();
     let _lease = one.acquire("leader").await.unwrap();
     let mut named: BTreeSet<&str> = RULES.iter().flat_map(|rules| figures(rules)).collect();
@@ -59,10 +65,15 @@ async fn rules_and_queries_name_figures_that_members_have() {
 
 #[test]
 fn each_rule_rings_when_it_must_and_is_silent_otherwise() {
-    for rule in
-        RULES.iter().flat_map(|rules| rules.lines()).filter_map(|line| line.trim().strip_prefix("- alert: "))
+    for rule in RULES
+        .iter()
+        .flat_map(|rules| rules.lines())
+        .filter_map(|line| line.trim().strip_prefix("- alert: "))
     {
-        assert!(CASES.contains(&format!("alertname=\"{rule}\"")), "{rule} never rings in the cases");
+        assert!(
+            CASES.contains(&format!("alertname=\"{rule}\"")),
+            "{rule} never rings in the cases"
+        );
     }
     for query in MANUAL.lines().filter_map(|line| line.strip_prefix("| ")?.split('`').nth(1)) {
         if query.contains("gossip_") && !RULES[0].contains(query) {
@@ -71,10 +82,14 @@ fn each_rule_rings_when_it_must_and_is_silent_otherwise() {
     }
     let alerts = Path::new(env!("CARGO_MANIFEST_DIR")).join("alerts");
     assert!(fs::exists(alerts.join("gossip.test.yml")).unwrap());
-    let played =
-        Command::new("promtool").current_dir(alerts).args(["test", "rules", "gossip.test.yml"]).output();
+    let played = Command::new("promtool")
+        .current_dir(alerts)
+        .args(["test", "rules", "gossip.test.yml"])
+        .output();
     match played {
-        Ok(output) => assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout)),
+        Ok(output) => {
+            assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+        }
         // Not with a macro, whose output tests capture.
         Err(_) => {
             let skipped = b"\nSKIPPED: the alert rules were not tested. Install promtool.\n";

@@ -11,8 +11,11 @@ use crate::agents::{Agent, gossipd, lines_of};
 fn three_agents_are_asked_changed_and_left() {
     let [mut n1, n2, mut n3] = Agent::three();
 
-    let mut watch =
-        n1.command(&["watch", "--all"]).stdout(Stdio::piped()).spawn().expect("gossipd can be started");
+    let mut watch = n1
+        .command(&["watch", "--all"])
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("gossipd can be started");
     let mut lines = lines_of(&mut watch);
     assert!(lines.any(|line| line.ends_with("this node is in quorum")));
     assert_eq!(n2.ask(&["meta", "set", "role", "a b=c,d"]), "changed\n");
@@ -22,7 +25,10 @@ fn three_agents_are_asked_changed_and_left() {
     let found = n1.json(&["members", "--meta", "role=a b=c,d", "--usable"]);
     let names = |found: &Value| {
         let members = found["members"].as_array().expect("a list");
-        members.iter().map(|member| member["node"].as_str().expect("a name").to_owned()).collect::<Vec<_>>()
+        members
+            .iter()
+            .map(|member| member["node"].as_str().expect("a name").to_owned())
+            .collect::<Vec<_>>()
     };
     assert_eq!(names(&found), ["n2"]);
     assert_eq!(names(&n1.json(&["members"])), ["n1", "n2", "n3"]);
@@ -33,7 +39,9 @@ fn three_agents_are_asked_changed_and_left() {
 
     // The same voters: there is nothing to wait for.
     n1.ask(&["voters", "n3,n1", "n2"]);
-    assert!(String::from_utf8_lossy(&n1.run(&["voters", "n1,n1"]).stderr).contains("is named twice"));
+    assert!(
+        String::from_utf8_lossy(&n1.run(&["voters", "n1,n1"]).stderr).contains("is named twice")
+    );
     assert!(n1.ask(&["voters", "n1 n2"]).contains("all voters are well"));
     assert_eq!(n1.get("/v1/view")["voters"], serde_json::json!(["n1", "n2"]));
 
@@ -85,20 +93,31 @@ fn scripts_can_tell_what_went_wrong_by_the_status() {
     let status = |args: &[&str]| agent.run(args).status.code();
     let late = agent.run(&["wait", "member", "n2", "--timeout", "500ms"]);
     assert_eq!(late.status.code(), Some(75));
-    assert!(String::from_utf8_lossy(&late.stderr).contains("not within 500ms: n2 is no member"), "{late:?}");
+    assert!(
+        String::from_utf8_lossy(&late.stderr).contains("not within 500ms: n2 is no member"),
+        "{late:?}"
+    );
     assert_eq!(status(&["voters"]), Some(1), "there are none");
     assert_eq!(status(&["keys", "status"]), Some(1), "there are none");
     assert_eq!(status(&["dance"]), Some(2));
     assert_eq!(status(&["run", "--cluster", "test", "--interval", "1ns"]), Some(2));
     assert_eq!(status(&["run", "--cluster", "test"]), Some(1), "another agent is there");
-    let nobody =
-        gossipd().args(["--socket", "/nonexistent", "members"]).output().expect("gossipd can be started");
+    let nobody = gossipd()
+        .args(["--socket", "/nonexistent", "members"])
+        .output()
+        .expect("gossipd can be started");
     assert_eq!(nobody.status.code(), Some(69));
-    assert!(String::from_utf8_lossy(&nobody.stderr).contains("no agent answers at /nonexistent: start one"));
+    assert!(
+        String::from_utf8_lossy(&nobody.stderr)
+            .contains("no agent answers at /nonexistent: start one")
+    );
     // A reader that stops after the first line causes no error message.
     let mut watch = agent.command(&["watch", "--all"]);
-    let mut watch =
-        watch.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("gossipd can be started");
+    let mut watch = watch
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("gossipd can be started");
     drop(watch.stdout.take());
     agent.ask(&["meta", "set", "a", "b"]);
     let ended = watch.wait_with_output().expect("it ends");
@@ -109,7 +128,10 @@ fn scripts_can_tell_what_went_wrong_by_the_status() {
 fn each_option_is_a_variable_and_a_misspelt_one_is_an_error() {
     let settings = |variables: &[(&str, &str)], args: &[&str]| {
         let mut command = gossipd();
-        command.args(["--socket", "/nonexistent", "settings"]).args(args).envs(variables.iter().copied());
+        command
+            .args(["--socket", "/nonexistent", "settings"])
+            .args(args)
+            .envs(variables.iter().copied());
         command.output().expect("gossipd can be started")
     };
     let cluster = ("GOSSIP_CLUSTER", "orders");
@@ -126,10 +148,14 @@ fn each_option_is_a_variable_and_a_misspelt_one_is_an_error() {
         ],
         &["--threshold", "8", "--json"],
     );
-    let answer: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+    let answer: Value =
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
     let found = |name: &str| {
         let all = answer["settings"].as_array().expect("a list");
-        let one = all.iter().find(|setting| setting["name"] == name).unwrap_or_else(|| panic!("no {name}"));
+        let one = all
+            .iter()
+            .find(|setting| setting["name"] == name)
+            .unwrap_or_else(|| panic!("no {name}"));
         (one["value"].as_str().map(str::to_owned), one["from"].as_str().expect("a word").to_owned())
     };
     let said = |value: &str, from: &str| (Some(value.to_owned()), from.to_owned());
@@ -139,12 +165,16 @@ fn each_option_is_a_variable_and_a_misspelt_one_is_an_error() {
     assert_eq!(found("interval"), said("800ms", "default"), "it follows from the economy profile");
     assert_eq!(found("lease-length"), said("8s", "default"));
     assert_eq!(found("keys"), (None, "default".to_owned()));
-    for (variable, near) in [("GOSSIP_SEED", "GOSSIP_SEEDS"), ("GOSSIP_LEASE_LENGHT", "GOSSIP_LEASE_LENGTH")]
+    for (variable, near) in
+        [("GOSSIP_SEED", "GOSSIP_SEEDS"), ("GOSSIP_LEASE_LENGHT", "GOSSIP_LEASE_LENGTH")]
     {
         let output = settings(&[cluster, (variable, "1s")], &[]);
         assert_eq!(output.status.code(), Some(2));
         let said = String::from_utf8_lossy(&output.stderr);
-        assert!(said.contains(&format!("there is no variable {variable}: did you mean {near}?")), "{said}");
+        assert!(
+            said.contains(&format!("there is no variable {variable}: did you mean {near}?")),
+            "{said}"
+        );
     }
 }
 
@@ -156,7 +186,15 @@ fn systemd_is_notified_when_the_socket_answers_and_while_the_node_runs() {
     manager.set_read_timeout(Some(std::time::Duration::from_secs(60))).expect("a time");
     let api = dir.path().join("api.sock");
     let mut run = gossipd();
-    run.arg("--socket").arg(&api).args(["run", "--cluster", "test", "--name", "n1", "--bind", "127.0.0.1:0"]);
+    run.arg("--socket").arg(&api).args([
+        "run",
+        "--cluster",
+        "test",
+        "--name",
+        "n1",
+        "--bind",
+        "127.0.0.1:0",
+    ]);
     run.env("NOTIFY_SOCKET", &socket).env("WATCHDOG_USEC", "200000").stderr(Stdio::null());
     let mut agent = run.spawn().expect("gossipd can be started");
     let next = || {
@@ -165,8 +203,12 @@ fn systemd_is_notified_when_the_socket_answers_and_while_the_node_runs() {
         String::from_utf8_lossy(&text[..len]).into_owned()
     };
     assert_eq!(next(), "READY=1");
-    let members =
-        gossipd().arg("--socket").arg(&api).arg("members").output().expect("gossipd can be started");
+    let members = gossipd()
+        .arg("--socket")
+        .arg(&api)
+        .arg("members")
+        .output()
+        .expect("gossipd can be started");
     assert!(members.status.success(), "{members:?}");
     let mut said: Vec<String> = Vec::new();
     while said.iter().filter(|said| *said == "WATCHDOG=1").count() < 3 {

@@ -1,4 +1,5 @@
-//! A time limit is a deadline, and an agent that cannot be asked is not mistaken for one that says no.
+//! A time limit is a deadline, and an agent that cannot be asked is not mistaken for one that says
+//! no.
 
 use std::io::{Read as _, Write as _};
 use std::os::unix::net::UnixListener;
@@ -28,9 +29,16 @@ fn commands_end_although_the_agent_hangs() {
             let agent = &agent;
             scope.spawn(move || {
                 let (start, output) = (Instant::now(), agent.run(args));
-                assert!(seconds.contains(&start.elapsed().as_secs()), "{args:?}: {:?}", start.elapsed());
+                assert!(
+                    seconds.contains(&start.elapsed().as_secs()),
+                    "{args:?}: {:?}",
+                    start.elapsed()
+                );
                 assert_eq!(output.status.code(), Some(status), "{output:?}");
-                assert!(String::from_utf8_lossy(&output.stderr).contains("did not answer"), "{output:?}");
+                assert!(
+                    String::from_utf8_lossy(&output.stderr).contains("did not answer"),
+                    "{output:?}"
+                );
             });
         }
     });
@@ -38,7 +46,8 @@ fn commands_end_although_the_agent_hangs() {
 
 #[test]
 fn an_agent_that_is_full_or_disconnects_gives_status_69() {
-    let full = "HTTP/1.1 503 Service Unavailable\r\n\r\n{\"error\":\"connections\",\"message\":\"full\"}";
+    let full =
+        "HTTP/1.1 503 Service Unavailable\r\n\r\n{\"error\":\"connections\",\"message\":\"full\"}";
     for answer in [full, ""] {
         let dir = tempfile::tempdir().expect("a directory");
         let socket = dir.path().join("api.sock");
@@ -49,7 +58,8 @@ fn an_agent_that_is_full_or_disconnects_gives_status_69() {
             assert!(stream.read(&mut [0; 1024]).expect("a request") > 0);
             stream.write_all(answer.as_bytes()).expect("the client reads");
         });
-        let output = gossipd().arg("--socket").arg(&socket).args(["why", "n1"]).output().expect("it starts");
+        let output =
+            gossipd().arg("--socket").arg(&socket).args(["why", "n1"]).output().expect("it starts");
         assert_eq!(output.status.code(), Some(69), "{output:?}");
         server.join().expect("the server has answered");
     }

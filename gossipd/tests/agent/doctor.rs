@@ -13,17 +13,19 @@ pub(crate) struct Findings(Vec<Value>);
 impl Findings {
     pub(crate) fn of(agent: &Agent) -> Self {
         let output = agent.run(&["doctor", "--json"]);
-        let all: Vec<Value> =
-            serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{error}: {output:?}"));
+        let all: Vec<Value> = serde_json::from_slice(&output.stdout)
+            .unwrap_or_else(|error| panic!("{error}: {output:?}"));
         let wrong = all.iter().any(|finding| finding["state"] == "wrong");
         assert_eq!(output.status.code(), Some(i32::from(wrong)), "{all:?}");
         Self(all)
     }
 
     pub(crate) fn about(&self, check: &str) -> Vec<String> {
-        let word = |finding: &Value, field: &str| finding[field].as_str().expect("a word").to_owned();
+        let word =
+            |finding: &Value, field: &str| finding[field].as_str().expect("a word").to_owned();
         let of = self.0.iter().filter(|finding| finding["check"] == check);
-        of.map(|finding| format!("{}: {}", word(finding, "state"), word(finding, "message"))).collect()
+        of.map(|finding| format!("{}: {}", word(finding, "state"), word(finding, "message")))
+            .collect()
     }
 }
 
@@ -38,8 +40,9 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let first = Agent::start("n1", None, &["--voters", "n1"]);
     let sealed = Agent::start("n1", None, &keys);
     let silent = UdpSocket::bind("127.0.0.1:0").expect("a socket");
-    let closed =
-        UdpSocket::bind("127.0.0.1:0").and_then(|socket| socket.local_addr()).expect("an unused port");
+    let closed = UdpSocket::bind("127.0.0.1:0")
+        .and_then(|socket| socket.local_addr())
+        .expect("an unused port");
     let other = Agent::launch("elsewhere", None, &["--cluster", "other"]);
     other.ask(&["wait", "ready", "--timeout", "60s"]);
     let silent_addr = silent.local_addr().expect("an address");
@@ -50,14 +53,20 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let found = Findings::of(&agent);
     let seeds = found.about("seeds");
     let says = |state: &str, addr: &str, what: &str| {
-        seeds.iter().any(|found| found.starts_with(state) && found.contains(addr) && found.contains(what))
+        seeds
+            .iter()
+            .any(|found| found.starts_with(state) && found.contains(addr) && found.contains(what))
     };
     assert!(says("good", &first.addr(), "answers, also to datagrams of 1200 bytes"), "{seeds:?}");
     assert!(says("wrong", &silent_addr.to_string(), "does not answer"), "{seeds:?}");
     assert!(says("wrong", &closed.to_string(), "nobody listens"), "{seeds:?}");
     assert!(says("wrong", &sealed.addr(), "does not answer"), "{seeds:?}");
     assert!(says("wrong", &other.addr(), "belongs to a cluster with another name"), "{seeds:?}");
-    assert_eq!(first.get("/v1/members")["members"].as_array().map(Vec::len), Some(2), "no node was admitted");
+    assert_eq!(
+        first.get("/v1/members")["members"].as_array().map(Vec::len),
+        Some(2),
+        "no node was admitted"
+    );
     let voters = found.about("voters");
     assert!(voters.len() == 1 && voters[0].starts_with("note: there is one only"), "{voters:?}");
 
@@ -69,8 +78,10 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let voters = friend.about("voters");
     assert!(voters.len() == 1 && voters[0].starts_with("note: none"), "{voters:?}");
     // The CPU check depends on the machine's load.
-    let wrong =
-        friend.0.iter().find(|finding| finding["state"] == "wrong" && finding["check"] != "processor");
+    let wrong = friend
+        .0
+        .iter()
+        .find(|finding| finding["state"] == "wrong" && finding["check"] != "processor");
     assert_eq!(wrong, None, "a cluster without voters is healthy");
 }
 
@@ -81,14 +92,16 @@ fn send_errors_reach_the_counters_the_metrics_and_the_doctor() {
     let deadline = Instant::now() + Duration::from_secs(60);
     loop {
         let doctor = agent.run(&["doctor"]);
-        if String::from_utf8_lossy(&doctor.stdout).contains("✕ sends: the system refused to send") {
+        if String::from_utf8_lossy(&doctor.stdout).contains("✕ sends: the system refused to send")
+        {
             break;
         }
         assert!(Instant::now() < deadline, "{doctor:?}");
         std::thread::sleep(Duration::from_millis(20));
     }
     assert!(agent.get("/v1/counters")["send_errors"].as_u64().is_some_and(|count| count > 0));
-    let metrics = agent.send(b"GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    let metrics =
+        agent.send(b"GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
     let count = metrics.lines().find_map(|line| line.strip_prefix("gossip_send_errors_total "));
     assert!(count.is_some_and(|count| count != "0"), "{metrics}");
 }

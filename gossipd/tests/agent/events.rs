@@ -9,7 +9,8 @@ use crate::agents::Agent;
 /// Opens a stream, and returns the lines of its body. Chunks end where lines do.
 fn stream(agent: &Agent, path: &str, headers: &str) -> impl Iterator<Item = String> + use<> {
     let mut stream = agent.connect();
-    write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\n{headers}\r\n").expect("the agent reads");
+    write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\n{headers}\r\n")
+        .expect("the agent reads");
     let lines = BufReader::new(stream).lines().map_while(Result::ok);
     let body = lines.skip_while(|line| !line.is_empty()).skip(1);
     body.filter(|line| line.len() > 8)
@@ -20,11 +21,13 @@ fn a_reader_goes_on_where_it_has_stopped() {
     let (n1, n2) = (Agent::start("n1", None, &[]), Agent::launch("n2", None, &[]));
     n2.ask(&["wait", "ready", "--timeout", "60s"]);
     let past = n1.ask(&["watch", "--past", "--json"]);
-    let past: Vec<Value> = past.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
+    let past: Vec<Value> =
+        past.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
     assert_eq!(past[0]["event"], "started");
     let id = |event: &Value| event["id"].as_str().expect("an id").to_owned();
 
-    let after = stream(&n1, &format!("/v1/events?after={}", id(&past[0])), "").next().expect("more");
+    let after =
+        stream(&n1, &format!("/v1/events?after={}", id(&past[0])), "").next().expect("more");
     assert_eq!(serde_json::from_str::<Value>(&after).expect("JSON"), past[1]);
     let headers = format!("Accept: text/event-stream\r\nLast-Event-ID: {}\r\n", id(&past[0]));
     // An `EventSource` reconnects to the URL that it began with.

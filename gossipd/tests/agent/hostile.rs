@@ -27,9 +27,14 @@ fn text_from_other_members_stays_text_in_every_command() {
     other.ask(&["meta", "set", "\u{1b}[2J", "x"]);
     n1.until(&["members", "--json"], "[2J");
 
-    for command in
-        [&["members"][..], &["why", NAME], &["voters"], &["settings"], &["lease", "list"], &["level"]]
-    {
+    for command in [
+        &["members"][..],
+        &["why", NAME],
+        &["voters"],
+        &["settings"],
+        &["lease", "list"],
+        &["level"],
+    ] {
         for agent in [&n1, &other] {
             let shown = agent.ask(command);
             assert!(is_harmless(&shown), "{command:?}: {shown:?}");
@@ -42,11 +47,14 @@ fn text_from_other_members_stays_text_in_every_command() {
     let (mut words, mut json) =
         (n1.command(&["watch", "--all", "--opinions"]), n1.command(&["watch", "--all", "--json"]));
     let read = |command: &mut std::process::Command| {
-        let mut watch = command.stdout(std::process::Stdio::piped()).spawn().expect("gossipd can be started");
+        let mut watch =
+            command.stdout(std::process::Stdio::piped()).spawn().expect("gossipd can be started");
         // Once it says something, it has reached the agent.
         let mut first = vec![0];
         watch.stdout.as_mut().expect("it is piped").read_exact(&mut first).expect("an event");
-        std::thread::spawn(move || [first, watch.wait_with_output().expect("it ends").stdout].concat())
+        std::thread::spawn(move || {
+            [first, watch.wait_with_output().expect("it ends").stdout].concat()
+        })
     };
     let (words, json) = (read(&mut words), read(&mut json));
     let refused = other.run(&["why", VALUE]);

@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use crate::agents::Agent;
 
-/// How often the threads around the member have slept and woken up. The member's own is called `gossip`.
+/// How often the threads around the member have slept and woken up. The member's own is called
+/// `gossip`.
 fn wakeups(agent: &Agent) -> u64 {
     let threads = fs::read_dir(format!("/proc/{}/task", agent.pid())).expect("the process runs");
     let others = threads.map(|thread| thread.expect("readable").path()).filter(|thread| {
@@ -45,11 +46,23 @@ struct Nodes(Vec<Child>);
 impl Nodes {
     fn start(disks: &Path) -> Self {
         let program = Path::new(env!("CARGO_BIN_EXE_gossipd")).with_file_name("examples/node");
-        assert!(program.exists(), "build it first, with the same profile: cargo build --example node");
+        assert!(
+            program.exists(),
+            "build it first, with the same profile: cargo build --example node"
+        );
         let (mut nodes, mut seed) = (Self(Vec::new()), String::new());
         for name in ["n1", "n2", "n3"] {
             let mut node = Command::new(&program);
-            node.args(["--cluster", "idle", "--name", name, "--bind", "127.0.0.1:0", "--voters", "n1,n2,n3"]);
+            node.args([
+                "--cluster",
+                "idle",
+                "--name",
+                name,
+                "--bind",
+                "127.0.0.1:0",
+                "--voters",
+                "n1,n2,n3",
+            ]);
             node.arg("--data").arg(disks.join(name)).stdin(Stdio::null()).stdout(Stdio::piped());
             if !seed.is_empty() {
                 node.args(["--seed", &seed]);
@@ -80,7 +93,8 @@ impl Drop for Nodes {
 
 /// The CPU time of all threads of some processes, in nanoseconds.
 fn work(pids: &[u32]) -> f64 {
-    let threads = pids.iter().flat_map(|pid| fs::read_dir(format!("/proc/{pid}/task")).expect("it runs"));
+    let threads =
+        pids.iter().flat_map(|pid| fs::read_dir(format!("/proc/{pid}/task")).expect("it runs"));
     let time = |thread: fs::DirEntry| {
         let text = fs::read_to_string(thread.path().join("schedstat")).ok()?;
         text.split(' ').next()?.parse::<f64>().ok()
@@ -91,7 +105,8 @@ fn work(pids: &[u32]) -> f64 {
 /// The memory of a process, in megabytes.
 fn memory(pid: u32) -> f64 {
     let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs");
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("the kernel counts it");
+    let line =
+        status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("the kernel counts it");
     line.trim().trim_end_matches(" kB").parse::<f64>().expect("a number") / 1024.0
 }
 

@@ -1,4 +1,5 @@
-//! Requests that go too far are refused at once, and say what was wrong. A hundred readers do not delay other requests.
+//! Requests that go too far are refused at once, and say what was wrong. A hundred readers do not
+//! delay other requests.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
@@ -12,7 +13,8 @@ const EVENTS: &[u8] = b"GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n";
 fn request(method: &str, path: &str, more: &str, content: &str) -> Vec<u8> {
     let len = content.len();
     let head = format!(
-        "{method} {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: {len}\r\n{more}\r\n"
+        "{method} {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: \
+         {len}\r\n{more}\r\n"
     );
     [head.as_bytes(), content.as_bytes()].concat()
 }
@@ -52,12 +54,17 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
             "host",
         ),
     ] {
-        let (sent, shown) =
-            (Instant::now(), String::from_utf8_lossy(&request[..request.len().min(80)]).into_owned());
+        let (sent, shown) = (
+            Instant::now(),
+            String::from_utf8_lossy(&request[..request.len().min(80)]).into_owned(),
+        );
         let answer = agent.send(&request);
         assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{shown}: {answer}");
         assert_eq!(body(&answer)["error"], word, "{shown}");
-        assert!(body(&answer)["message"].as_str().is_some_and(|message| !message.is_empty()), "{shown}");
+        assert!(
+            body(&answer)["message"].as_str().is_some_and(|message| !message.is_empty()),
+            "{shown}"
+        );
         assert!(sent.elapsed() < Duration::from_secs(4), "{shown}");
     }
     // The agent stops reading a head that is too long.
@@ -85,7 +92,10 @@ fn what_goes_too_far_is_refused_quickly_and_clearly() {
         ("POST", "/v1/leave"),
     ] {
         let answer = ask(&request(method, path, "", "x"));
-        assert!(answer.starts_with("HTTP/1.1 403 ") && body(&answer)["error"] == "door", "{path}: {answer}");
+        assert!(
+            answer.starts_with("HTTP/1.1 403 ") && body(&answer)["error"] == "door",
+            "{path}: {answer}"
+        );
     }
 }
 
@@ -109,8 +119,9 @@ fn a_hundred_readers_hold_up_neither_heartbeats_nor_each_other() {
     let mut readers: Vec<_> = (0..100).map(|_| open(&n1)).collect();
     assert!(readers.iter().all(|(status, _)| status.starts_with("HTTP/1.1 200 ")));
     // Both members share this machine, so without readers each would hear the other as often.
-    let heard =
-        || [&n2, &n1].map(|agent| agent.get("/v1/counters")["heartbeats"].as_f64().expect("a number"));
+    let heard = || {
+        [&n2, &n1].map(|agent| agent.get("/v1/counters")["heartbeats"].as_f64().expect("a number"))
+    };
     let (before, began) = (heard(), Instant::now());
     for change in 0..100 {
         let answer = n2.send(&request("PUT", "/v1/metadata/count", "", &format!("no-{change}")));
@@ -129,8 +140,12 @@ fn a_hundred_readers_hold_up_neither_heartbeats_nor_each_other() {
     // More than a few streams more are refused, in words.
     readers.extend((0..28).map(|_| open(&n1)));
     let refused = n1.send(&request("GET", "/v1/events", "", ""));
-    assert!(refused.starts_with("HTTP/1.1 503 ") && body(&refused)["error"] == "streams", "{refused}");
-    // They keep neither `wait` from checking, nor readers over TCP from reading, nor an operator from learning an outcome.
+    assert!(
+        refused.starts_with("HTTP/1.1 503 ") && body(&refused)["error"] == "streams",
+        "{refused}"
+    );
+    // They keep neither `wait` from checking, nor readers over TCP from reading, nor an operator
+    // from learning an outcome.
     n1.ask(&["wait", "ready", "--timeout", "0"]);
     let mut other = TcpStream::connect(n1.http_addr()).expect("the agent listens");
     other.write_all(EVENTS).expect("the agent reads");
@@ -154,7 +169,8 @@ fn too_many_connections_over_tcp_are_refused_and_leave_the_socket_alone() {
         stream.read_to_string(&mut answer).expect("the agent answers");
         answer
     };
-    // The agent accepts in order, so an answer shows that its backlog is empty. A full one would delay connections by seconds.
+    // The agent accepts in order, so an answer shows that its backlog is empty. A full one would
+    // delay connections by seconds.
     let batch = |_| (Vec::from_iter((0..64).map(|_| connect())), ask());
     let (idle, answers): (Vec<_>, Vec<_>) = (0..4).map(batch).unzip();
     assert!(
@@ -177,7 +193,10 @@ fn clients_that_wait_for_one_lease_lock_out_neither_holders_nor_operators() {
     };
     let hold = |path: &str| {
         let mut answer = BufReader::new(post(path));
-        assert!(answer.by_ref().lines().map_while(Result::ok).any(|line| line.contains("held")), "{path}");
+        assert!(
+            answer.by_ref().lines().map_while(Result::ok).any(|line| line.contains("held")),
+            "{path}"
+        );
         answer
     };
     let _busy = hold("/v1/leases/busy?id=mine");
@@ -188,7 +207,11 @@ fn clients_that_wait_for_one_lease_lock_out_neither_holders_nor_operators() {
     let _other = hold("/v1/leases/other?id=mine");
     agent.ask(&["lease", "check", "other"]);
     agent.ask(&["members"]);
-    assert_eq!(agent.status("DELETE", "/v1/leases/busy?wait=0").0, 202, "the holder is asked to finish");
+    assert_eq!(
+        agent.status("DELETE", "/v1/leases/busy?wait=0").0,
+        202,
+        "the holder is asked to finish"
+    );
     assert_eq!(agent.status("DELETE", "/v1/leases/other?id=mine").0, 200);
 
     drop(waiters);

@@ -57,13 +57,17 @@ fn stored_entries_that_no_longer_fit_do_not_prevent_a_start() {
     agent.ask(&["meta", "set", "a", &long]);
     agent.ask(&["drain"]);
     agent.restart("n1", &["--meta", &format!("b={long},c=0123456789012345")]);
-    assert_eq!(metadata(&agent), json!({"b": long, "c": "0123456789012345", "gossip.draining": "true"}));
+    assert_eq!(
+        metadata(&agent),
+        json!({"b": long, "c": "0123456789012345", "gossip.draining": "true"})
+    );
 }
 
 #[test]
 fn a_file_that_cannot_be_written_or_read_is_reported() {
     let mut agent = Agent::start("n1", None, &[]);
-    let (file, temporary) = (agent.dir().join("data/metadata.json"), agent.dir().join("data/metadata.tmp"));
+    let (file, temporary) =
+        (agent.dir().join("data/metadata.json"), agent.dir().join("data/metadata.tmp"));
     fs::create_dir(&temporary).expect("writable");
     assert_eq!(agent.status("PUT", "/v1/drain"), (500, "storage".to_owned()));
     assert_eq!(agent.status("GET", "/readyz").1, "draining", "it is in effect anyway");

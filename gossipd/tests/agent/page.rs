@@ -37,15 +37,24 @@ async fn a_new_visitor_of_the_page_sees_earlier_events() {
         "--http",
         &http,
     ]);
-    command.arg("--data").arg(dir.path().join("data")).arg("--socket").arg(dir.path().join("socket"));
+    command
+        .arg("--data")
+        .arg(dir.path().join("data"))
+        .arg("--socket")
+        .arg(dir.path().join("socket"));
     let agent = Agent(command.spawn().unwrap());
 
-    let join = async |name: &str| Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap();
+    let join = async |name: &str| {
+        Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap()
+    };
     // A node that hears no other node suspects none of them, since it may be cut off itself.
     let other = join("web-2").await;
     let doomed = join("web-1").await;
     let mut events = doomed.events();
-    while !matches!(events.next().await, Some(Event::Standing { standing: QuorumStatus::InQuorum, .. })) {}
+    while !matches!(
+        events.next().await,
+        Some(Event::Standing { standing: QuorumStatus::InQuorum, .. })
+    ) {}
     doomed.shutdown().await;
 
     browser.resize(1400, 900);

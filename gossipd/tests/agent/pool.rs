@@ -39,7 +39,8 @@ fn a_member_gets_work_only_while_it_is_ready_and_not_draining() {
     assert_eq!([n2.status("GET", "/readyz").1, n2.status("GET", "/livez").1], ["draining", ""]);
     assert_eq!(n2.json(&["pool"])["rank"], Value::Null);
     assert!(
-        String::from_utf8_lossy(&n2.run(&["doctor"]).stdout).contains("readiness: this member is draining")
+        String::from_utf8_lossy(&n2.run(&["doctor"]).stdout)
+            .contains("readiness: this member is draining")
     );
     n2.ask(&["undrain"]);
     offered(&["n1", "n2"]);
@@ -55,10 +56,15 @@ fn all_members_place_a_key_alike_within_the_filter() {
     }
     let pool = n1.json(&["pool", "--zone", "a"]);
     assert_eq!(names(&pool), ["n1", "n2"]);
-    assert_eq!((&pool["members"][1]["weight"], &pool["members"][1]["addr"]), (&2.into(), &n2.addr().into()));
+    assert_eq!(
+        (&pool["members"][1]["weight"], &pool["members"][1]["addr"]),
+        (&2.into(), &n2.addr().into())
+    );
     let mut owners = BTreeSet::new();
     for key in 0..30 {
-        let place = |agent: &Agent, more: &str| names(&agent.get(&format!("/v1/placement?key={key}&{more}")));
+        let place = |agent: &Agent, more: &str| {
+            names(&agent.get(&format!("/v1/placement?key={key}&{more}")))
+        };
         let all = place(&n1, "replicas=9");
         assert_eq!((all.len(), &all), (3, &place(&n3, "replicas=3")));
         assert_eq!(place(&n3, "meta.role=db").first(), all.iter().find(|name| *name != "n3"));
@@ -78,7 +84,8 @@ fn a_watcher_sees_members_come_and_crash_and_no_empty_pool_when_its_agent_ends()
         .stdout(Stdio::piped())
         .spawn()
         .expect("it starts");
-    let mut pools = lines_of(&mut watch).map(|line| names(&serde_json::from_str(&line).expect("JSON")));
+    let mut pools =
+        lines_of(&mut watch).map(|line| names(&serde_json::from_str(&line).expect("JSON")));
     assert_eq!(pools.next(), Some(vec![]));
     let _n2 = Agent::start("n2", Some(&n1), &["--meta", "role=db"]);
     let n3 = Agent::start("n3", Some(&n1), &["--meta", "role=db"]);
@@ -93,8 +100,11 @@ fn a_watcher_sees_members_come_and_crash_and_no_empty_pool_when_its_agent_ends()
 #[test]
 fn a_member_that_has_not_joined_places_nothing() {
     let silent = UdpSocket::bind("127.0.0.1:0").expect("a socket");
-    let agent =
-        Agent::launch("n1", None, &["--seeds", &silent.local_addr().expect("an address").to_string()]);
+    let agent = Agent::launch(
+        "n1",
+        None,
+        &["--seeds", &silent.local_addr().expect("an address").to_string()],
+    );
     eventually("the member runs", || agent.run(&["members"]).status.success());
     for command in [&["pool"][..], &["place", "key"], &["holder", "leader"]] {
         assert_eq!(agent.run(command).status.code(), Some(69), "{command:?}");
@@ -103,7 +113,8 @@ fn a_member_that_has_not_joined_places_nothing() {
 
 #[test]
 fn the_holder_of_a_lease_can_be_read_and_watched() {
-    let n1 = Agent::start("n1", None, &["--voters", "n1", "--lease-length", "30s", "--meta", "port=80"]);
+    let n1 =
+        Agent::start("n1", None, &["--voters", "n1", "--lease-length", "30s", "--meta", "port=80"]);
     n1.ask(&["wait", "quorum", "--timeout", "60s"]);
     assert_eq!(n1.run(&["holder", "orders/leader"]).status.code(), Some(1));
     let mut watch = n1

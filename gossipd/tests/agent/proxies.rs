@@ -31,10 +31,18 @@ fn probes_answer_any_host_and_a_client_that_half_closes() {
     let status = |request: String| ask(&request).split(' ').nth(1).unwrap_or_default().to_owned();
     for (version, host) in [("1.0", ""), ("1.1", "Host: n1.example\r\n")] {
         for target in ["GET /livez", "GET /readyz", "HEAD /readyz", "GET /metrics"] {
-            assert_eq!(status(format!("{target} HTTP/{version}\r\n{host}\r\n")), "200", "{target} {host}");
+            assert_eq!(
+                status(format!("{target} HTTP/{version}\r\n{host}\r\n")),
+                "200",
+                "{target} {host}"
+            );
         }
         for path in ["/", "/v1/members", "/v1/events"] {
-            assert_eq!(status(format!("GET {path} HTTP/{version}\r\n{host}\r\n")), "403", "{path} {host}");
+            assert_eq!(
+                status(format!("GET {path} HTTP/{version}\r\n{host}\r\n")),
+                "403",
+                "{path} {host}"
+            );
         }
     }
     assert!(ask("GET /v1/self HTTP/1.1\r\nHost: localhost\r\n\r\n").ends_with('}'));
@@ -52,9 +60,12 @@ fn nginx_serves_the_page_under_a_path_and_does_not_buffer_events() {
             .concat();
         format!(
             "daemon off; master_process off; pid nginx.pid; events {{}}
-             http {{ access_log off; {temp} server {{ listen unix:{socket};
-                 location /gossip/ {{ proxy_pass http://{upstream}/; }}
-                 location /metrics {{ proxy_pass http://{upstream}; proxy_set_header Host $host; }}
+             http {{ access_log \
+             off; {temp} server {{ listen unix:{socket};
+                 location /gossip/ {{ proxy_pass \
+             http://{upstream}/; }}
+                 location /metrics {{ proxy_pass http://{upstream}; \
+             proxy_set_header Host $host; }}
              }} }}"
         )
     }) else {
@@ -74,7 +85,8 @@ fn haproxy_follows_readiness_and_passes_on_events() {
     let Some(haproxy) = Proxy::start("haproxy", &["-db", "-f"], |socket| {
         format!(
             "global\n maxconn 50\n nbthread 1
-             defaults\n mode http\n timeout connect 30s\n timeout client 30s\n timeout server 30s\n timeout check 30s
+             defaults\n mode http\n timeout connect 30s\n timeout client 30s\n timeout server \
+             30s\n timeout check 30s
              listen agents
                  bind unix@{socket}
                  option httpchk GET /readyz
@@ -99,14 +111,19 @@ struct Proxy {
 }
 
 impl Proxy {
-    /// Starts the program with `args` and the path of its configuration. `None` if it is missing, which fails the test in CI.
+    /// Starts the program with `args` and the path of its configuration. `None` if it is missing,
+    /// which fails the test in CI.
     fn start(name: &str, args: &[&str], config: impl FnOnce(&str) -> String) -> Option<Self> {
         // Where `.ci/tools` unpacks Debian's packages.
         let tools = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/tools/usr");
         let path = env::var_os("PATH").unwrap_or_default();
-        let dirs = [tools.join("sbin"), "/usr/sbin".into()].into_iter().chain(env::split_paths(&path));
+        let dirs =
+            [tools.join("sbin"), "/usr/sbin".into()].into_iter().chain(env::split_paths(&path));
         let Some(program) = dirs.map(|dir| dir.join(name)).find(|program| program.exists()) else {
-            assert!(!env::var("CI").is_ok_and(|ci| ci == "true"), "{name} is missing: run .ci/tools");
+            assert!(
+                !env::var("CI").is_ok_and(|ci| ci == "true"),
+                "{name} is missing: run .ci/tools"
+            );
             // Not with a macro, whose output tests capture.
             _ = std::io::stderr()
                 .write_all(format!("\nSKIPPED: {name} is missing. Run .ci/tools.\n").as_bytes());
@@ -120,7 +137,11 @@ impl Proxy {
         command.env("LD_LIBRARY_PATH", tools.join(format!("lib/{}-linux-gnu", env::consts::ARCH)));
         let mut proxy = Self { process: command.spawn().expect("it starts"), socket, _dir: dir };
         eventually("the proxy listens", || {
-            assert_eq!(proxy.process.try_wait().expect("it is our child"), None, "{name} has ended");
+            assert_eq!(
+                proxy.process.try_wait().expect("it is our child"),
+                None,
+                "{name} has ended"
+            );
             UnixStream::connect(&proxy.socket).is_ok()
         });
         Some(proxy)
@@ -130,8 +151,9 @@ impl Proxy {
     fn get(&self, path: &str) -> impl Iterator<Item = String> + use<> {
         let mut stream = UnixStream::connect(&self.socket).expect("the proxy listens");
         stream.set_read_timeout(Some(Duration::from_secs(10))).expect("a timeout");
-        let request =
-            format!("GET {path} HTTP/1.1\r\nHost: gossip.example\r\nAccept: text/event-stream\r\n\r\n");
+        let request = format!(
+            "GET {path} HTTP/1.1\r\nHost: gossip.example\r\nAccept: text/event-stream\r\n\r\n"
+        );
         stream.write_all(request.as_bytes()).expect("the proxy reads");
         BufReader::new(stream).lines().map(|line| line.expect("the proxy answers in time"))
     }

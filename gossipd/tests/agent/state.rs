@@ -17,8 +17,11 @@ fn error(agent: &Agent, args: &[&str]) -> (Option<i32>, String) {
 fn what_one_member_writes_another_gets_lists_and_watches() {
     let n1 = Agent::start("n1", None, &[]);
     let n2 = Agent::start("n2", Some(&n1), &[]);
-    let mut watch =
-        n2.command(&["state", "watch", "--prefix", "a/"]).stdout(Stdio::piped()).spawn().expect("starts");
+    let mut watch = n2
+        .command(&["state", "watch", "--prefix", "a/"])
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("starts");
     let mut lines = lines_of(&mut watch);
     let mut next = || lines.next().expect("a line");
 
@@ -33,14 +36,22 @@ fn what_one_member_writes_another_gets_lists_and_watches() {
         n2.json(&["state", "get", "n1", "a/b c?"]),
         json!({"key": "a/b c?", "value": "red\u{1b}[31m"})
     );
-    assert_eq!(n2.ask(&["state", "list"]), "name  status  keys  bytes\nn1    live    2     1048658\n");
+    assert_eq!(
+        n2.ask(&["state", "list"]),
+        "name  status  keys  bytes\nn1    live    2     1048658\n"
+    );
     assert_eq!(
         n2.ask(&["state", "list", "n1"]),
         "key     value\na/b c?  red\\u{1b}[31m\nblob    (1048576 bytes, not text)\n"
     );
     let listed = n2.json(&["state", "list", "n1", "--prefix", "b"]);
-    assert_eq!((&listed["version"], listed["entries"].as_array().map(Vec::len)), (&json!(2), Some(1)));
-    assert!(listed["entries"][0]["base64"].as_str().is_some_and(|text| text.starts_with("AAECAwQF")));
+    assert_eq!(
+        (&listed["version"], listed["entries"].as_array().map(Vec::len)),
+        (&json!(2), Some(1))
+    );
+    assert!(
+        listed["entries"][0]["base64"].as_str().is_some_and(|text| text.starts_with("AAECAwQF"))
+    );
 
     n1.ask(&["state", "set", "a/b c?", "red\u{1b}[31m", "--ttl", "10ms"]);
     assert_eq!(next(), "n1 removed a/b c?");
@@ -60,9 +71,16 @@ fn what_one_member_writes_another_gets_lists_and_watches() {
 fn limits_and_permissions_apply_to_state() {
     let n1 = Agent::start("n1", None, &["--state-member-max", "1KiB", "--http", "127.0.0.1:0"]);
     let (status, said) = error(&n1, &["state", "set", "k", &"v".repeat(1000)]);
-    assert!(status == Some(1) && said.contains("1033 bytes, and state_member_max is 1024"), "{said}");
+    assert!(
+        status == Some(1) && said.contains("1033 bytes, and state_member_max is 1024"),
+        "{said}"
+    );
     assert!(error(&n1, &["state", "set", &"k".repeat(257), "v"]).1.contains("use 1 to 256"));
-    assert!(error(&n1, &["state", "set", "k", "--file", "/dev/zero"]).1.contains("more than 1048576 bytes"));
+    assert!(
+        error(&n1, &["state", "set", "k", "--file", "/dev/zero"])
+            .1
+            .contains("more than 1048576 bytes")
+    );
     assert_eq!(error(&n1, &["state", "set", "", "v"]).0, Some(2));
     for (method, path, status) in [
         ("PUT", "/v1/state/k?ttl=5", 400),
@@ -76,19 +94,26 @@ fn limits_and_permissions_apply_to_state() {
     ] {
         assert_eq!(n1.status(method, path).0, status, "{method} {path}");
     }
-    let head =
-        |len: usize| format!("PUT /v1/state/k HTTP/1.0\r\nHost: localhost\r\nContent-Length: {len}\r\n\r\n");
+    let head = |len: usize| {
+        format!("PUT /v1/state/k HTTP/1.0\r\nHost: localhost\r\nContent-Length: {len}\r\n\r\n")
+    };
     assert!(n1.send(head((1 << 20) + 1).as_bytes()).starts_with("HTTP/1.0 413"));
 
-    // Bodies that are announced and never sent use up the room for large ones, but not that for small ones.
-    let open = |_| Some(n1.connect()).filter(|stream| (&*stream).write_all(head(1 << 20).as_bytes()).is_ok());
+    // Bodies that are announced and never sent use up the room for large ones, but not that for
+    // small ones.
+    let open = |_| {
+        Some(n1.connect()).filter(|stream| (&*stream).write_all(head(1 << 20).as_bytes()).is_ok())
+    };
     let _unfinished: Vec<_> = (0..17).map(open).collect();
     let large = head(20_000) + &"v".repeat(20_000);
-    eventually("large bodies are refused", || n1.send(large.as_bytes()).starts_with("HTTP/1.0 503"));
+    eventually("large bodies are refused", || {
+        n1.send(large.as_bytes()).starts_with("HTTP/1.0 503")
+    });
     n1.ask(&["state", "set", "k", "<script>"]);
 
     let over_tcp = |request: &str| {
-        let (mut stream, mut answer) = (TcpStream::connect(n1.http_addr()).expect("listens"), String::new());
+        let (mut stream, mut answer) =
+            (TcpStream::connect(n1.http_addr()).expect("listens"), String::new());
         stream
             .write_all(request.as_bytes())
             .and_then(|()| stream.read_to_string(&mut answer))
@@ -98,7 +123,9 @@ fn limits_and_permissions_apply_to_state() {
     assert!(over_tcp(&head(0)).starts_with("HTTP/1.0 403"));
     let read = over_tcp("GET /v1/members/n1/state/k HTTP/1.0\r\nHost: localhost\r\n\r\n");
     assert!(
-        read.contains("application/octet-stream") && read.contains("nosniff") && read.ends_with("\n<script>"),
+        read.contains("application/octet-stream")
+            && read.contains("nosniff")
+            && read.ends_with("\n<script>"),
         "{read}"
     );
 }

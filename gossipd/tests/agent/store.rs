@@ -11,16 +11,29 @@ use crate::doctor::Findings;
 
 /// The token with which a command gets the lease.
 fn token(agent: &Agent) -> u64 {
-    let said = agent.ask(&["lease", "hold", "job", "--wait", "60s", "--", "sh", "-c", "echo $GOSSIP_TOKEN"]);
+    let said = agent.ask(&[
+        "lease",
+        "hold",
+        "job",
+        "--wait",
+        "60s",
+        "--",
+        "sh",
+        "-c",
+        "echo $GOSSIP_TOKEN",
+    ]);
     said.trim().parse().expect("a token")
 }
 
 fn headline(agent: &Agent) -> String {
     let mut stream = agent.connect();
-    stream.write_all(b"GET /v1/overview HTTP/1.0\r\nHost: localhost\r\n\r\n").expect("the agent reads");
+    stream
+        .write_all(b"GET /v1/overview HTTP/1.0\r\nHost: localhost\r\n\r\n")
+        .expect("the agent reads");
     let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
-    let data =
-        lines.find_map(|line| serde_json::from_str::<serde_json::Value>(line.strip_prefix("data:")?).ok());
+    let data = lines.find_map(|line| {
+        serde_json::from_str::<serde_json::Value>(line.strip_prefix("data:")?).ok()
+    });
     data.expect("an overview")["summary"].to_string()
 }
 
@@ -44,16 +57,21 @@ fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
     let tls = ["--etcd-ca", ca, "--etcd-cert", cert, "--etcd-key", key];
     let access = [&tls[..], &["--etcd-user", "root", "--etcd-password-file", password]].concat();
     let init = |options: &[&str]| {
-        let output = gossipd().args(["store", "init"]).env("GOSSIP_STORE", &store).args(options).output();
+        let output =
+            gossipd().args(["store", "init"]).env("GOSSIP_STORE", &store).args(options).output();
         let output = output.expect("gossipd can be started");
-        (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+        (
+            output.status.code(),
+            String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned(),
+        )
     };
     assert!(matches!(init(&tls), (Some(1), said) if said.contains("give a user and a password")));
     assert_eq!(init(&access), (Some(0), "wrote the initial record\n".to_owned()));
 
     // On a busy machine, shorter leases would cause evictions.
     let options =
-        [&access[..], &["--store", &store, "--store-grace", "never", "--lease-length", "3s"]].concat();
+        [&access[..], &["--store", &store, "--store-grace", "never", "--lease-length", "3s"]]
+            .concat();
     let mut first = Agent::start("n1", None, &options);
     let before = token(&first);
     assert!(matches!(init(&access), (Some(0), said) if said.contains("stays as it is")));
@@ -80,7 +98,10 @@ fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
 
     // The request for a lease makes the voter use the store at once.
     etcd.kill(0);
-    assert_eq!(second.run(&["lease", "hold", "other", "--wait", "0", "--", "true"]).status.code(), Some(75));
+    assert_eq!(
+        second.run(&["lease", "hold", "other", "--wait", "0", "--", "true"]).status.code(),
+        Some(75)
+    );
     second.until(&["store"], "that the server runs");
     assert!(Findings::of(&second).about("store")[0].starts_with("wrong: etcd at"));
     eventually("the page has the error", || headline(&second).contains("cannot use the store"));
@@ -90,7 +111,8 @@ fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
 fn outside_a_pod_the_kubernetes_store_is_refused() {
     let dir = tempfile::tempdir().expect("a directory");
     let mut run = Agent::command_to_run(dir.path(), "n1", None, &["--store", "kubernetes"]);
-    let output = run.env_remove("KUBERNETES_SERVICE_HOST").stderr(std::process::Stdio::piped()).output();
+    let output =
+        run.env_remove("KUBERNETES_SERVICE_HOST").stderr(std::process::Stdio::piped()).output();
     let output = output.expect("gossipd can be started");
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("not a Kubernetes pod"), "{output:?}");
@@ -115,7 +137,10 @@ fn a_killed_sole_voter_leads_again_without_a_grace_period() {
     let etcd = EtcdCluster::start(loopback(), 1, None).expect("etcd starts");
     let store = format!("etcd://{}/gossip/test", etcd.endpoints()[0]);
     assert!(
-        gossipd().args(["store", "init", "--store", &store]).output().is_ok_and(|it| it.status.success())
+        gossipd()
+            .args(["store", "init", "--store", &store])
+            .output()
+            .is_ok_and(|it| it.status.success())
     );
     let options = ["--store", &store, "--store-grace", "never", "--lease-length", "3s"];
     let mut agent = Agent::start("n1", None, &options);
@@ -126,7 +151,8 @@ fn a_killed_sole_voter_leads_again_without_a_grace_period() {
 
 #[test]
 fn a_voter_that_cannot_hand_its_vote_over_says_so_and_leaves() {
-    let agent = Agent::start("n1", None, &["--auto-voters", "--voters", "n1", "--lease-length", "3s"]);
+    let agent =
+        Agent::start("n1", None, &["--auto-voters", "--voters", "n1", "--lease-length", "3s"]);
     agent.ask(&["wait", "quorum", "--timeout", "60s"]);
     let left = agent.json(&["leave"]);
     assert_eq!([&left["reason"], &left["vote_not_handed_over"]], [&json!("left"), &json!(true)]);

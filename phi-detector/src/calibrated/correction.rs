@@ -1,19 +1,25 @@
-//! Corrects the level by feedback, comparing the predicted rate of late heartbeats with the observed rate.
+//! Corrects the level by feedback, comparing the predicted rate of late heartbeats with the
+//! observed rate.
 //!
-//! A level of k predicts that one heartbeat in 10^k exceeds it. Each level has a *knot*: the uncorrected φ that is reported as
-//! that level. Every heartbeat moves the knot down by γ·10^-k, and one that exceeds the knot also moves it up by a step γ. The
-//! knot is therefore stable only where the prediction holds. Between knots, the correction is linear.
+//! A level of k predicts that one heartbeat in 10^k exceeds it. Each level has a *knot*: the
+//! uncorrected φ that is reported as that level. Every heartbeat moves the knot down by γ·10^-k,
+//! and one that exceeds the knot also moves it up by a step γ. The knot is therefore stable only
+//! where the prediction holds. Between knots, the correction is linear.
 //!
-//! This is adaptive conformal inference (Gibbs and Candès, *Adaptive Conformal Inference Under Distribution Shift*,
-//! NeurIPS 2021), with one instance per level. Its guarantee needs no model of the network and no independence:
+//! This is adaptive conformal inference (Gibbs and Candès, *Adaptive Conformal Inference Under
+//! Distribution Shift*, NeurIPS 2021), with one instance per level. Its guarantee needs no model of
+//! the network and no independence:
 //!
-//! - Over n heartbeats, the knot moves by γ · (exceedances - n·10^-k), or ends higher if a floor or a neighbour stops it.
+//! - Over n heartbeats, the knot moves by γ · (exceedances - n·10^-k), or ends higher if a floor or
+//!   a neighbour stops it.
 //! - It starts at k - ½ or higher.
-//! - Only a heartbeat above the knot raises it, or one above the knot below, from which it keeps its distance. So it
-//!   ends at most γ above M, the highest uncorrected level at which a heartbeat arrived, or k if that is higher.
+//! - Only a heartbeat above the knot raises it, or one above the knot below, from which it keeps
+//!   its distance. So it ends at most γ above M, the highest uncorrected level at which a heartbeat
+//!   arrived, or k if that is higher.
 //!
-//! Hence level k is exceeded at most n·10^-k + (M - k + ½)/γ + 1 times. That follows from a telescoping sum, not from a
-//! limit theorem. (The range of a knot is wide enough for M up to k + 6.)
+//! Hence level k is exceeded at most n·10^-k + (M - k + ½)/γ + 1 times. That follows from a
+//! telescoping sum, not from a limit theorem. (The range of a knot is wide enough for M up to k +
+//! 6.)
 
 /// How many levels have a knot of their own: 0.5, 1.0 … 6.0.
 pub(crate) const KNOTS: usize = 12;
@@ -21,22 +27,35 @@ pub(crate) const KNOTS: usize = 12;
 /// Decades from one level to the next.
 const SPACING: f64 = 0.5;
 
-/// How far a knot may move from its level: up where the curve was overconfident, and down where it was too cautious. The upper
-/// bound is needed only against corrupt saved state.
+/// How far a knot may move from its level: up where the curve was overconfident, and down where it
+/// was too cautious. The upper bound is needed only against corrupt saved state.
 const UP_MAX: f32 = 6.0;
 const DOWN_MAX: f32 = 0.5;
 
-/// A [reserve](Correction::keep_reserve) grows by this many steps per predicted mistake, up to this many decades.
+/// A [reserve](Correction::keep_reserve) grows by this many steps per predicted mistake, up to this
+/// many decades.
 const RESERVE_STEPS: f32 = 0.5;
 const RESERVE_MAX: f32 = 0.2;
 
 /// The minimum distance between neighbouring knots.
 const GAP_MIN: f32 = 0.1;
 
-/// The step γ of each level: 0.1 from level 3 on. Lower levels are exceeded so often that smaller steps suffice and add less
-/// noise, so each half decade down divides the step by 10^¼.
-const STEPS: [f32; KNOTS] =
-    [0.005_623_413, 0.01, 0.017_782_794, 0.031_622_78, 0.056_234_132, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1];
+/// The step γ of each level: 0.1 from level 3 on. Lower levels are exceeded so often that smaller
+/// steps suffice and add less noise, so each half decade down divides the step by 10^¼.
+const STEPS: [f32; KNOTS] = [
+    0.005_623_413,
+    0.01,
+    0.017_782_794,
+    0.031_622_78,
+    0.056_234_132,
+    0.1,
+    0.1,
+    0.1,
+    0.1,
+    0.1,
+    0.1,
+    0.1,
+];
 
 /// γ·10^-k of each level: how far each heartbeat moves the knot down.
 const DECAYS: [f32; KNOTS] = [
@@ -54,7 +73,8 @@ const DECAYS: [f32; KNOTS] = [
     1e-7,
 ];
 
-/// The knots, each stored as its offset from its level. Offsets are small, so rounding does not lose small steps.
+/// The knots, each stored as its offset from its level. Offsets are small, so rounding does not
+/// lose small steps.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Correction {
     offsets: [f32; KNOTS],
@@ -65,7 +85,8 @@ impl Correction {
         Self { offsets: [0.0; KNOTS] }
     }
 
-    /// Creates knots with these offsets, clamped to their bounds and put in order. Each offset must be finite.
+    /// Creates knots with these offsets, clamped to their bounds and put in order. Each offset must
+    /// be finite.
     #[cfg(any(feature = "serde", test))]
     pub(crate) fn from_offsets(offsets: [f32; KNOTS]) -> Self {
         let mut correction = Self { offsets };
@@ -104,7 +125,8 @@ impl Correction {
         level(KNOTS - 1) + (phi - below)
     }
 
-    /// The uncorrected φ that is reported as `corrected`: the inverse of [`apply`](Self::apply), to within rounding.
+    /// The uncorrected φ that is reported as `corrected`: the inverse of [`apply`](Self::apply), to
+    /// within rounding.
     pub(crate) fn invert(&self, corrected: f64) -> f64 {
         let mut below = 0.0;
         for index in 0..KNOTS {
@@ -117,7 +139,8 @@ impl Correction {
         below + (corrected - level(KNOTS - 1))
     }
 
-    /// Records that a heartbeat arrived at the uncorrected level `phi`: every knot below `phi` moves up by its step.
+    /// Records that a heartbeat arrived at the uncorrected level `phi`: every knot below `phi`
+    /// moves up by its step.
     #[inline]
     pub(crate) fn exceed(&mut self, phi: f64) {
         let mut index = 0;
@@ -125,7 +148,8 @@ impl Correction {
             self.offsets[index] = (self.offsets[index] + STEPS[index]).min(UP_MAX);
             index += 1;
         }
-        // The moved knots stay in order, because no step is smaller than the one below it. The next knot may have to move too.
+        // The moved knots stay in order, because no step is smaller than the one below it. The next
+        // knot may have to move too.
         self.put_in_order(index.max(1));
     }
 
@@ -134,13 +158,16 @@ impl Correction {
         for (index, offset) in self.offsets.iter_mut().enumerate() {
             *offset = (*offset - heartbeats * DECAYS[index]).clamp(down_max(index), UP_MAX);
         }
-        // The order holds: lower knots decay faster than higher ones, and their floors are at least `GAP_MIN` apart.
+        // The order holds: lower knots decay faster than higher ones, and their floors are at least
+        // `GAP_MIN` apart.
     }
 
-    /// Lifts every knot to at least its level plus the reserve that applies after this total of `heartbeats`.
+    /// Lifts every knot to at least its level plus the reserve that applies after this total of
+    /// `heartbeats`.
     ///
-    /// Feedback raises a knot only after more mistakes than predicted, and the reserve makes part of that rise in advance. It
-    /// grows with the mistakes predicted so far, so it long stays near zero at high levels, where it would delay detection most.
+    /// Feedback raises a knot only after more mistakes than predicted, and the reserve makes part
+    /// of that rise in advance. It grows with the mistakes predicted so far, so it long stays near
+    /// zero at high levels, where it would delay detection most.
     pub(crate) fn keep_reserve(&mut self, heartbeats: u64) {
         for (offset, decay) in self.offsets.iter_mut().zip(DECAYS) {
             *offset = offset.max((RESERVE_STEPS * heartbeats as f32 * decay).min(RESERVE_MAX));
@@ -149,7 +176,8 @@ impl Correction {
         const { assert!(RESERVE_MAX + GAP_MIN <= SPACING as f32) };
     }
 
-    /// Pushes the knots from `first` upwards until each is [`GAP_MIN`] above the one below. Stops at the first that already is.
+    /// Pushes the knots from `first` upwards until each is [`GAP_MIN`] above the one below. Stops
+    /// at the first that already is.
     #[inline]
     fn put_in_order(&mut self, first: usize) {
         for index in first..KNOTS {
@@ -188,11 +216,16 @@ mod tests {
     fn each_decay_is_its_step_times_the_predicted_rate() {
         for index in 0..KNOTS {
             let decay = f64::from(STEPS[index]) * libm::pow(10.0, -level(index));
-            assert!((f64::from(DECAYS[index]) / decay - 1.0).abs() < 1e-6, "level {}", level(index));
+            assert!(
+                (f64::from(DECAYS[index]) / decay - 1.0).abs() < 1e-6,
+                "level {}",
+                level(index)
+            );
         }
     }
 
-    /// Feeds uncorrected levels to a correction. Returns it, with the share of heartbeats that exceeded each level.
+    /// Feeds uncorrected levels to a correction. Returns it, with the share of heartbeats that
+    /// exceeded each level.
     fn exceeded(levels: impl Iterator<Item = f64>) -> (Correction, [f64; KNOTS]) {
         let (mut correction, mut counts, mut n) = (Correction::none(), [0.0; KNOTS], 0.0);
         for phi in levels {
@@ -207,7 +240,8 @@ mod tests {
         (correction, counts.map(|count| count / n))
     }
 
-    /// The levels that a perfectly calibrated curve would give, times `scale`, from a fixed low-discrepancy sequence.
+    /// The levels that a perfectly calibrated curve would give, times `scale`, from a fixed
+    /// low-discrepancy sequence.
     fn exponential(n: u32, scale: f64) -> impl Iterator<Item = f64> {
         (0..n).map(move |i| {
             let uniform = (f64::from(i) * 0.618_033_988_749_895 + 0.5) % 1.0;
@@ -223,7 +257,11 @@ mod tests {
             // Only levels that are exceeded at least a few dozen times.
             for (index, share) in shares.iter().enumerate().take(6) {
                 let ratio = share / libm::pow(10.0, -level(index));
-                assert!((0.9..1.1).contains(&ratio), "scale {scale}, level {}: {ratio}", level(index));
+                assert!(
+                    (0.9..1.1).contains(&ratio),
+                    "scale {scale}, level {}: {ratio}",
+                    level(index)
+                );
             }
         }
     }
@@ -234,7 +272,11 @@ mod tests {
         assert!(correction.offsets().iter().all(|&offset| offset <= UP_MAX), "{correction:?}");
         let (stable, _) = exceeded((0..10_000_000).map(|_| 0.0));
         assert!(
-            stable.offsets().iter().take(8).all(|&offset| offset == -DOWN_MAX || offset == down_max(0)),
+            stable
+                .offsets()
+                .iter()
+                .take(8)
+                .all(|&offset| offset == -DOWN_MAX || offset == down_max(0)),
             "{stable:?}"
         );
     }
@@ -243,10 +285,14 @@ mod tests {
         /// The bound holds for any sequence, with knots that decay in batches as in the estimator.
         #[test]
         fn no_sequence_exceeds_a_level_more_often_than_the_bound(
-            levels in prop::collection::vec(prop_oneof![9 => 0.0..1.0_f64, 1 => 0.0..6.0_f64], 1..3_000),
+            levels in prop::collection::vec(
+                prop_oneof![9 => 0.0..1.0_f64, 1 => 0.0..6.0_f64], 1..3_000
+            ),
             batch in 1..17_usize,
         ) {
-            let (mut correction, mut counts, mut highest) = (Correction::none(), [0.0; KNOTS], 0.0_f64);
+            let (mut correction, mut counts, mut highest) = (
+                Correction::none(), [0.0; KNOTS], 0.0_f64
+            );
             for (n, &phi) in levels.iter().enumerate() {
                 for (index, count) in counts.iter_mut().enumerate() {
                     *count += f64::from(u8::from(correction.apply(phi) > level(index) + 1e-9));
@@ -258,19 +304,24 @@ mod tests {
                 }
             }
             for (index, &count) in counts.iter().enumerate() {
-                let rise = (highest.max(level(index)) - level(index) + f64::from(DOWN_MAX)) / f64::from(STEPS[index]);
+                let rise = (
+                    highest.max(level(index)) - level(index) + f64::from(DOWN_MAX)
+                ) / f64::from(STEPS[index]);
                 let bound = levels.len() as f64 * libm::pow(10.0, -level(index)) + rise + 1.0;
                 prop_assert!(count <= bound, "level {}: {count} > {bound}", level(index));
             }
         }
 
-        /// With a reserve, the tighter bound holds from any update of the knots on. Replies raise knots, but are not heartbeats.
+        /// With a reserve, the tighter bound holds from any update of the knots on. Replies raise
+        /// knots, but are not heartbeats.
         #[test]
         fn with_a_reserve_a_stable_period_allows_no_extra_mistakes(
             stable in prop_oneof![Just(0), 0..1_000_000_u64],
             arrivals in prop::collection::vec((0.0..6.0_f64, any::<bool>()), 1..1_000),
         ) {
-            let (mut correction, mut counts, mut highest, mut n) = (Correction::none(), [0.0; KNOTS], 0.0_f64, 0);
+            let (
+                mut correction, mut counts, mut highest, mut n
+            ) = (Correction::none(), [0.0; KNOTS], 0.0_f64, 0);
             correction.decay(stable as f32);
             correction.keep_reserve(stable);
             for (phi, heartbeat) in arrivals {
@@ -289,14 +340,18 @@ mod tests {
             for (index, &count) in counts.iter().enumerate() {
                 let (step, share) = (f64::from(STEPS[index]), libm::pow(10.0, -level(index)));
                 let reserve = (0.5 * step * stable as f64 * share).min(0.2);
-                let bound = n as f64 * share + (highest - level(index) - reserve).max(0.0) / step + 1.0;
+                let bound = n as f64 * share + (
+                    highest - level(index) - reserve
+                ).max(0.0) / step + 1.0;
                 prop_assert!(count <= bound + 1e-3, "level {}: {count} > {bound}", level(index));
             }
         }
 
         #[test]
         fn knots_stay_ordered_for_any_input(
-            levels in prop::collection::vec(prop_oneof![Just(0.8), 0.0..3.0_f64, 0.0..9.0_f64], 1..400),
+            levels in prop::collection::vec(
+                prop_oneof![Just(0.8), 0.0..3.0_f64, 0.0..9.0_f64], 1..400
+            ),
         ) {
             let mut correction = Correction::none();
             for &phi in &levels {

@@ -1,12 +1,15 @@
-//! Turns counts into a survival curve: the probability that a live peer's next heartbeat is later than a given time.
+//! Turns counts into a survival curve: the probability that a live peer's next heartbeat is later
+//! than a given time.
 //!
-//! The curve is a product of conditional survival probabilities, one per bin: of the heartbeats at least as late as the bin's
-//! lower edge, the share that is at least as late as its upper edge. Each share is shrunk towards a prior, `(survived + strength
-//! · prior) / (at risk + strength)`, so the prior matters only where data is scarce. There are three layers, and each is the
-//! prior of the next:
+//! The curve is a product of conditional survival probabilities, one per bin: of the heartbeats at
+//! least as late as the bin's lower edge, the share that is at least as late as its upper edge.
+//! Each share is shrunk towards a prior, `(survived + strength · prior) / (at risk + strength)`, so
+//! the prior matters only where data is scarce. There are three layers, and each is the prior of
+//! the next:
 //!
-//! - the *shape*: each bin's share equals that of the bin below it, within bounds. Equal shares in bins of equal ratio form a
-//!   Pareto tail, so the curve continues as one beyond the data, with an index fitted by the shrinkage;
+//! - the *shape*: each bin's share equals that of the bin below it, within bounds. Equal shares in
+//!   bins of equal ratio form a Pareto tail, so the curve continues as one beyond the data, with an
+//!   index fitted by the shrinkage;
 //! - the *slow table*, which holds the link's long-term distribution, including rare events;
 //! - the *fast table*, which holds the link's recent distribution.
 
@@ -21,15 +24,17 @@ const SHAPE_STRENGTH: f32 = 5.0;
 /// The weight of the slow table as the prior of the fast table, in heartbeats.
 const SLOW_STRENGTH: f32 = 15.0;
 
-/// The share that survives half an octave under a Pareto tail, 2^(-index/2). The shape starts at index 1, which is also the
-/// heaviest tail allowed. The lightest has index 1.5.
+/// The share that survives half an octave under a Pareto tail, 2^(-index/2). The shape starts at
+/// index 1, which is also the heaviest tail allowed. The lightest has index 1.5.
 ///
-/// Over eight octaves of lateness on 26 measured links, the index was mostly between 1 and 2, with local clusters.
+/// Over eight octaves of lateness on 26 measured links, the index was mostly between 1 and 2, with
+/// local clusters.
 const SHAPE_FIRST: f32 = core::f32::consts::FRAC_1_SQRT_2;
 const SHAPE_HEAVIEST: f32 = SHAPE_FIRST;
 const SHAPE_LIGHTEST: f32 = 0.594_603_56;
 
-/// The share that survives half an octave at a cold start, in the bins beyond the grace period: index 3.
+/// The share that survives half an octave at a cold start, in the bins beyond the grace period:
+/// index 3.
 const COLD_SHARE: f32 = SHAPE_FIRST * SHAPE_FIRST * SHAPE_FIRST;
 
 /// After this many heartbeats, the shape has the same weight as the cold-start prior.
@@ -38,27 +43,29 @@ const COLD_HEARTBEATS: f32 = 50.0;
 /// The smallest share that is estimated, which limits one bin to six decades.
 const SHARE_MIN: f32 = 1e-6;
 
-/// The most that φ rises within a half-octave bin and within an octave bin: as fast as under a Pareto tail of index 1. The rest
-/// is a jump at the bin's upper edge. If φ rose proportionally, heartbeats that always arrive at the same point late in a bin
-/// would look improbable every time.
+/// The most that φ rises within a half-octave bin and within an octave bin: as fast as under a
+/// Pareto tail of index 1. The rest is a jump at the bin's upper edge. If φ rose proportionally,
+/// heartbeats that always arrive at the same point late in a bin would look improbable every time.
 const CLIMB_HALF_MAX: f64 = LOG10_2 / 2.0;
 const CLIMB_OCTAVE_MAX: f64 = LOG10_2;
 
-/// How far φ climbs within `bin`, from the lower edge to just before the upper one, if it grows by `growth` over the bin.
+/// How far φ climbs within `bin`, from the lower edge to just before the upper one, if it grows by
+/// `growth` over the bin.
 #[inline]
 fn climb(bin: usize, growth: f64) -> f64 {
     growth.min(if bin < FIRST_OCTAVE_BIN { CLIMB_HALF_MAX } else { CLIMB_OCTAVE_MAX })
 }
 
-/// The slow table's estimate: for each bin, the share of the heartbeats at risk in it that survive it.
+/// The slow table's estimate: for each bin, the share of the heartbeats at risk in it that survive
+/// it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct SlowShares {
     shares: [f32; BINS],
 }
 
 impl SlowShares {
-    /// Computes the shares from the slow table and its shape. Until some heartbeats have been seen, the shape alone
-    /// causes no suspicion before the bin `cold_bin`.
+    /// Computes the shares from the slow table and its shape. Until some heartbeats have been seen,
+    /// the shape alone causes no suspicion before the bin `cold_bin`.
     pub(super) fn new(table: &LifeTable, cold_bin: usize) -> Self {
         let at_risk = table.at_risk();
         let shape_weight = at_risk[0] / (at_risk[0] + COLD_HEARTBEATS);
@@ -75,7 +82,8 @@ impl SlowShares {
             }
             let cold = if bin < cold_bin { 1.0 } else { cold_share };
             let prior = shape_weight * shape + (1.0 - shape_weight) * cold;
-            let share = (at_risk[bin + 1] + SHAPE_STRENGTH * prior) / (at_risk[bin] + SHAPE_STRENGTH);
+            let share =
+                (at_risk[bin + 1] + SHAPE_STRENGTH * prior) / (at_risk[bin] + SHAPE_STRENGTH);
             shares[bin] = share;
             shape = share.clamp(lightest, heaviest);
         }
@@ -97,8 +105,8 @@ impl Curve {
         let at_risk = fast.at_risk();
         let mut decades = [0.0; BINS];
         for bin in 0..LAST_BIN {
-            let share =
-                (at_risk[bin + 1] + SLOW_STRENGTH * slow.shares[bin]) / (at_risk[bin] + SLOW_STRENGTH);
+            let share = (at_risk[bin + 1] + SLOW_STRENGTH * slow.shares[bin])
+                / (at_risk[bin] + SLOW_STRENGTH);
             decades[bin] = -math::log10_f32(share.clamp(SHARE_MIN, 1.0));
         }
         let mut edges = [0.0; BINS];
@@ -170,7 +178,11 @@ mod tests {
         let stable = Curve::new(&table(&[(0, 400.0)]), &shares);
         let jittery = Curve::new(&table(&[(0, 300.0), (5, 100.0)]), &shares);
         assert!(phi_at(&stable, 5) > 2.0, "better than the slow table: {}", phi_at(&stable, 5));
-        assert!((phi_at(&jittery, 5) - 0.6).abs() < 0.02, "a quarter is late: {}", phi_at(&jittery, 5));
+        assert!(
+            (phi_at(&jittery, 5) - 0.6).abs() < 0.02,
+            "a quarter is late: {}",
+            phi_at(&jittery, 5)
+        );
         // Only the slow table has data beyond the tenth bin.
         let beyond = |curve: &Curve| phi_at(curve, 14) - phi_at(curve, 11);
         assert!((beyond(&stable) - beyond(&jittery)).abs() < 1e-5);
@@ -192,7 +204,8 @@ mod tests {
             (table(&[(0, 1e5), (LAST_BIN, 1e4)]), "all in the last bin"),
         ] {
             let curve = Curve::new(&counts, &SlowShares::new(&counts, 0));
-            let per_octave = curve.phi(Position { bin: LAST_BIN, part: 1.0 }) - phi_at(&curve, LAST_BIN);
+            let per_octave =
+                curve.phi(Position { bin: LAST_BIN, part: 1.0 }) - phi_at(&curve, LAST_BIN);
             let index = per_octave / LOG10_2;
             assert!((0.99..1.51).contains(&index), "{what}: {index}");
         }

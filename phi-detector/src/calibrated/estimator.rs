@@ -1,7 +1,8 @@
 //! Connects the tables, the curve and the correction, and decides when to update each.
 //!
-//! Recomputing the curve costs as much as recording a few dozen heartbeats. The estimator therefore recomputes it at every
-//! sixteenth heartbeat, and immediately after a heartbeat that the curve rated improbable, since that one changes it most.
+//! Recomputing the curve costs as much as recording a few dozen heartbeats. The estimator therefore
+//! recomputes it at every sixteenth heartbeat, and immediately after a heartbeat that the curve
+//! rated improbable, since that one changes it most.
 
 use super::correction::Correction;
 use super::curve::{Curve, SlowShares};
@@ -17,7 +18,8 @@ const SLOW_EVERY: u32 = 256;
 /// After this many heartbeats, a few hundred more barely change the slow table's shares.
 const SLOW_STEADY: u32 = 1_024;
 
-/// A heartbeat above the first uncorrected φ updates the curve at once. Above the second, it updates the slow shares too.
+/// A heartbeat above the first uncorrected φ updates the curve at once. Above the second, it
+/// updates the slow shares too.
 const UPDATE_CURVE_PHI: f64 = 1.5;
 const UPDATE_SLOW_PHI: f64 = 2.5;
 
@@ -37,7 +39,8 @@ pub(crate) struct Estimator {
     memories: Memories,
     /// The bin below which nothing is suspected until there is data.
     cold_bin: u8,
-    /// Heartbeats since the start (kept below `SLOW_STEADY + SLOW_EVERY`), and since the last update of the curve.
+    /// Heartbeats since the start (kept below `SLOW_STEADY + SLOW_EVERY`), and since the last
+    /// update of the curve.
     heartbeats: u32,
     since_update: u32,
     fast: LifeTable,
@@ -98,9 +101,11 @@ impl Estimator {
         }
         self.since_update += 1;
         if uncorrected > UPDATE_CURVE_PHI || self.since_update == FAST_EVERY {
-            // The slow table changes quickly at first, so it is always due. Later it is due for `FAST_EVERY` heartbeats in a row,
-            // and at least one update falls among those, however outliers have shifted the schedule.
-            let slow_due = self.heartbeats % SLOW_EVERY < FAST_EVERY || self.heartbeats < SLOW_STEADY;
+            // The slow table changes quickly at first, so it is always due. Later it is due for
+            // `FAST_EVERY` heartbeats in a row, and at least one update falls among those, however
+            // outliers have shifted the schedule.
+            let slow_due =
+                self.heartbeats % SLOW_EVERY < FAST_EVERY || self.heartbeats < SLOW_STEADY;
             self.update(slow_due || uncorrected > UPDATE_SLOW_PHI);
         }
         phi

@@ -1,9 +1,10 @@
 //! The logarithmic scale on which lateness is counted.
 //!
-//! Lateness is the silence beyond one heartbeat interval. Delays on real links range over five decades, and their tails are
-//! nearly straight lines in log-log coordinates, so a few bins of equal *ratio* are enough. The first bin, which holds most
-//! heartbeats, is a 64th of an interval wide. Two bins per octave follow up to 8 intervals, then one per octave up to 512.
-//! Anything later falls into the last bin, which is unbounded.
+//! Lateness is the silence beyond one heartbeat interval. Delays on real links range over five
+//! decades, and their tails are nearly straight lines in log-log coordinates, so a few bins of
+//! equal *ratio* are enough. The first bin, which holds most heartbeats, is a 64th of an interval
+//! wide. Two bins per octave follow up to 8 intervals, then one per octave up to 512. Anything
+//! later falls into the last bin, which is unbounded.
 
 use crate::time::to_ns;
 use core::f64::consts::SQRT_2;
@@ -32,7 +33,8 @@ const F64_EXPONENT_BIAS: u64 = 1023;
 pub(crate) struct Position {
     /// `0..BINS`.
     pub(crate) bin: usize,
-    /// How far into the bin, `0.0..=1.0`, linear in time. In the last bin, the octaves beyond its edge, linear within each.
+    /// How far into the bin, `0.0..=1.0`, linear in time. In the last bin, the octaves beyond its
+    /// edge, linear within each.
     pub(crate) part: f64,
 }
 
@@ -44,7 +46,8 @@ pub(crate) struct Scale {
 }
 
 impl Scale {
-    /// The scale for heartbeats that are `interval` apart. An interval below a nanosecond counts as one nanosecond.
+    /// The scale for heartbeats that are `interval` apart. An interval below a nanosecond counts as
+    /// one nanosecond.
     pub(crate) fn new(interval: Duration) -> Self {
         let interval_ns = to_ns(interval).max(1);
         Self { interval_ns, first_bins_per_ns: FIRST_BIN_PARTS / interval_ns as f64 }
@@ -54,7 +57,8 @@ impl Scale {
         self.interval_ns
     }
 
-    /// The position of a silence of `silence_ns`. It is monotone, because each operation is exact or correctly rounded.
+    /// The position of a silence of `silence_ns`. It is monotone, because each operation is exact
+    /// or correctly rounded.
     #[inline]
     pub(crate) fn position(&self, silence_ns: u64) -> Position {
         let lateness_ns = silence_ns.saturating_sub(self.interval_ns);
@@ -62,16 +66,19 @@ impl Scale {
         if ratio < 1.0 {
             return Position { bin: 0, part: ratio };
         }
-        // The ratio is at least one here, so its exponent is the octave, and its fraction the place within the octave.
+        // The ratio is at least one here, so its exponent is the octave, and its fraction the place
+        // within the octave.
         let octave = (ratio.to_bits() >> F64_FRACTION_BITS) - F64_EXPONENT_BIAS;
         let mantissa = f64::from_bits(
-            (ratio.to_bits() & ((1 << F64_FRACTION_BITS) - 1)) | (F64_EXPONENT_BIAS << F64_FRACTION_BITS),
+            (ratio.to_bits() & ((1 << F64_FRACTION_BITS) - 1))
+                | (F64_EXPONENT_BIAS << F64_FRACTION_BITS),
         );
         if octave < FIRST_OCTAVE_LOG2 {
-            // The half of the octave is unpredictable, so a table look-up costs less than a mispredicted branch.
+            // The half of the octave is unpredictable, so a table look-up costs less than a
+            // mispredicted branch.
             let upper = usize::from(mantissa >= SQRT_2);
-            let part =
-                (mantissa - [1.0, SQRT_2][upper]) * [1.0 / (SQRT_2 - 1.0), 1.0 / (2.0 - SQRT_2)][upper];
+            let part = (mantissa - [1.0, SQRT_2][upper])
+                * [1.0 / (SQRT_2 - 1.0), 1.0 / (2.0 - SQRT_2)][upper];
             return Position { bin: 1 + 2 * octave as usize + upper, part: part.min(1.0) };
         }
         let bin = FIRST_OCTAVE_BIN + (octave - FIRST_OCTAVE_LOG2) as usize;
@@ -82,24 +89,28 @@ impl Scale {
         }
     }
 
-    /// The silence in nanoseconds at `position`, to within rounding; the inverse of [`position`](Self::position).
+    /// The silence in nanoseconds at `position`, to within rounding; the inverse of
+    /// [`position`](Self::position).
     pub(crate) fn silence_ns(&self, position: Position) -> f64 {
         let Position { bin, part } = position;
         let ratio = if bin == 0 {
             part
         } else if bin < FIRST_OCTAVE_BIN {
             let (octave, upper) = ((bin - 1) / 2, (bin - 1) % 2 == 1);
-            let mantissa = if upper { SQRT_2 + part * (2.0 - SQRT_2) } else { 1.0 + part * (SQRT_2 - 1.0) };
+            let mantissa =
+                if upper { SQRT_2 + part * (2.0 - SQRT_2) } else { 1.0 + part * (SQRT_2 - 1.0) };
             mantissa * exp2(octave as u64)
         } else {
             let octaves = (part as u64).min(64);
-            let (octaves, part) = if bin == LAST_BIN { (octaves, part - octaves as f64) } else { (0, part) };
+            let (octaves, part) =
+                if bin == LAST_BIN { (octaves, part - octaves as f64) } else { (0, part) };
             (1.0 + part) * exp2(FIRST_OCTAVE_LOG2 + (bin - FIRST_OCTAVE_BIN) as u64 + octaves)
         };
         self.interval_ns as f64 + ratio / self.first_bins_per_ns
     }
 
-    /// The first bin in which everything is later than `lateness`, or the last bin if there is none.
+    /// The first bin in which everything is later than `lateness`, or the last bin if there is
+    /// none.
     pub(crate) fn bin_beyond(&self, lateness: Duration) -> usize {
         (self.position(self.interval_ns.saturating_add(to_ns(lateness))).bin + 1).min(LAST_BIN)
     }
@@ -125,7 +136,8 @@ mod tests {
     fn bin_edges_are_as_documented() {
         // An interval of 64 ms makes the first bin one millisecond wide.
         let at = |late_ms: u64| scale().position((64 + late_ms) * MS);
-        for (late_ms, bin) in [(0, 0), (1, 1), (2, 3), (4, 5), (256, 17), (512, 19), (1024, 20), (16384, 24)]
+        for (late_ms, bin) in
+            [(0, 0), (1, 1), (2, 3), (4, 5), (256, 17), (512, 19), (1024, 20), (16384, 24)]
         {
             assert_eq!(at(late_ms), Position { bin, part: 0.0 }, "{late_ms} ms late");
         }
@@ -155,7 +167,8 @@ mod tests {
             let scale = scale();
             let silence_ns = scale.interval_ns() + (ns >> shift);
             let back_ns = scale.silence_ns(scale.position(silence_ns));
-            prop_assert!((back_ns / silence_ns as f64 - 1.0).abs() < 1e-12, "{silence_ns} {back_ns}");
+            prop_assert!((back_ns / silence_ns as f64 - 1.0).abs() < 1e-12, "{silence_ns} \
+                {back_ns}");
         }
     }
 }

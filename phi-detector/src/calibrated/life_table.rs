@@ -1,17 +1,20 @@
 //! A histogram of lateness with exponential decay.
 //!
-//! In survival analysis, a life table gives the share of those that reached an age who also survive the next span. Here the age
-//! is a heartbeat's lateness. The estimate needs no assumption about the shape of the distribution.
+//! In survival analysis, a life table gives the share of those that reached an age who also survive
+//! the next span. Here the age is a heartbeat's lateness. The estimate needs no assumption about
+//! the shape of the distribution.
 
 use super::lateness::BINS;
 
 /// A smaller count becomes zero.
 const COUNT_MIN: f32 = 1e-12;
 
-/// The highest count. The longest memory is a million heartbeats, and a pooled table may hold many of them.
+/// The highest count. The longest memory is a million heartbeats, and a pooled table may hold many
+/// of them.
 pub(crate) const COUNT_MAX: f32 = 1e9;
 
-/// Counts of heartbeats by lateness. After one memory length, a heartbeat's weight has decayed to 1/e.
+/// Counts of heartbeats by lateness. After one memory length, a heartbeat's weight has decayed to
+/// 1/e.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct LifeTable {
     counts: [f32; BINS],
@@ -97,7 +100,10 @@ mod tests {
         let table = LifeTable::from_counts(counts);
         assert_eq!(table.at_most(1_000.0), table);
         let cut = table.at_most(10.0);
-        assert!((cut.counts()[0] - 9.0).abs() < 1e-5 && (cut.counts()[7] - 1.0).abs() < 1e-5, "{cut:?}");
+        assert!(
+            (cut.counts()[0] - 9.0).abs() < 1e-5 && (cut.counts()[7] - 1.0).abs() < 1e-5,
+            "{cut:?}"
+        );
     }
 
     #[test]
@@ -107,7 +113,10 @@ mod tests {
             table.add(bin);
         }
         let at_risk = table.at_risk();
-        assert_eq!((at_risk[0], at_risk[1], at_risk[2], at_risk[3], at_risk[25]), (6.0, 3.0, 3.0, 1.0, 1.0));
+        assert_eq!(
+            (at_risk[0], at_risk[1], at_risk[2], at_risk[3], at_risk[25]),
+            (6.0, 3.0, 3.0, 1.0, 1.0)
+        );
         table.fade(0.5);
         assert_eq!(table.at_risk()[0], 3.0);
     }

@@ -1,9 +1,10 @@
 //! A fast decimal logarithm of a positive `f32`, for the two dozen shares of a curve.
 //!
-//! x = 2^e · m with m in [√½, √2), log2 m = 2/ln 2 · artanh((m - 1)/(m + 1)), and the series of artanh (Gregory 1668; as
-//! in Abramowitz and Stegun 4.1.27) to the ninth power: |s| ≤ 0.1716, so the first term left out is below 7e-10. There are
-//! no branches, so a loop over an array becomes vector code, and no fused operations, so every machine gets the same
-//! bits. Absolute error below 1.5e-7 for results within ±1, relative error below 2e-7 beyond; the test measures it.
+//! x = 2^e · m with m in [√½, √2), log2 m = 2/ln 2 · artanh((m - 1)/(m + 1)), and the series of
+//! artanh (Gregory 1668; as in Abramowitz and Stegun 4.1.27) to the ninth power: |s| ≤ 0.1716, so
+//! the first term left out is below 7e-10. There are no branches, so a loop over an array becomes
+//! vector code, and no fused operations, so every machine gets the same bits. Absolute error below
+//! 1.5e-7 for results within ±1, relative error below 2e-7 beyond; the test measures it.
 
 const FRACTION_BITS: u32 = 23;
 const ONE: u32 = 127 << FRACTION_BITS;
@@ -13,7 +14,8 @@ const LOG10_2: f32 = core::f32::consts::LOG10_2;
 /// 2/ln 10, the factor that turns artanh into a decimal logarithm.
 const TWO_BY_LN_10: f32 = 0.868_589;
 
-/// log10 of `x`, a normal positive number; for zero, subnormal, negative and non-finite numbers the result has no meaning.
+/// log10 of `x`, a normal positive number; for zero, subnormal, negative and non-finite numbers the
+/// result has no meaning.
 #[inline]
 pub(crate) fn log10_f32(x: f32) -> f32 {
     let shifted = x.to_bits().wrapping_sub(SQRT_HALF);
@@ -44,8 +46,13 @@ mod tests {
                 worst_relative = worst_relative.max(error / exact.abs());
             }
         }
-        std::println!("worst error {worst_absolute:.3e} within ±1, relative {worst_relative:.3e} beyond");
-        assert!(worst_absolute < 1.5e-7 && worst_relative < 2e-7, "{worst_absolute} {worst_relative}");
+        std::println!(
+            "worst error {worst_absolute:.3e} within ±1, relative {worst_relative:.3e} beyond"
+        );
+        assert!(
+            worst_absolute < 1.5e-7 && worst_relative < 2e-7,
+            "{worst_absolute} {worst_relative}"
+        );
         assert_eq!(log10_f32(1.0), 0.0);
     }
 }

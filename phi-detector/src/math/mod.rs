@@ -1,9 +1,10 @@
 //! All transcendental functions of the crate.
 //!
-//! This module does not depend on time, detectors or configuration. Each file holds one function, and states the origin of its
-//! algorithm, its range and its error. The reference values are in `tests/golden`. The elementary functions come from `libm` (the
-//! musl and FreeBSD `msun` algorithms in Rust), because `core` has none, and the platform's own would give different bits on
-//! different machines.
+//! This module does not depend on time, detectors or configuration. Each file holds one function,
+//! and states the origin of its algorithm, its range and its error. The reference values are in
+//! `tests/golden`. The elementary functions come from `libm` (the musl and FreeBSD `msun`
+//! algorithms in Rust), because `core` has none, and the platform's own would give different bits
+//! on different machines.
 
 mod log10_f32;
 mod normal_phi;

@@ -1,4 +1,5 @@
-//! Compares the mathematics with mpmath (60 digits) and statrs, and proves that these comparisons can fail.
+//! Compares the mathematics with mpmath (60 digits) and statrs, and proves that these comparisons
+//! can fail.
 
 use super::normal_phi::{neg_ln_tail, snap};
 use super::{normal_phi, normal_quantile};
@@ -25,8 +26,8 @@ fn golden() -> Vec<(f64, f64)> {
     points
 }
 
-/// The largest relative error of `candidate` on the golden points, and where it is. Results below the normal range of
-/// `f64` may also be off by one unit in the last place.
+/// The largest relative error of `candidate` on the golden points, and where it is. Results below
+/// the normal range of `f64` may also be off by one unit in the last place.
 fn worst(candidate: impl Fn(f64) -> f64) -> (f64, f64) {
     let unit = f64::from_bits(1);
     let mut worst = (0.0, 0.0);
@@ -49,12 +50,14 @@ fn phi_agrees_with_sixty_digits() {
     let (error, z) = worst(normal_phi);
     let (raw, raw_z) = worst(|z| neg_ln_tail(z) * LOG10_E);
     std::println!(
-        "largest relative error of φ: {error:.2e} at z = {z}; before snapping {raw:.2e} at z = {raw_z}"
+        "largest relative error of φ: {error:.2e} at z = {z}; before snapping {raw:.2e} at z = \
+         {raw_z}"
     );
     assert!(error <= ERROR_MAX);
 }
 
-/// Approximations that other implementations use. Each misses the bound, which shows that the comparison above can fail.
+/// Approximations that other implementations use. Each misses the bound, which shows that the
+/// comparison above can fail.
 #[test]
 fn the_usual_approximations_fail_the_golden_values() {
     let logistic = |z: f64| {
@@ -83,7 +86,8 @@ fn phi_agrees_with_statrs() {
     for k in -3700..=3700 {
         let z = f64::from(k) / 100.0;
         let theirs =
-            if z < 0.0 { -libm::log1p(-standard.sf(-z)) } else { -libm::log(standard.sf(z)) } / LN_10;
+            if z < 0.0 { -libm::log1p(-standard.sf(-z)) } else { -libm::log(standard.sf(z)) }
+                / LN_10;
         let ours = normal_phi(z);
         assert!((ours / theirs - 1.0).abs() < 1e-9, "z = {z}: {ours} against {theirs}");
     }
@@ -109,13 +113,15 @@ fn next_on_grid(z: f64) -> f64 {
     snap(start + step)
 }
 
-/// φ does not fall between any of the neighbours tried, in 60,000 stretches of 8. Where z is rounded to a grid, each
-/// step is wide enough to show that this is due to the grid and not to luck.
+/// φ does not fall between any of the neighbours tried, in 60,000 stretches of 8. Where z is
+/// rounded to a grid, each step is wide enough to show that this is due to the grid and not to
+/// luck.
 #[test]
 fn phi_rises_along_the_grid() {
     let mut smallest = f64::INFINITY;
     for k in 0..60_000 {
-        // From -37 to 37, with the switch points and zero met exactly (k = 29,000 is -8, 37,000 is 0, 42,000 is 5).
+        // From -37 to 37, with the switch points and zero met exactly (k = 29,000 is -8, 37,000 is
+        // 0, 42,000 is 5).
         let mut z = f64::from(k - 37_000) / 1000.0 - 1e-14;
         if z > 5.0 {
             z = 5.0 + libm::pow(z - 5.0, 3.0);
@@ -131,7 +137,10 @@ fn phi_rises_along_the_grid() {
         }
     }
     std::println!("smallest relative step of φ: {smallest:.2e}");
-    assert!(smallest > 4.0 * f64::EPSILON, "the steps are no wider than the rounding errors: {smallest:e}");
+    assert!(
+        smallest > 4.0 * f64::EPSILON,
+        "the steps are no wider than the rounding errors: {smallest:e}"
+    );
 }
 
 #[test]

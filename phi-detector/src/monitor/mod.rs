@@ -1,7 +1,8 @@
 //! Watches many peers, with one threshold and one deadline to sleep until.
 //!
-//! The input is heartbeats, and the output is suspicions. Each peer's detector computes its deadline. The monitor only finds the
-//! earliest deadline (`peers`), and reports each change once. It reads no clock and does no I/O.
+//! The input is heartbeats, and the output is suspicions. Each peer's detector computes its
+//! deadline. The monitor only finds the earliest deadline (`peers`), and reports each change once.
+//! It reads no clock and does no I/O.
 
 mod peers;
 
@@ -12,19 +13,22 @@ use core::borrow::Borrow;
 use core::time::Duration;
 use peers::Peers;
 
-/// Watches many peers, each with its own detector. It reports which peer has become suspect, and when to poll next.
+/// Watches many peers, each with its own detector. It reports which peer has become suspect, and
+/// when to poll next.
 ///
-/// A peer is *trusted* until its suspicion level reaches the threshold, and *suspected* from then until its next fresh
-/// heartbeat. There is no second, lower threshold at which the suspicion ends. [`poll`](Self::poll) reports each
-/// suspicion once, and the [`heartbeat`](Self::heartbeat) that ends the suspicion reports that too.
+/// A peer is *trusted* until its suspicion level reaches the threshold, and *suspected* from then
+/// until its next fresh heartbeat. There is no second, lower threshold at which the suspicion ends.
+/// [`poll`](Self::poll) reports each suspicion once, and the [`heartbeat`](Self::heartbeat) that
+/// ends the suspicion reports that too.
 ///
-/// A peer that has never sent a heartbeat stays trusted. To give it a timeout, record the moment at which it joined as a
-/// heartbeat, with a number below those that it will send. If the detector is to learn the interval, also set
-/// [`Config::first_interval`](crate::Config::first_interval).
+/// A peer that has never sent a heartbeat stays trusted. To give it a timeout, record the moment at
+/// which it joined as a heartbeat, with a number below those that it will send. If the detector is
+/// to learn the interval, also set [`Config::first_interval`](crate::Config::first_interval).
 ///
-/// **Poll until `None`:** after time has passed, call `poll` until it returns `None`, then sleep until
-/// [`next_deadline`](Self::next_deadline). A heartbeat that you pass in before polling can cancel a suspicion that was already
-/// due. To have that suspicion reported, also poll before each heartbeat.
+/// **Poll until `None`:** after time has passed, call `poll` until it returns `None`, then sleep
+/// until [`next_deadline`](Self::next_deadline). A heartbeat that you pass in before polling can
+/// cancel a suspicion that was already due. To have that suspicion reported, also poll before each
+/// heartbeat.
 ///
 /// ```
 /// use core::time::Duration;
@@ -55,18 +59,22 @@ use peers::Peers;
 ///
 /// # Cost
 ///
-/// With n peers, a heartbeat costs a look-up in a `BTreeMap`, one update of that peer's detector and one evaluation of its level.
-/// A heartbeat nearly always moves the deadline later, so the monitor computes the new deadline lazily, when the old one is
-/// reached. For each heartbeat since the last call, `poll` and `next_deadline` therefore compute at most one deadline, and take
-/// O(log n).
+/// With n peers, a heartbeat costs a look-up in a `BTreeMap`, one update of that peer's detector
+/// and one evaluation of its level. A heartbeat nearly always moves the deadline later, so the
+/// monitor computes the new deadline lazily, when the old one is reached. For each heartbeat since
+/// the last call, `poll` and `next_deadline` therefore compute at most one deadline, and take O(log
+/// n).
 ///
-/// Each watched peer, suspected or not, takes one entry in each of four tables. The monitor allocates this memory when the peer
-/// is first watched, and frees it once most peers have been removed. Heartbeats and polls never allocate.
+/// Each watched peer, suspected or not, takes one entry in each of four tables. The monitor
+/// allocates this memory when the peer is first watched, and frees it once most peers have been
+/// removed. Heartbeats and polls never allocate.
 ///
-/// Keys are ordered rather than hashed, because `alloc` has no hash map, peers cannot force a worst case on a tree by their choice of
-/// names, and iteration has the same order in every run. Keys are cloned once per peer and once per suspicion.
+/// Keys are ordered rather than hashed, because `alloc` has no hash map, peers cannot force a worst
+/// case on a tree by their choice of names, and iteration has the same order in every run. Keys are
+/// cloned once per peer and once per suspicion.
 ///
-/// Detectors are stored inline, so a large one ([`Normal`](crate::Normal) with a large window) is moved when the table grows.
+/// Detectors are stored inline, so a large one ([`Normal`](crate::Normal) with a large window) is
+/// moved when the table grows.
 #[derive(Debug, Clone)]
 pub struct Monitor<K, D = PhiDetector> {
     threshold: f64,
@@ -75,10 +83,11 @@ pub struct Monitor<K, D = PhiDetector> {
 }
 
 impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
-    /// Creates an empty monitor that suspects a peer when its level reaches `threshold`: 0.01 to 1,000,000.
+    /// Creates an empty monitor that suspects a peer when its level reaches `threshold`: 0.01 to
+    /// 1,000,000.
     ///
-    /// This range covers every kind of detector. For a [`PhiDetector`], 4 or 5 is usual, 8 takes minutes, and 100 is never
-    /// reached ([`PhiDetector::deadline`]).
+    /// This range covers every kind of detector. For a [`PhiDetector`], 4 or 5 is usual, 8 takes
+    /// minutes, and 100 is never reached ([`PhiDetector::deadline`]).
     ///
     /// # Errors
     ///
@@ -95,11 +104,13 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         Ok(Self { threshold, index: BTreeMap::new(), peers: Peers::new() })
     }
 
-    /// Watches `peer` with `detector`, which may already have received heartbeats. A new peer starts as trusted.
+    /// Watches `peer` with `detector`, which may already have received heartbeats. A new peer
+    /// starts as trusted.
     ///
-    /// If the peer was already watched, `detector` replaces its old detector, which is returned. Do this when a peer has
-    /// restarted and numbers its heartbeats from the beginning, and use [`PhiDetector::restore`] to keep what was learnt. If the
-    /// peer is suspected and `detector` has no heartbeat yet, it stays suspected until its next heartbeat, which reports the
+    /// If the peer was already watched, `detector` replaces its old detector, which is returned. Do
+    /// this when a peer has restarted and numbers its heartbeats from the beginning, and use
+    /// [`PhiDetector::restore`] to keep what was learnt. If the peer is suspected and `detector`
+    /// has no heartbeat yet, it stays suspected until its next heartbeat, which reports the
     /// recovery.
     ///
     /// ```
@@ -116,7 +127,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// ```
     pub fn watch(&mut self, peer: K, detector: D) -> Option<D> {
         let due = detector.deadline(self.threshold);
-        let suspected_since = self.index.get(&peer).and_then(|&slot| self.peers.get(slot)?.suspected_since);
+        let suspected_since =
+            self.index.get(&peer).and_then(|&slot| self.peers.get(slot)?.suspected_since);
         let old = self.unwatch(&peer);
         let slot = self.peers.push(peer.clone(), detector, due);
         if let Some(since) = suspected_since
@@ -156,8 +168,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         Some(detector)
     }
 
-    /// Records that the heartbeat `seq` of `peer` arrived at `now`, as [`AccrualDetector::heartbeat`] does. Returns
-    /// `None` if the peer is not watched.
+    /// Records that the heartbeat `seq` of `peer` arrived at `now`, as
+    /// [`AccrualDetector::heartbeat`] does. Returns `None` if the peer is not watched.
     pub fn heartbeat<Q>(&mut self, peer: &Q, seq: u64, now: Duration) -> Option<Heard>
     where
         K: Borrow<Q>,
@@ -166,7 +178,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         self.arrive(peer, |detector| detector.heartbeat(seq, now))
     }
 
-    /// Records a heartbeat through a detector method other than [`AccrualDetector::heartbeat`]. Returns `None` if `peer` is not watched.
+    /// Records a heartbeat through a detector method other than [`AccrualDetector::heartbeat`].
+    /// Returns `None` if `peer` is not watched.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -204,7 +217,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
 
     /// Returns the next peer that has become suspect by `now`, or `None` if there are no more.
     ///
-    /// Peers are returned in the order in which they became suspect, and in the order of their keys for equal times.
+    /// Peers are returned in the order in which they became suspect, and in the order of their keys
+    /// for equal times.
     pub fn poll(&mut self, now: Duration) -> Option<Suspicion<K>> {
         // A stale deadline is only ever too early. So if the earliest one is not due, none is.
         while let Some((slot, first)) = self.peers.first()
@@ -222,7 +236,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         None
     }
 
-    /// When the next peer becomes suspect unless a heartbeat arrives first, or `None` if no peer ever will.
+    /// When the next peer becomes suspect unless a heartbeat arrives first, or `None` if no peer
+    /// ever will.
     ///
     /// This time is in the past as long as there is something to [`poll`](Self::poll).
     pub fn next_deadline(&mut self) -> Option<Duration> {
@@ -236,16 +251,20 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         None
     }
 
-    /// Modifies the detector of `peer` without recording a heartbeat. Returns `None` if the peer is not watched.
+    /// Modifies the detector of `peer` without recording a heartbeat. Returns `None` if the peer is
+    /// not watched.
     ///
-    /// Use [`arrive`](Self::arrive) for heartbeats, because one that you record here does not end a suspicion.
+    /// Use [`arrive`](Self::arrive) for heartbeats, because one that you record here does not end a
+    /// suspicion.
     ///
-    /// A trusted peer becomes suspect at the new deadline. A suspected peer stays suspected until its next fresh heartbeat.
+    /// A trusted peer becomes suspect at the new deadline. A suspected peer stays suspected until
+    /// its next fresh heartbeat.
     ///
     /// ```
     /// # use core::time::Duration;
     /// # use phi_detector::{Exponential, ExponentialConfig, Monitor};
-    /// let detector = |seconds| Exponential::new(ExponentialConfig::new(Duration::from_secs(seconds)));
+    /// let detector =
+    ///     |seconds| Exponential::new(ExponentialConfig::new(Duration::from_secs(seconds)));
     /// let mut monitor = Monitor::new(8.0)?;
     /// monitor.watch("ada", detector(1)?);
     /// let slower = detector(60)?;
@@ -264,9 +283,11 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         Some(result)
     }
 
-    /// Changes the detectors of all peers, in the order of their keys, as [`adjust`](Self::adjust) does for one peer.
+    /// Changes the detectors of all peers, in the order of their keys, as [`adjust`](Self::adjust)
+    /// does for one peer.
     ///
-    /// Use this, for example, after a local pause of the observer. It takes one pass over the peers.
+    /// Use this, for example, after a local pause of the observer. It takes one pass over the
+    /// peers.
     pub fn adjust_all(&mut self, mut change: impl FnMut(&K, &mut D)) {
         for (key, &slot) in &self.index {
             if let Some(peer) = self.peers.get_mut(slot) {
@@ -296,7 +317,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         self.peers.get(*self.index.get(peer)?).map(|peer| Status::new(peer.suspected_since))
     }
 
-    /// All peers in the order of their keys, each with what the monitor last reported about it and with its detector.
+    /// All peers in the order of their keys, each with what the monitor last reported about it and
+    /// with its detector.
     ///
     /// ```
     /// # use core::time::Duration;
@@ -315,7 +337,9 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// ```
     pub fn iter(&self) -> impl Iterator<Item = (&K, Status, &D)> {
         self.index.iter().filter_map(|(key, &slot)| {
-            self.peers.get(slot).map(|peer| (key, Status::new(peer.suspected_since), &peer.detector))
+            self.peers
+                .get(slot)
+                .map(|peer| (key, Status::new(peer.suspected_since), &peer.detector))
         })
     }
 
@@ -334,11 +358,13 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         self.len() == 0
     }
 
-    /// Ensures that a trusted peer's stored deadline is not too late after the detector in `slot` has changed.
+    /// Ensures that a trusted peer's stored deadline is not too late after the detector in `slot`
+    /// has changed.
     ///
-    /// A deadline that is too early is harmless, since the exact one is computed when it is reached. But the detector's timeout
-    /// may also have become shorter, for example because an outlier has left its window, and the stored deadline would then delay
-    /// the suspicion. One evaluation of the level distinguishes the two cases.
+    /// A deadline that is too early is harmless, since the exact one is computed when it is
+    /// reached. But the detector's timeout may also have become shorter, for example because an
+    /// outlier has left its window, and the stored deadline would then delay the suspicion. One
+    /// evaluation of the level distinguishes the two cases.
     fn deadline_may_have_moved(&mut self, slot: usize) {
         let Some(peer) = self.peers.get_mut(slot) else {
             return;
@@ -360,7 +386,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
 pub struct Suspicion<K> {
     /// The key with which the peer is watched.
     pub peer: K,
-    /// The time at which the peer's level reached the threshold. It is in the past if the poll was late.
+    /// The time at which the peer's level reached the threshold. It is in the past if the poll was
+    /// late.
     pub since: Duration,
 }
 

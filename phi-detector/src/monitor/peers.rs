@@ -1,7 +1,9 @@
-//! The peers of a monitor in a dense table, and a binary heap of the trusted ones, ordered by deadline.
+//! The peers of a monitor in a dense table, and a binary heap of the trusted ones, ordered by
+//! deadline.
 //!
-//! Heap entries carry their deadlines, and a separate table maps each peer to its heap position. Moving an entry therefore
-//! touches two small arrays but not the peers, each of which takes a cache line or more. A peer has at most one entry.
+//! Heap entries carry their deadlines, and a separate table maps each peer to its heap position.
+//! Moving an entry therefore touches two small arrays but not the peers, each of which takes a
+//! cache line or more. A peer has at most one entry.
 
 use alloc::vec::Vec;
 use core::time::Duration;
@@ -11,7 +13,8 @@ use core::time::Duration;
 pub(super) struct Peer<K, D> {
     pub(super) key: K,
     pub(super) detector: D,
-    /// Since when the peer is suspected; `None` if it is trusted. The heap holds exactly the trusted peers.
+    /// Since when the peer is suspected; `None` if it is trusted. The heap holds exactly the
+    /// trusted peers.
     pub(super) suspected_since: Option<Duration>,
     /// The deadline by which the heap is ordered: never later than the detector's own.
     pub(super) due: Duration,
@@ -71,7 +74,8 @@ impl<K: Ord, D> Peers<K, D> {
         slot
     }
 
-    /// Removes a peer. The last peer of the table takes over its slot, unless it was itself the one removed.
+    /// Removes a peer. The last peer of the table takes over its slot, unless it was itself the one
+    /// removed.
     pub(super) fn remove(&mut self, slot: usize) -> D {
         if self.table[slot].suspected_since.is_none() {
             self.remove_from_heap(slot);
@@ -87,8 +91,8 @@ impl<K: Ord, D> Peers<K, D> {
         removed.detector
     }
 
-    /// Shrinks the tables to twice the needed size once three quarters are unused. Removing a peer therefore takes amortised
-    /// constant time, for any pattern of additions and removals.
+    /// Shrinks the tables to twice the needed size once three quarters are unused. Removing a peer
+    /// therefore takes amortised constant time, for any pattern of additions and removals.
     fn shrink(&mut self) {
         let needed = self.table.len().max(CAPACITY_MIN);
         if self.table.capacity() > 4 * needed {
@@ -137,7 +141,8 @@ impl<K: Ord, D> Peers<K, D> {
         }
     }
 
-    /// Moves an entry towards the root as long as it belongs before its parent. Returns its final position.
+    /// Moves an entry towards the root as long as it belongs before its parent. Returns its final
+    /// position.
     fn sift_up(&mut self, mut place: usize) -> usize {
         while place > 0 {
             let parent = (place - 1) / 2;
@@ -157,7 +162,8 @@ impl<K: Ord, D> Peers<K, D> {
             if left >= self.heap.len() {
                 return;
             }
-            let child = if right < self.heap.len() && self.is_before(right, left) { right } else { left };
+            let child =
+                if right < self.heap.len() && self.is_before(right, left) { right } else { left };
             if !self.is_before(child, place) {
                 return;
             }
@@ -184,7 +190,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Checks that each trusted peer is in the heap once, at its place, and not before its parent, and that no other peer is.
+    /// Checks that each trusted peer is in the heap once, at its place, and not before its parent,
+    /// and that no other peer is.
     fn check(peers: &Peers<u8, ()>) {
         assert_eq!(peers.places.len(), peers.table.len());
         for (place, entry) in peers.heap.iter().enumerate() {
@@ -196,12 +203,17 @@ mod tests {
         }
         let trusted = peers.table.iter().filter(|peer| peer.suspected_since.is_none()).count();
         assert_eq!(peers.heap.len(), trusted);
-        assert!(peers.heap.capacity() >= peers.table.len(), "the heap lacks capacity for all peers");
+        assert!(
+            peers.heap.capacity() >= peers.table.len(),
+            "the heap lacks capacity for all peers"
+        );
     }
 
     proptest! {
         #[test]
-        fn heap_invariants_hold_after_any_operations(operations in prop::collection::vec((0..4_u8, any::<u8>(), any::<u8>()), 0..200)) {
+        fn heap_invariants_hold_after_any_operations(
+            operations in prop::collection::vec((0..4_u8, any::<u8>(), any::<u8>()), 0..200)
+        ) {
             let mut peers = Peers::new();
             for (operation, which, due) in operations {
                 let due = Duration::from_nanos(u64::from(due));
@@ -236,12 +248,14 @@ mod tests {
         }
     }
 
-    /// However often peers come, go, fall silent and return, no memory is held for those that are not watched.
+    /// However often peers come, go, fall silent and return, no memory is held for those that are
+    /// not watched.
     #[test]
     fn memory_is_bounded_by_the_peers_watched_at_once() {
         let mut peers = Peers::new();
-        let capacity =
-            |peers: &Peers<u8, ()>| (peers.table.capacity(), peers.heap.capacity(), peers.places.capacity());
+        let capacity = |peers: &Peers<u8, ()>| {
+            (peers.table.capacity(), peers.heap.capacity(), peers.places.capacity())
+        };
         for key in 0..100 {
             peers.push(key, (), Duration::ZERO);
         }

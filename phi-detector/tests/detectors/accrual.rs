@@ -1,4 +1,5 @@
-//! Every detector satisfies the contract of the trait, and the contract check catches detectors that violate it.
+//! Every detector satisfies the contract of the trait, and the contract check catches detectors
+//! that violate it.
 
 use crate::contract;
 
@@ -61,7 +62,10 @@ fn histories() -> [(&'static str, Vec<u64>); 5] {
         ("always on time", vec![0; 3_000]),
         ("in bursts", (0..3_000).map(|i| if i % 20 == 0 { 19_000_000_000 } else { 0 }).collect()),
         ("over eleven octaves", (0..3_000).map(|i| spread(i) >> (i % 11)).collect()),
-        ("a century of silence", (0..3_000).map(|i| if i % 999 == 998 { u64::MAX / 6 } else { i }).collect()),
+        (
+            "a century of silence",
+            (0..3_000).map(|i| if i % 999 == 998 { u64::MAX / 6 } else { i }).collect(),
+        ),
         ("only ever late", (0..3_000).map(|i| 40_000_000_000 + spread(i) % 7).collect()),
     ]
 }
@@ -157,7 +161,9 @@ impl AccrualDetector for Flawed {
                 deadline - ONE_NS
             }
             Flaw::DeadlineForNan if threshold.is_nan() => self.last(),
-            Flaw::DeadlineNeverFar if self.newest.is_some() && deadline == Duration::MAX => self.last(),
+            Flaw::DeadlineNeverFar if self.newest.is_some() && deadline == Duration::MAX => {
+                self.last()
+            }
             Flaw::DeadlineGivesUp if deadline > self.last() + SECOND * 3600 => Duration::MAX,
             Flaw::DeadlineBeforeFirstHeartbeat if self.newest.is_none() => SECOND,
             _ => deadline,

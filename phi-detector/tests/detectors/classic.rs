@@ -27,7 +27,8 @@ fn feed(detector: &mut impl AccrualDetector, gaps_ms: &[u64]) -> Duration {
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Compares the level with `statrs`, using the mean and deviation of the last five gaps computed from scratch.
+    /// Compares the level with `statrs`, using the mean and deviation of the last five gaps
+    /// computed from scratch.
     #[test]
     fn normal_is_the_normal_tail_of_the_window(
         gaps in prop::collection::vec(900..1100_u64, 5..40), silence in 0..1500_u64,
@@ -38,12 +39,17 @@ proptest! {
 
         let window: Vec<f64> = gaps[gaps.len() - 5..].iter().map(|&gap| gap as f64).collect();
         let mean = window.iter().sum::<f64>() / 5.0;
-        let std_dev = (window.iter().map(|x| (x - mean).powi(2)).sum::<f64>() / 5.0).sqrt().max(20.0);
+        let std_dev = (
+            window.iter().map(|x| (x - mean).powi(2)).sum::<f64>() / 5.0
+        ).sqrt().max(20.0);
         let expected = -Reference::new(mean + 100.0, std_dev).unwrap().sf(silence as f64).log10();
 
         let phi = detector.phi(last + ms(silence));
-        // The reference has no logarithm of the tail, so its error is absolute where the tail is close to one.
-        prop_assert!((phi - expected).abs() <= 1e-8 * expected + 1e-10, "{} against {}", phi, expected);
+        // The reference has no logarithm of the tail, so its error is absolute where the tail is
+        // close to one.
+        prop_assert!(
+            (phi - expected).abs() <= 1e-8 * expected + 1e-10, "{} against {}", phi, expected
+        );
     }
 
     #[test]
@@ -71,7 +77,12 @@ fn the_first_interval_is_forgotten() {
     assert_eq!((detector.mean(), detector.std_dev()), (SECOND * 3, Duration::ZERO));
 }
 
-fn feed_more(detector: &mut impl AccrualDetector, first_seq: u64, mut now: Duration, gaps_ms: &[u64]) {
+fn feed_more(
+    detector: &mut impl AccrualDetector,
+    first_seq: u64,
+    mut now: Duration,
+    gaps_ms: &[u64],
+) {
     for (seq, &gap) in (first_seq..).zip(gaps_ms) {
         now += ms(gap);
         detector.heartbeat(seq, now);
@@ -97,8 +108,12 @@ fn a_lost_heartbeat_makes_one_long_sample() {
 fn time_going_backwards_is_counted_and_stale_heartbeats_are_not() {
     let mut normal = Normal::new(NormalConfig::new(SECOND)).unwrap();
     let mut exponential = Exponential::new(ExponentialConfig::new(SECOND)).unwrap();
-    let events =
-        [(5, 10, Arrival::Fresh), (6, 9, Arrival::Fresh), (6, 3, Arrival::Stale), (7, 10, Arrival::Fresh)];
+    let events = [
+        (5, 10, Arrival::Fresh),
+        (6, 9, Arrival::Fresh),
+        (6, 3, Arrival::Stale),
+        (7, 10, Arrival::Fresh),
+    ];
     for (seq, at, arrival) in events {
         assert_eq!(normal.heartbeat(seq, SECOND * at), arrival);
         assert_eq!(exponential.heartbeat(seq, SECOND * at), arrival);
@@ -106,7 +121,8 @@ fn time_going_backwards_is_counted_and_stale_heartbeats_are_not() {
     assert_eq!((normal.backwards(), exponential.backwards()), (1, 1));
 }
 
-/// A threshold in nats, for systems that use elapsed/mean directly, is lower by a factor of 2.3 here.
+/// A threshold in nats, for systems that use elapsed/mean directly, is lower by a factor of 2.3
+/// here.
 #[test]
 fn exponential_counts_in_decades() {
     let mut detector = Exponential::new(ExponentialConfig::new(SECOND)).unwrap();

@@ -1,16 +1,18 @@
-//! The guarantees of every accrual detector, as properties that can be tested on any implementation.
+//! The guarantees of every accrual detector, as properties that can be tested on any
+//! implementation.
 //!
-//! [`check`] drives a detector through random histories (regular, lost, duplicated, reordered and simultaneous heartbeats, stalls
-//! of up to centuries, a clock that goes backwards), and queries it at many instants after each step. It returns the violation
-//! instead of panicking, so that `accrual.rs` can also show that it catches faulty detectors.
+//! [`check`] drives a detector through random histories (regular, lost, duplicated, reordered and
+//! simultaneous heartbeats, stalls of up to centuries, a clock that goes backwards), and queries it
+//! at many instants after each step. It returns the violation instead of panicking, so that
+//! `accrual.rs` can also show that it catches faulty detectors.
 
 use phi_detector::{AccrualDetector, Arrival};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use std::time::Duration;
 
-/// Tests the detectors that `make` creates, with different histories in each run. The error says which guarantee was violated,
-/// and how.
+/// Tests the detectors that `make` creates, with different histories in each run. The error says
+/// which guarantee was violated, and how.
 pub(crate) fn check<D: AccrualDetector + Clone>(make: impl Fn() -> D) -> Result<(), String> {
     check_with(TestRunner::new(config()), make)
 }
@@ -30,7 +32,9 @@ fn check_with<D: AccrualDetector + Clone>(
     mut runner: TestRunner,
     make: impl Fn() -> D,
 ) -> Result<(), String> {
-    runner.run(&history(), |history| keeps_the_contract(make(), &history)).map_err(|error| error.to_string())
+    runner
+        .run(&history(), |history| keeps_the_contract(make(), &history))
+        .map_err(|error| error.to_string())
 }
 
 /// The heartbeats that a detector receives, and the queries made after each.
@@ -61,15 +65,16 @@ fn history() -> impl Strategy<Value = History> {
         2 => -2 * SECOND_NS..0,
         1 => (any::<i64>(), 0..63_u32).prop_map(|(ns, shift)| ns >> shift),
     ];
-    let heartbeat =
-        (seq_step, time_step_ns).prop_map(|(seq_step, time_step_ns)| Heartbeat { seq_step, time_step_ns });
+    let heartbeat = (seq_step, time_step_ns)
+        .prop_map(|(seq_step, time_step_ns)| Heartbeat { seq_step, time_step_ns });
     let first_seq = prop_oneof![Just(0), Just(1), any::<u64>()];
     let origin_ns = prop_oneof![Just(0), Just(1_700_000_000 * SECOND_NS as u64), any::<u64>()];
     let probe_ns = prop_oneof![
         3 => 0..20 * SECOND_NS as u64,
         2 => (any::<u64>(), 0..64_u32).prop_map(|(ns, shift)| ns >> shift),
     ];
-    let threshold = prop_oneof![4 => 0.0..20.0_f64, 2 => 0.0..1e4_f64, 1 => 0.0..1e30_f64, 1 => any::<f64>()];
+    let threshold =
+        prop_oneof![4 => 0.0..20.0_f64, 2 => 0.0..1e4_f64, 1 => 0.0..1e30_f64, 1 => any::<f64>()];
     (
         first_seq,
         origin_ns,
@@ -100,12 +105,18 @@ fn keeps_the_contract<D: AccrualDetector + Clone>(
     check_initial_state(&detector, history)?;
 
     let (mut seq, mut newest_ns) = (history.first_seq, history.origin_ns);
-    prop_assert_eq!(detector.heartbeat(seq, ns(newest_ns)), Arrival::Fresh, "the first heartbeat is fresh");
+    prop_assert_eq!(
+        detector.heartbeat(seq, ns(newest_ns)),
+        Arrival::Fresh,
+        "the first heartbeat is fresh"
+    );
     check_queries(&detector, newest_ns, history)?;
 
     for step in &history.heartbeats {
-        let (next_seq, at_ns) =
-            (seq.saturating_add_signed(step.seq_step), newest_ns.saturating_add_signed(step.time_step_ns));
+        let (next_seq, at_ns) = (
+            seq.saturating_add_signed(step.seq_step),
+            newest_ns.saturating_add_signed(step.time_step_ns),
+        );
         if next_seq <= seq {
             check_stale_is_ignored(&mut detector, next_seq, ns(at_ns), newest_ns, history)?;
             continue;
@@ -122,13 +133,21 @@ fn keeps_the_contract<D: AccrualDetector + Clone>(
 }
 
 /// Before the first heartbeat, the level is zero and there is no deadline.
-fn check_initial_state<D: AccrualDetector>(detector: &D, history: &History) -> Result<(), TestCaseError> {
+fn check_initial_state<D: AccrualDetector>(
+    detector: &D,
+    history: &History,
+) -> Result<(), TestCaseError> {
     for now in instants(history.origin_ns, history) {
         prop_assert_eq!(detector.phi(now), 0.0, "phi before the first heartbeat, at {:?}", now);
     }
     for threshold in thresholds(detector, history.origin_ns, history) {
         let deadline = detector.deadline(threshold);
-        prop_assert_eq!(deadline, Duration::MAX, "deadline({}) before the first heartbeat", threshold);
+        prop_assert_eq!(
+            deadline,
+            Duration::MAX,
+            "deadline({}) before the first heartbeat",
+            threshold
+        );
     }
     Ok(())
 }
@@ -142,7 +161,8 @@ fn check_queries<D: AccrualDetector>(
     check_deadlines(detector, newest_ns, history)
 }
 
-/// The level is finite, non-negative and monotone, from before the newest heartbeat to the largest time.
+/// The level is finite, non-negative and monotone, from before the newest heartbeat to the largest
+/// time.
 fn check_level<D: AccrualDetector>(
     detector: &D,
     newest_ns: u64,
@@ -190,12 +210,21 @@ fn check_deadlines<D: AccrualDetector>(
             continue;
         }
         prop_assert!(deadline <= LAST_NS, "a deadline beyond the clock: {:?}", deadline);
-        prop_assert!(deadline >= ns(newest_ns), "a deadline before the newest heartbeat: {:?}", deadline);
+        prop_assert!(
+            deadline >= ns(newest_ns),
+            "a deadline before the newest heartbeat: {:?}",
+            deadline
+        );
         let level = detector.phi(deadline);
         prop_assert!(level >= threshold, "phi is {:?} at the deadline of {:?}", level, threshold);
         if deadline > ns(newest_ns) {
             let level = detector.phi(deadline - ONE_NS);
-            prop_assert!(level < threshold, "phi is {:?} 1 ns before the deadline of {:?}", level, threshold);
+            prop_assert!(
+                level < threshold,
+                "phi is {:?} 1 ns before the deadline of {:?}",
+                level,
+                threshold
+            );
         }
     }
     Ok(())
@@ -210,11 +239,17 @@ fn check_stale_is_ignored<D: AccrualDetector + Clone>(
     history: &History,
 ) -> Result<(), TestCaseError> {
     let before = detector.clone();
-    prop_assert_eq!(detector.heartbeat(seq, now), Arrival::Stale, "{} is not above the newest", seq);
+    prop_assert_eq!(
+        detector.heartbeat(seq, now),
+        Arrival::Stale,
+        "{} is not above the newest",
+        seq
+    );
     check_equivalent(&before, detector, newest_ns, history, "a stale heartbeat changed something")
 }
 
-/// A heartbeat with a time before the newest one counts as a gap of zero, on a clock that was set back.
+/// A heartbeat with a time before the newest one counts as a gap of zero, on a clock that was set
+/// back.
 fn check_clock_step_back<D: AccrualDetector + Clone>(
     detector: &D,
     seq: u64,
@@ -228,7 +263,12 @@ fn check_clock_step_back<D: AccrualDetector + Clone>(
     let probes_ns = history.probes_ns.iter().chain(&[3 * SECOND_NS as u64]);
     for &probe_ns in probes_ns.filter(|&&probe_ns| probe_ns <= u64::MAX - newest_ns) {
         let levels = (set_back.phi(ns(at_ns + probe_ns)), steady.phi(ns(newest_ns + probe_ns)));
-        prop_assert_eq!(levels.0, levels.1, "a clock that was set back is not followed, after {}", probe_ns);
+        prop_assert_eq!(
+            levels.0,
+            levels.1,
+            "a clock that was set back is not followed, after {}",
+            probe_ns
+        );
     }
     Ok(())
 }
@@ -249,12 +289,21 @@ fn check_equivalent<D: AccrualDetector + Clone>(
         "{}, for the next heartbeat",
         what
     );
-    prop_assert_eq!(observe(&a, newest_ns, history), observe(&b, newest_ns, history), "{}, seen later", what);
+    prop_assert_eq!(
+        observe(&a, newest_ns, history),
+        observe(&b, newest_ns, history),
+        "{}, seen later",
+        what
+    );
     Ok(())
 }
 
 /// All observable outputs of a detector, bit for bit.
-fn observe<D: AccrualDetector>(detector: &D, newest_ns: u64, history: &History) -> (Vec<u64>, Vec<Duration>) {
+fn observe<D: AccrualDetector>(
+    detector: &D,
+    newest_ns: u64,
+    history: &History,
+) -> (Vec<u64>, Vec<Duration>) {
     (
         instants(newest_ns, history).into_iter().map(|now| detector.phi(now).to_bits()).collect(),
         history.thresholds.iter().map(|&threshold| detector.deadline(threshold)).collect(),
@@ -263,7 +312,8 @@ fn observe<D: AccrualDetector>(detector: &D, newest_ns: u64, history: &History) 
 
 /// The instants at which to query, in order: adjacent nanoseconds, and the extremes.
 fn instants(newest_ns: u64, history: &History) -> Vec<Duration> {
-    let mut instants = vec![Duration::ZERO, ns(newest_ns / 2), LAST_NS, LAST_NS + ONE_NS, Duration::MAX];
+    let mut instants =
+        vec![Duration::ZERO, ns(newest_ns / 2), LAST_NS, LAST_NS + ONE_NS, Duration::MAX];
     for &probe_ns in history.probes_ns.iter().chain(&[0]) {
         let probe_ns = newest_ns.saturating_add(probe_ns);
         instants.extend((0..4).map(|k| ns(probe_ns.saturating_add(k))));
@@ -272,13 +322,15 @@ fn instants(newest_ns: u64, history: &History) -> Vec<Duration> {
     instants
 }
 
-/// The thresholds to query, in order: the useful range, the exact levels of some instants, and invalid values.
+/// The thresholds to query, in order: the useful range, the exact levels of some instants, and
+/// invalid values.
 fn thresholds<D: AccrualDetector>(detector: &D, newest_ns: u64, history: &History) -> Vec<f64> {
     let mut thresholds = vec![0.0, -0.0, 1e-300, 0.3, 1.0, 8.0, 1e4, f64::MAX, f64::INFINITY];
     thresholds.extend([f64::NAN, f64::NEG_INFINITY, -1.0]);
     thresholds.extend(&history.thresholds);
-    thresholds
-        .extend(history.probes_ns.iter().map(|&probe| detector.phi(ns(newest_ns.saturating_add(probe)))));
+    thresholds.extend(
+        history.probes_ns.iter().map(|&probe| detector.phi(ns(newest_ns.saturating_add(probe)))),
+    );
     thresholds.sort_unstable_by(f64::total_cmp);
     thresholds
 }

@@ -17,7 +17,8 @@ impl Noise {
         ((z ^ (z >> 31)) >> 11) as f64 / (1_u64 << 53) as f64
     }
 
-    /// A Pareto-distributed number of at least `least`. The smaller the index, the heavier the tail.
+    /// A Pareto-distributed number of at least `least`. The smaller the index, the heavier the
+    /// tail.
     fn pareto(&mut self, least: f64, index: f64) -> f64 {
         least * (1.0 - self.uniform()).powf(-1.0 / index)
     }
@@ -36,8 +37,8 @@ fn regular(n: u32) -> (PhiDetector, Duration) {
     (detector, SECOND * (n - 1))
 }
 
-/// Feeds `n` gaps. For each of the levels 0.5, 1.0 … 4.0, returns how often a heartbeat arrived above it, and the ratio of that
-/// to the predicted number.
+/// Feeds `n` gaps. For each of the levels 0.5, 1.0 … 4.0, returns how often a heartbeat arrived
+/// above it, and the ratio of that to the predicted number.
 fn overconfidence(n: u32, mut gap: impl FnMut(u32) -> f64) -> Vec<(f64, f64)> {
     let levels: Vec<f64> = (1..=8).map(|half| f64::from(half) / 2.0).collect();
     let mut exceeded = vec![0_u32; levels.len()];
@@ -61,7 +62,10 @@ fn overconfidence(n: u32, mut gap: impl FnMut(u32) -> f64) -> Vec<(f64, f64)> {
 
 fn assert_never_overconfident(what: &str, n: u32, gap: impl FnMut(u32) -> f64) {
     for (level, ratio) in overconfidence(n, gap) {
-        assert!(ratio <= 2.0, "{what}: level {level} was exceeded {ratio:.2} times as often as predicted");
+        assert!(
+            ratio <= 2.0,
+            "{what}: level {level} was exceeded {ratio:.2} times as often as predicted"
+        );
     }
 }
 
@@ -83,7 +87,9 @@ fn it_stays_calibrated_when_the_link_changes() {
     assert_never_overconfident("a regime of days", n, |i| {
         1.0 + noise.pareto(if i / 20_000 % 2 == 0 { 0.001 } else { 0.1 }, 1.2)
     });
-    assert_never_overconfident("ever slower", n, |i| 1.0 + noise.uniform() * f64::from(i) / 10_000.0);
+    assert_never_overconfident("ever slower", n, |i| {
+        1.0 + noise.uniform() * f64::from(i) / 10_000.0
+    });
     let mut storm = 0;
     assert_never_overconfident("bursts of delay", n, |_| {
         storm = if storm > 0 { storm - 1 } else { u32::from(noise.uniform() < 0.001) * 50 };
@@ -91,8 +97,8 @@ fn it_stays_calibrated_when_the_link_changes() {
     });
 }
 
-/// No detector stays calibrated against a sender that waits until the level has been passed. But each exceedance lengthens the
-/// timeout, until the sender would have to wait for a day.
+/// No detector stays calibrated against a sender that waits until the level has been passed. But
+/// each exceedance lengthens the timeout, until the sender would have to wait for a day.
 #[test]
 fn an_adversary_has_to_wait_exponentially_longer() {
     let (mut detector, mut now, mut exceeded) = (detector(), Duration::ZERO, 0);
@@ -104,7 +110,8 @@ fn an_adversary_has_to_wait_exponentially_longer() {
         exceeded += u32::from(detector.phi(now) >= 3.0);
         detector.heartbeat(seq, now);
     }
-    // The level predicts 60. The sender gets 1,967 attempts and succeeds in far fewer, but still in clearly more than 60.
+    // The level predicts 60. The sender gets 1,967 attempts and succeeds in far fewer, but still in
+    // clearly more than 60.
     assert!(exceeded > 90 && exceeded < 180, "{exceeded}");
 }
 
@@ -142,8 +149,9 @@ fn few_heartbeats_do_not_make_it_overconfident() {
     for n in [2, 5, 20, 100] {
         let (detector, last) = regular(n);
         let phi = detector.phi(last + SECOND * 2);
-        // After n punctual heartbeats, the next is late with probability 1/(n+2) (Laplace). A lateness of 64 times the width of
-        // the first bin is rarer still, but the data cannot show that it is more than 64 times rarer (1.8 decades).
+        // After n punctual heartbeats, the next is late with probability 1/(n+2) (Laplace). A
+        // lateness of 64 times the width of the first bin is rarer still, but the data cannot show
+        // that it is more than 64 times rarer (1.8 decades).
         assert!(phi <= f64::from(n + 2).log10() + 1.8, "{phi} after {n}");
         assert!(detector.deadline(5.0) < last + SECOND * 1_000, "{n}");
     }
@@ -217,10 +225,14 @@ fn a_pause_reported_before_queued_heartbeats_has_no_later_effect() {
         detector.heartbeat(seq, now);
     }
     assert_eq!(detector.calibration().exceeded(1), Some(0), "nothing was late");
-    assert!(detector.deadline(3.0) < now + SECOND * 3, "the pause does not extend the next deadline");
+    assert!(
+        detector.deadline(3.0) < now + SECOND * 3,
+        "the pause does not extend the next deadline"
+    );
 }
 
-/// An outlier updates the curve immediately. Otherwise it is updated at least every sixteenth heartbeat.
+/// An outlier updates the curve immediately. Otherwise it is updated at least every sixteenth
+/// heartbeat.
 #[test]
 fn an_outlier_updates_the_curve_immediately() {
     let (mut detector, last) = regular(5_000);
@@ -331,7 +343,11 @@ fn an_initial_burst_does_not_cause_early_suspicion() {
         detector
     };
     let hinted = queued(Config::learning().first_interval(SECOND * 10));
-    assert_eq!(hinted.phi(SECOND * 30), 0.0, "the first interval counts however short the learnt one is");
+    assert_eq!(
+        hinted.phi(SECOND * 30),
+        0.0,
+        "the first interval counts however short the learnt one is"
+    );
     let mut detector = queued(Config::learning());
     for seq in 17..60 {
         detector.heartbeat(seq, SECOND * (seq as u32 - 15));
@@ -343,8 +359,8 @@ fn an_initial_burst_does_not_cause_early_suspicion() {
     assert_eq!(exceeded, Some(0), "a new interval resets the calibration counts");
 }
 
-/// The interval in use is at least a 170th of the first interval, 59 ms here. After a restore, heartbeats are still much faster
-/// than that, which must not reset the learnt state.
+/// The interval in use is at least a 170th of the first interval, 59 ms here. After a restore,
+/// heartbeats are still much faster than that, which must not reset the learnt state.
 #[test]
 fn a_sender_too_fast_for_the_first_interval_causes_no_repeated_resets() {
     let config = || Config::learning().first_interval(SECOND * 10);
@@ -356,8 +372,8 @@ fn a_sender_too_fast_for_the_first_interval_causes_no_repeated_resets() {
     assert_eq!(restored.calibration().heartbeats(), detector.calibration().heartbeats() + 1_999);
 }
 
-/// One heartbeat in 64 is half an interval late, always at the same phase of the 256 heartbeats between two updates of the slow
-/// table's shares.
+/// One heartbeat in 64 is half an interval late, always at the same phase of the 256 heartbeats
+/// between two updates of the slow table's shares.
 #[test]
 fn periodic_outliers_do_not_prevent_learning() {
     for phase in [5, 20] {
@@ -402,8 +418,10 @@ fn calibration_counts_heartbeats_and_exceedances() {
 #[test]
 fn the_interval_is_learnt_from_send_times_if_there_are_any() {
     let ms = Duration::from_millis;
-    let (mut by_arrival, mut by_send) =
-        (PhiDetector::new(Config::learning()).unwrap(), PhiDetector::new(Config::learning()).unwrap());
+    let (mut by_arrival, mut by_send) = (
+        PhiDetector::new(Config::learning()).unwrap(),
+        PhiDetector::new(Config::learning()).unwrap(),
+    );
     let mut noise = Noise(5);
     for seq in 0..17 {
         let sent = ms(100) * seq;
@@ -444,7 +462,9 @@ fn a_learnt_interval_follows_a_lasting_change() {
 #[test]
 fn state_learnt_at_another_interval_is_rejected() {
     let learnt = regular(100).0.learnt();
-    for (interval, accepted) in [(400, false), (500, true), (1_000, true), (2_000, true), (2_001, false)] {
+    for (interval, accepted) in
+        [(400, false), (500, true), (1_000, true), (2_000, true), (2_001, false)]
+    {
         let config = Config::new(Duration::from_millis(interval));
         let restored = PhiDetector::restore(config, &learnt);
         assert_eq!(restored.is_ok(), accepted, "{interval} ms: {restored:?}");

@@ -1,4 +1,5 @@
-//! A detector keeps working when clocks stand still, wrap or are set back, and when a peer restarts repeatedly.
+//! A detector keeps working when clocks stand still, wrap or are set back, and when a peer restarts
+//! repeatedly.
 
 use phi_detector::{
     AccrualDetector, Config, Exponential, ExponentialConfig, Normal, NormalConfig, PhiDetector,
@@ -9,8 +10,8 @@ const SECOND: Duration = Duration::from_secs(1);
 const HOUR: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Feeds 1,000 heartbeats, one a minute, with the send times `sent`. Returns the learnt interval, and how many of the last 500
-/// heartbeats arrived above a φ of 4.
+/// Feeds 1,000 heartbeats, one a minute, with the send times `sent`. Returns the learnt interval,
+/// and how many of the last 500 heartbeats arrived above a φ of 4.
 fn learn(sent: impl Fn(u32) -> Duration) -> (Option<Duration>, usize) {
     let mut detector = PhiDetector::new(Config::learning()).unwrap();
     let surprises = (0..1_000_u32).filter(|&seq| {
@@ -65,7 +66,11 @@ fn silence_counts_after_the_clock_went_back() {
     for (before, after) in [(DAY * 49, Duration::ZERO), (DAY, DAY - HOUR)] {
         silent_after_a_step(PhiDetector::new(Config::new(SECOND)).unwrap(), before, after);
         silent_after_a_step(Normal::new(NormalConfig::new(SECOND)).unwrap(), before, after);
-        silent_after_a_step(Exponential::new(ExponentialConfig::new(SECOND)).unwrap(), before, after);
+        silent_after_a_step(
+            Exponential::new(ExponentialConfig::new(SECOND)).unwrap(),
+            before,
+            after,
+        );
     }
 }
 
@@ -78,11 +83,13 @@ fn each_step_back_is_counted_once() {
     assert_eq!(detector.backwards(), 2);
 }
 
-/// A peer that restarts after every five heartbeats, which are too few for a new detector to learn from.
+/// A peer that restarts after every five heartbeats, which are too few for a new detector to learn
+/// from.
 #[test]
 fn a_crash_looping_peer_is_detected_if_learnt_state_is_restored() {
     let config = Config::new(SECOND);
-    let (mut cold, mut restored) = (PhiDetector::new(config).unwrap(), PhiDetector::new(config).unwrap());
+    let (mut cold, mut restored) =
+        (PhiDetector::new(config).unwrap(), PhiDetector::new(config).unwrap());
     let mut now = Duration::ZERO;
     for _incarnation in 0..100 {
         cold = PhiDetector::new(config).unwrap();
@@ -99,7 +106,8 @@ fn a_crash_looping_peer_is_detected_if_learnt_state_is_restored() {
     assert!(after(&restored) < SECOND * 5, "{:?}", after(&restored));
 }
 
-/// Seconds are passed as minutes. Until the detector has corrected the interval, it does not suspect the peer too early.
+/// Seconds are passed as minutes. Until the detector has corrected the interval, it does not
+/// suspect the peer too early.
 #[test]
 fn a_sender_clock_that_is_far_too_fast_is_corrected() {
     let mut detector = PhiDetector::new(Config::learning()).unwrap();

@@ -1,7 +1,8 @@
 //! The public `Normal` detector matches the golden values of the normal tail at whole nanoseconds.
 //!
-//! With a deviation of 2³⁰ ns, every z that is a multiple of 2⁻³⁰ is reached after a whole number of nanoseconds of
-//! silence. So the numbers that check the mathematics also check the whole path through the detector, rounding included.
+//! With a deviation of 2³⁰ ns, every z that is a multiple of 2⁻³⁰ is reached after a whole number
+//! of nanoseconds of silence. So the numbers that check the mathematics also check the whole path
+//! through the detector, rounding included.
 
 use phi_detector::{AccrualDetector, Normal, NormalConfig};
 use std::time::Duration;
@@ -13,7 +14,8 @@ const STD_DEV_NS: u64 = 1 << 30;
 /// How many deviations lie between the last heartbeat and the centre, so that z starts at -40.
 const CENTER: u64 = 40;
 
-/// A detector whose window holds samples of 3 and 5 deviations: the mean is 4 deviations, the deviation is 1.
+/// A detector whose window holds samples of 3 and 5 deviations: the mean is 4 deviations, the
+/// deviation is 1.
 fn detector() -> Normal {
     let deviations = |n| Duration::from_nanos(n * STD_DEV_NS);
     let config = NormalConfig::new(deviations(4))
@@ -45,7 +47,8 @@ fn the_detector_meets_the_golden_values() {
         bits = bits.rotate_left(5) ^ got.to_bits();
         met += 1;
     }
-    // `.ci/no-std/bare-metal` prints the same line on a bare-metal target, where every bit must be the same.
+    // `.ci/no-std/bare-metal` prints the same line on a bare-metal target, where every bit must be
+    // the same.
     println!("{met} golden values, largest relative error {worst:.2e}, bits {bits:016x}");
     assert!(met >= 400, "only {met} golden values could be met");
 }

@@ -14,7 +14,8 @@ use std::time::Duration;
 
 const SECOND: Duration = Duration::from_secs(1);
 
-/// The reference implementation: it has no heap and no cached deadlines, and queries every detector every time.
+/// The reference implementation: it has no heap and no cached deadlines, and queries every detector
+/// every time.
 struct Naive<D> {
     threshold: f64,
     peers: BTreeMap<u8, (D, Option<Duration>)>,
@@ -34,8 +35,10 @@ impl<D: AccrualDetector> Naive<D> {
 
     /// The earliest deadline of a trusted peer; the lowest key first if there are several.
     fn first(&self) -> Option<(Duration, u8)> {
-        let trusted = self.peers.iter().filter(|(_, (_, suspected_since))| suspected_since.is_none());
-        let deadlines = trusted.map(|(&peer, (detector, _))| (detector.deadline(self.threshold), peer));
+        let trusted =
+            self.peers.iter().filter(|(_, (_, suspected_since))| suspected_since.is_none());
+        let deadlines =
+            trusted.map(|(&peer, (detector, _))| (detector.deadline(self.threshold), peer));
         deadlines.filter(|&(deadline, _)| deadline < Duration::MAX).min()
     }
 
@@ -64,7 +67,9 @@ fn operations() -> impl Strategy<Value = Vec<Operation>> {
         2 => peer.clone().prop_map(Operation::Watch),
         1 => peer.clone().prop_map(Operation::Unwatch),
         20 => (peer, prop_oneof![8 => Just(1), 1 => -2..4_i64], passed_ms.clone())
-            .prop_map(|(peer, seq_step, passed_ms)| Operation::Heartbeat { peer, seq_step, passed_ms }),
+            .prop_map(
+                |(peer, seq_step, passed_ms)| Operation::Heartbeat { peer, seq_step, passed_ms }
+            ),
         4 => passed_ms.prop_map(|passed_ms| Operation::Poll { passed_ms }),
         2 => Just(Operation::NextDeadline),
         2 => Just(Operation::SkipToDeadline),
@@ -73,7 +78,8 @@ fn operations() -> impl Strategy<Value = Vec<Operation>> {
     prop::collection::vec(operation, 0..120)
 }
 
-/// Applies the same operations to a monitor and to the reference, and compares everything that they report.
+/// Applies the same operations to a monitor and to the reference, and compares everything that they
+/// report.
 fn agree<D: AccrualDetector + Clone>(
     make: impl Fn() -> D,
     threshold: f64,
@@ -88,17 +94,26 @@ fn agree<D: AccrualDetector + Clone>(
             Operation::Watch(peer) => {
                 let replaced = monitor.watch(peer, make()).is_some();
                 let suspected_since = naive.peers.get(&peer).and_then(|&(_, since)| since);
-                prop_assert_eq!(replaced, naive.peers.insert(peer, (make(), suspected_since)).is_some());
+                prop_assert_eq!(
+                    replaced,
+                    naive.peers.insert(peer, (make(), suspected_since)).is_some()
+                );
             }
             Operation::Unwatch(peer) => {
-                prop_assert_eq!(monitor.unwatch(&peer).is_some(), naive.peers.remove(&peer).is_some());
+                prop_assert_eq!(
+                    monitor.unwatch(&peer).is_some(),
+                    naive.peers.remove(&peer).is_some()
+                );
             }
             Operation::Heartbeat { peer, seq_step, passed_ms } => {
                 now += Duration::from_millis(passed_ms);
                 let newest = &mut seqs[usize::from(peer)];
                 let seq = newest.saturating_add_signed(seq_step);
                 *newest = seq.max(*newest);
-                prop_assert_eq!(monitor.heartbeat(&peer, seq, now), naive.heartbeat(peer, seq, now));
+                prop_assert_eq!(
+                    monitor.heartbeat(&peer, seq, now),
+                    naive.heartbeat(peer, seq, now)
+                );
             }
             Operation::Poll { passed_ms } => {
                 now += Duration::from_millis(passed_ms);
@@ -116,11 +131,14 @@ fn agree<D: AccrualDetector + Clone>(
                 }
                 prop_assert_eq!(monitor.poll(now), None);
             }
-            // Poll a copy, because after polling at the largest time the monitor could not continue.
+            // Poll a copy, because after polling at the largest time the monitor could not
+            // continue.
             Operation::EndOfTime => {
                 let mut monitor = monitor.clone();
                 let polled: Vec<_> = std::iter::from_fn(|| monitor.poll(Duration::MAX)).collect();
-                prop_assert!(polled.is_sorted_by_key(|suspicion| (suspicion.since, suspicion.peer)));
+                prop_assert!(
+                    polled.is_sorted_by_key(|suspicion| (suspicion.since, suspicion.peer))
+                );
                 prop_assert_eq!(monitor.next_deadline(), None);
             }
         }
@@ -142,7 +160,11 @@ proptest! {
     fn monitor_agrees_with_the_naive_one(operations in operations(), threshold in 0.1..12.0_f64) {
         let normal = NormalConfig::new(SECOND);
         agree(|| Normal::<2>::with_window(normal).unwrap(), threshold, operations.clone())?;
-        agree(|| Exponential::<3>::with_window(ExponentialConfig::new(SECOND)).unwrap(), threshold, operations)?;
+        agree(
+            || Exponential::<3>::with_window(ExponentialConfig::new(SECOND)).unwrap(),
+            threshold,
+            operations
+        )?;
     }
 }
 
@@ -182,13 +204,19 @@ fn a_suspicion_is_reported_once_and_ends_once() {
     monitor.watch(String::from("a"), Timeout::new(SECOND));
     assert_eq!(monitor.heartbeat("a", 1, SECOND), Some(Heard::Fresh));
     assert_eq!(monitor.poll(SECOND * 2 - Duration::from_nanos(1)), None);
-    assert_eq!(monitor.poll(SECOND * 5), Some(Suspicion { peer: String::from("a"), since: SECOND * 2 }));
+    assert_eq!(
+        monitor.poll(SECOND * 5),
+        Some(Suspicion { peer: String::from("a"), since: SECOND * 2 })
+    );
     assert_eq!(monitor.status("a"), Some(Status::Suspected { since: SECOND * 2 }));
     assert_eq!((monitor.poll(Duration::MAX), monitor.next_deadline()), (None, None));
     let again = Heard::TrustedAgain { suspected_since: SECOND * 2 };
     assert_eq!(monitor.heartbeat("a", 2, SECOND * 6), Some(again));
     assert_eq!(monitor.heartbeat("a", 3, SECOND * 6), Some(Heard::Fresh));
-    assert_eq!((monitor.status("a"), monitor.next_deadline()), (Some(Status::Trusted), Some(SECOND * 7)));
+    assert_eq!(
+        (monitor.status("a"), monitor.next_deadline()),
+        (Some(Status::Trusted), Some(SECOND * 7))
+    );
 }
 
 /// The peer's detector is replaced while it is suspected, as after a restart of the peer.
@@ -210,7 +238,8 @@ fn the_recovery_of_a_restarted_peer_is_reported() {
     assert_eq!(monitor.next_deadline(), Some(SECOND * 11), "by the new detector");
 }
 
-/// A caller that gives the new detector a heartbeat before passing it to the monitor already knows that the peer is back.
+/// A caller that gives the new detector a heartbeat before passing it to the monitor already knows
+/// that the peer is back.
 #[test]
 fn a_detector_that_has_heard_the_peer_makes_it_trusted() {
     let mut monitor = Monitor::new(1.0).unwrap();
@@ -254,7 +283,11 @@ fn an_unwatched_peer_is_unknown() {
     assert!(monitor.watch(1, Timeout::new(SECOND)).is_none() && !monitor.is_empty());
     assert!(monitor.unwatch(&1).is_some() && monitor.is_empty());
     assert_eq!(monitor.heartbeat(&1, 1, SECOND), None);
-    assert!(monitor.unwatch(&1).is_none() && monitor.detector(&1).is_none() && monitor.status(&1).is_none());
+    assert!(
+        monitor.unwatch(&1).is_none()
+            && monitor.detector(&1).is_none()
+            && monitor.status(&1).is_none()
+    );
     assert_eq!((monitor.adjust(&1, |_| ()), monitor.poll(Duration::MAX)), (None, None));
 }
 
@@ -265,7 +298,8 @@ fn a_peer_without_heartbeats_is_never_suspected() {
     assert_eq!((monitor.next_deadline(), monitor.poll(Duration::MAX)), (None, None));
 }
 
-/// A deadline may also move earlier, through `adjust` or because a detector's timeout has become shorter.
+/// A deadline may also move earlier, through `adjust` or because a detector's timeout has become
+/// shorter.
 #[test]
 fn an_earlier_deadline_is_kept() {
     let mut monitor = Monitor::new(1.0).unwrap();
@@ -288,8 +322,8 @@ fn a_threshold_is_a_number_above_zero() {
     assert_eq!(Monitor::<u8, Timeout>::new(8.0).unwrap().threshold(), 8.0);
 }
 
-/// 10,000 peers at 1 Hz for 100 seconds, with a timeout of 3 s. A heartbeat computes no deadline, and the loop around
-/// it computes less than one per heartbeat.
+/// 10,000 peers at 1 Hz for 100 seconds, with a timeout of 3 s. A heartbeat computes no deadline,
+/// and the loop around it computes less than one per heartbeat.
 #[test]
 fn a_heartbeat_computes_no_deadline() {
     const PEERS: u64 = 10_000;
@@ -312,7 +346,8 @@ fn a_heartbeat_computes_no_deadline() {
         }
     }
     assert_eq!(by_heartbeats, 0);
-    // A deadline is recomputed only when it is reached: at every third heartbeat of its peer, or less often.
+    // A deadline is recomputed only when it is reached: at every third heartbeat of its peer, or
+    // less often.
     assert!(
         deadline_calls.get() <= PEERS * 100 / 2,
         "{} deadlines for {} heartbeats",
@@ -321,7 +356,8 @@ fn a_heartbeat_computes_no_deadline() {
     );
 
     // When all peers fall silent at once, all are reported, in order.
-    let told: Vec<_> =
-        std::iter::from_fn(|| monitor.poll(SECOND * 1000)).map(|suspicion| suspicion.peer).collect();
+    let told: Vec<_> = std::iter::from_fn(|| monitor.poll(SECOND * 1000))
+        .map(|suspicion| suspicion.peer)
+        .collect();
     assert!(told.into_iter().eq(0..PEERS));
 }

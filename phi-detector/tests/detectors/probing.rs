@@ -111,13 +111,15 @@ impl Link {
     }
 }
 
-/// Simulates this many heartbeats of a live peer, probing every 30 ms once a heartbeat is late. Returns the level at which each
-/// heartbeat or reply arrived.
+/// Simulates this many heartbeats of a live peer, probing every 30 ms once a heartbeat is late.
+/// Returns the level at which each heartbeat or reply arrived.
 fn simulate(detector: &mut ProbingDetector, link: &mut Link, heartbeats: u64) -> Vec<f64> {
     let mut levels = Vec::new();
     let mut newest = Duration::ZERO;
     for seq in 0..heartbeats {
-        let Some(next) = link.heartbeat(SECOND * seq as u32).filter(|&at| at > newest) else { continue };
+        let Some(next) = link.heartbeat(SECOND * seq as u32).filter(|&at| at > newest) else {
+            continue;
+        };
         newest = next;
         let mut ask = detector.deadline(1.0);
         while ask < next {
@@ -150,7 +152,10 @@ fn no_level_is_exceeded_more_often_than_predicted() {
                 "{loss}: {exceeded} above {level}, {predicted} predicted"
             );
             let counted = detector.calibration().exceeded(level as usize).unwrap();
-            assert!((f64::from(counted) - exceeded).abs() <= 1.0, "{loss}: {counted} of {exceeded}");
+            assert!(
+                (f64::from(counted) - exceeded).abs() <= 1.0,
+                "{loss}: {counted} of {exceeded}"
+            );
         }
     }
 }
@@ -168,7 +173,8 @@ fn probes_speed_up_detection_on_lossy_links_and_barely_slow_it_elsewhere() {
                 (detector.deadline(level) - now, detector.heartbeats().deadline(level) - now);
             println!("{loss}: level {level} after {probing:?}, without probes {passive:?}");
             assert!(probing <= passive.mul_f64(1.05));
-            // One lost heartbeat is enough to reach level 2, while level 4 is determined by pauses of several seconds.
+            // One lost heartbeat is enough to reach level 2, while level 4 is determined by pauses
+            // of several seconds.
             assert!(loss == 0.0 || level != 3.0 || probing <= passive.mul_f64(0.7));
         }
     }
@@ -188,7 +194,8 @@ fn a_stable_period_counts_once_and_builds_a_reserve() {
     }
 }
 
-/// The reference computes the formulas of `docs/detector.md` in double precision, without any of this code.
+/// The reference computes the formulas of `docs/detector.md` in double precision, without any of
+/// this code.
 #[test]
 fn the_level_of_an_unanswered_probe_matches_the_golden_values() {
     let mut detector = ProbingDetector::new(Config::new(SECOND * 86_400), 64 * MS).unwrap();
@@ -257,7 +264,10 @@ fn learnt_state_carries_over_to_another_detector() {
     let mut restored = ProbingDetector::restore(config, 50 * MS, &heartbeats, &answers).unwrap();
     let mut newcomer = ProbingDetector::with_prior(config, 50 * MS, &heartbeats, &answers).unwrap();
     let mut stranger = self::detector();
-    assert_eq!((restored.learnt_answers(), restored.calibration()), (answers, detector.calibration()));
+    assert_eq!(
+        (restored.learnt_answers(), restored.calibration()),
+        (answers, detector.calibration())
+    );
     let after = |detector: &mut ProbingDetector| {
         detector.heartbeat(20_000, SECOND * 20_000);
         detector.asked(SECOND * 20_001 + 100 * MS);
@@ -285,12 +295,14 @@ fn pooled_answers_count_together() {
     both.pool(&other);
     let deadline = |answers| {
         let mut detector =
-            ProbingDetector::with_prior(Config::new(SECOND), 50 * MS, &heartbeats, answers).unwrap();
+            ProbingDetector::with_prior(Config::new(SECOND), 50 * MS, &heartbeats, answers)
+                .unwrap();
         detector.heartbeat(0, SECOND);
         detector.asked(SECOND);
         detector.deadline(2.0)
     };
-    let (least, most) = (deadline(&one).min(deadline(&other)), deadline(&one).max(deadline(&other)));
+    let (least, most) =
+        (deadline(&one).min(deadline(&other)), deadline(&one).max(deadline(&other)));
     assert!((least - 10 * MS..=most + 10 * MS).contains(&deadline(&both)));
 }
 
@@ -317,7 +329,8 @@ mod saved {
         saved["whole"] = serde_json::to_value([-0.25; 12]).unwrap();
         let (heartbeats, answers) =
             (detector().heartbeats().learnt(), serde_json::from_value(saved).unwrap());
-        let restored = ProbingDetector::restore(Config::new(SECOND), 50 * MS, &heartbeats, &answers).unwrap();
+        let restored =
+            ProbingDetector::restore(Config::new(SECOND), 50 * MS, &heartbeats, &answers).unwrap();
         assert_eq!(restored.learnt_answers(), detector().learnt_answers());
     }
 
@@ -331,7 +344,8 @@ mod saved {
         ] {
             let sound = saved[field].take();
             saved[field] = value;
-            let refused = serde_json::from_value::<LearntAnswers>(saved.clone()).unwrap_err().to_string();
+            let refused =
+                serde_json::from_value::<LearntAnswers>(saved.clone()).unwrap_err().to_string();
             assert!(refused.contains(why), "{field}: {refused}");
             saved[field] = sound;
         }
@@ -342,7 +356,8 @@ mod saved {
         ] {
             let sound = saved[list][3].take();
             saved[list][3] = serde_json::json!(value);
-            let refused = serde_json::from_value::<LearntAnswers>(saved.clone()).unwrap_err().to_string();
+            let refused =
+                serde_json::from_value::<LearntAnswers>(saved.clone()).unwrap_err().to_string();
             assert!(refused.contains(why), "{list}: {refused}");
             saved[list][3] = sound;
         }

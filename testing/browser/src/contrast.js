@@ -1,4 +1,5 @@
-// The contrast of each text to the first colour behind it that covers everything, as WCAG 2 defines it.
+// The contrast of each text to the first colour behind it that covers everything, as WCAG 2 defines
+// it.
 const channels = colour => (colour.match(/[\d.]+/g) ?? [0, 0, 0, 0]).map(Number)
 const light = ([r, g, b]) => [r, g, b].map(c => c / 255).map(c => c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4)
   .reduce((sum, c, at) => sum + c * [0.2126, 0.7152, 0.0722][at], 0)

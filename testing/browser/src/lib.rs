@@ -1,4 +1,5 @@
-//! Drives a real browser in tests: Debian's `chromium`, through its `chromedriver`, by WebDriver over plain HTTP.
+//! Drives a real browser in tests: Debian's `chromium`, through its `chromedriver`, by WebDriver
+//! over plain HTTP.
 //!
 //! It is for tests only, so whatever goes wrong is a panic that says what.
 #![allow(clippy::expect_used, clippy::panic, reason = "only tests use this")]
@@ -31,26 +32,29 @@ pub struct Browser {
 }
 
 impl Browser {
-    /// Starts a browser. `None` if this machine has none: then this says so, also where the output of tests is not shown.
+    /// Starts a browser. `None` if this machine has none: then this says so, also where the output
+    /// of tests is not shown.
     ///
     /// It reaches 127.0.0.1 only.
     #[must_use]
     pub fn start() -> Option<Self> {
-        let driver =
-            Command::new("chromedriver").arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
+        let driver = Command::new("chromedriver")
+            .arg("--port=0")
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn();
         let Ok(mut driver) = driver else {
             // Not with a macro, whose output tests capture.
-            let skipped =
-                "\nSKIPPED: no browser has looked at the page. Install chromium and chromium-driver.\n";
+            let skipped = "\nSKIPPED: no browser has looked at the page. Install chromium and \
+                           chromium-driver.\n";
             _ = std::io::stderr().write_all(skipped.as_bytes());
             return None;
         };
         let output = driver.stdout.take().expect("it is piped");
         // "ChromeDriver was started successfully on port 40041."
-        let told = BufReader::new(output)
-            .lines()
-            .map_while(Result::ok)
-            .find_map(|line| line.rsplit_once("successfully on port ")?.1.trim_end_matches('.').parse().ok());
+        let told = BufReader::new(output).lines().map_while(Result::ok).find_map(|line| {
+            line.rsplit_once("successfully on port ")?.1.trim_end_matches('.').parse().ok()
+        });
         let port = told.expect("chromedriver names its port");
         let args = [
             "--headless=new",
@@ -94,7 +98,11 @@ impl Browser {
         let until = Instant::now() + TIMEOUT;
         while self.run(&format!("return Boolean({expression})")) != true {
             let text = || self.run("return document.body.innerText");
-            assert!(Instant::now() < until, "not within {TIMEOUT:?}: {expression}\nThe page:\n{}", text());
+            assert!(
+                Instant::now() < until,
+                "not within {TIMEOUT:?}: {expression}\nThe page:\n{}",
+                text()
+            );
             thread::sleep(LOOK_EVERY);
         }
     }
@@ -111,7 +119,9 @@ impl Browser {
 
     /// Has the window this size, as on a phone if it is narrow.
     pub fn resize(&self, width: u32, height: u32) {
-        let size = json!({"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 700});
+        let size = json!({
+            "width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 700
+        });
         self.tell("Emulation.setDeviceMetricsOverride", &size);
     }
 
@@ -140,7 +150,8 @@ impl Browser {
         Base64::decode_vec(text.as_str().expect("a text")).expect("base64")
     }
 
-    /// The lowest contrast of a text to what is behind it, and that text. At 4.5 most people can read it.
+    /// The lowest contrast of a text to what is behind it, and that text. At 4.5 most people can
+    /// read it.
     #[must_use]
     pub fn lowest_contrast(&self) -> (f64, String) {
         let found = self.run(include_str!("contrast.js"));

@@ -50,7 +50,8 @@ pub struct Fleet {
 struct Place {
     state: State,
     process: Option<Process>,
-    /// Counts the starts, so that the last output of a killed process is not taken for its successor's.
+    /// Counts the starts, so that the last output of a killed process is not taken for its
+    /// successor's.
     generation: u32,
 }
 
@@ -58,8 +59,9 @@ impl Fleet {
     /// Creates this many empty slots.
     pub fn new(places: usize) -> Self {
         let (outbox, inbox) = sync_channel(LINES_MAX);
-        let places =
-            (0..places).map(|_| Place { state: State::Down, process: None, generation: 0 }).collect();
+        let places = (0..places)
+            .map(|_| Place { state: State::Down, process: None, generation: 0 })
+            .collect();
         Self { begun: Instant::now(), places, inbox, outbox }
     }
 
@@ -95,7 +97,8 @@ impl Fleet {
 
     /// Starts a process in a slot, and kills the slot's previous process.
     ///
-    /// A process that [dies with its parent](crate::die_with_parent) ends with the *thread* that called this.
+    /// A process that [dies with its parent](crate::die_with_parent) ends with the *thread* that
+    /// called this.
     ///
     /// # Errors
     ///
@@ -107,13 +110,15 @@ impl Fleet {
         place.generation += 1;
         let generation = place.generation;
         // This fails when the fleet has been dropped.
-        let hear = move |what| _ = outbox.send((generation, Heard { at: begun.elapsed(), by, what }));
+        let hear =
+            move |what| _ = outbox.send((generation, Heard { at: begun.elapsed(), by, what }));
         place.process = Some(Process::start(command, hear)?);
         place.state = State::Running;
         Ok(())
     }
 
-    /// Writes a line to a process. One that is paused reads it once it is resumed. One that is down never gets it.
+    /// Writes a line to a process. One that is paused reads it once it is resumed. One that is down
+    /// never gets it.
     pub fn tell(&mut self, place: usize, line: &str) {
         if let Some(process) = &mut self.places[place].process {
             // This fails if the process has just exited, which the end of its output reports, or if
@@ -182,7 +187,8 @@ impl Fleet {
     /// Waits for the next output of any process, at most this long, or until a signal
     /// [arrives](interrupt).
     ///
-    /// [`Printed::End`] comes once for each process that ends by itself, which is down from then on.
+    /// [`Printed::End`] comes once for each process that ends by itself, which is down from then
+    /// on.
     pub fn hear(&mut self, within: Duration) -> Option<Heard> {
         let until = Instant::now() + within;
         loop {

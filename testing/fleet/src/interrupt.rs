@@ -1,4 +1,5 @@
-//! Handles Ctrl-C, SIGTERM and SIGHUP, so that everything that was started or created is cleaned up.
+//! Handles Ctrl-C, SIGTERM and SIGHUP, so that everything that was started or created is cleaned
+//! up.
 //!
 //! A signal only sets a flag. Every wait of a [`Fleet`](crate::Fleet) then returns at once, so that
 //! the program can return from `main` and run its destructors.
@@ -17,10 +18,12 @@ static HAPPENED: AtomicBool = AtomicBool::new(false);
 ///
 /// A handler is already installed, or the system rejects it.
 pub fn listen() -> anyhow::Result<()> {
-    ctrlc::set_handler(|| HAPPENED.store(true, Ordering::Relaxed)).context("cannot listen for signals")
+    ctrlc::set_handler(|| HAPPENED.store(true, Ordering::Relaxed))
+        .context("cannot listen for signals")
 }
 
-/// Makes signals end this process at once, with status 130: for a program that has nothing to clean up.
+/// Makes signals end this process at once, with status 130: for a program that has nothing to clean
+/// up.
 ///
 /// # Errors
 ///

@@ -34,7 +34,8 @@ impl Process {
     /// Starts a process, and passes its output to `hear` from reader threads, in order within each
     /// pipe.
     ///
-    /// A process that [dies with its parent](crate::die_with_parent) ends with the *thread* that called this.
+    /// A process that [dies with its parent](crate::die_with_parent) ends with the *thread* that
+    /// called this.
     ///
     /// # Errors
     ///
@@ -49,7 +50,8 @@ impl Process {
         #[cfg(unix)]
         if let Some(input) = &process.input {
             // A paused process does not read its input, which must not block the writer.
-            rustix::io::ioctl_fionbio(input, true).context("cannot prepare the pipe to a process")?;
+            rustix::io::ioctl_fionbio(input, true)
+                .context("cannot prepare the pipe to a process")?;
         }
         if let Some(output) = process.child.stdout.take() {
             let hear = hear.clone();
@@ -75,13 +77,13 @@ impl Process {
     }
 
     fn spawn(mut command: Command) -> anyhow::Result<Self> {
-        // In a process group of its own, a process does not receive Ctrl-C from the terminal. This program does, and ends the others
-        // itself.
+        // In a process group of its own, a process does not receive Ctrl-C from the terminal. This
+        // program does, and ends the others itself.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
         let child = command.spawn();
-        let child =
-            child.with_context(|| format!("cannot start {}", command.get_program().to_string_lossy()))?;
+        let child = child
+            .with_context(|| format!("cannot start {}", command.get_program().to_string_lossy()))?;
         Ok(Self { child, input: None })
     }
 
@@ -98,7 +100,8 @@ impl Process {
     pub fn tell(&mut self, line: &str) -> io::Result<()> {
         let line = format!("{line}\n");
         if line.len() > COMMAND_MAX {
-            let why = format!("a command has at most {} bytes, not {}", COMMAND_MAX - 1, line.len() - 1);
+            let why =
+                format!("a command has at most {} bytes, not {}", COMMAND_MAX - 1, line.len() - 1);
             return Err(io::Error::new(io::ErrorKind::InvalidInput, why));
         }
         self.input.as_mut().ok_or(io::ErrorKind::BrokenPipe)?.write_all(line.as_bytes())
@@ -154,8 +157,10 @@ impl Process {
     #[cfg(unix)]
     fn signal(&self, signal: rustix::process::Signal) -> anyhow::Result<()> {
         use rustix::process::{Pid, kill_process};
-        // The process id stays valid until the child has been waited for, which consumes this value.
-        let pid = i32::try_from(self.id()).ok().and_then(Pid::from_raw).context("no such process")?;
+        // The process id stays valid until the child has been waited for, which consumes this
+        // value.
+        let pid =
+            i32::try_from(self.id()).ok().and_then(Pid::from_raw).context("no such process")?;
         kill_process(pid, signal).context("cannot signal a process")
     }
 

@@ -36,7 +36,8 @@ fn a_process_is_told_and_heard_until_it_ends() {
     fleet.tell(1, "this and that");
     assert_eq!(next(&mut fleet), (1, line("got this and that")));
     fleet.tell(1, "");
-    let last = BTreeSet::from([next(&mut fleet), next(&mut fleet)].map(|(_, what)| what == Printed::End));
+    let last =
+        BTreeSet::from([next(&mut fleet), next(&mut fleet)].map(|(_, what)| what == Printed::End));
     assert_eq!(last, BTreeSet::from([false, true]), "the complaint and the end, in any order");
     assert_eq!((fleet.state(1), fleet.id(1)), (State::Down, None));
     assert_eq!(fleet.hear(Duration::ZERO), None);

@@ -6,12 +6,12 @@ use gossip::wire::{Encoder, Frame, Item, Minor, decode, reseal};
 
 use super::fixture::config;
 
-/// The peak memory of decoding: bytes per byte of the datagram, and a fixed part. Short items need the most, because each becomes
-/// an enum of a few dozen bytes in a vector that doubles.
+/// The peak memory of decoding: bytes per byte of the datagram, and a fixed part. Short items need
+/// the most, because each becomes an enum of a few dozen bytes in a vector that doubles.
 const ALLOCATED_MAX: (u64, u64) = (64, 4096);
 
-/// Checks a datagram unchanged, which nearly always fails the checksum, and again with a corrected checksum, so that the decoder
-/// reaches the contents.
+/// Checks a datagram unchanged, which nearly always fails the checksum, and again with a corrected
+/// checksum, so that the decoder reaches the contents.
 pub fn check(bytes: &[u8]) {
     check_decode(bytes);
     let mut corrected = bytes.to_vec();
@@ -21,7 +21,8 @@ pub fn check(bytes: &[u8]) {
     }
 }
 
-/// Decodes a datagram, and checks that this takes little memory and that a rejected datagram yields no items.
+/// Decodes a datagram, and checks that this takes little memory and that a rejected datagram yields
+/// no items.
 fn check_decode(bytes: &[u8]) -> Option<(Frame, Vec<Item>)> {
     let config = config();
     let mut items = Vec::new();

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::core::quorum::{
-    Cause, Delta, Durable, Epoch, Grant, InitialVoters, LeaseLength, Subjects, Suspension, Tombstone, View,
-    Voters,
+    Cause, Delta, Durable, Epoch, Grant, InitialVoters, LeaseLength, Subjects, Suspension,
+    Tombstone, View, Voters,
 };
 use gossip::core::register::Ballots;
 use gossip::core::{Node, Now, Setup};
@@ -21,7 +21,8 @@ pub const MEMBERS_MAX: usize = 12;
 /// See [`MEMBERS_MAX`].
 pub const EVENTS_MAX: usize = 16;
 
-/// A configuration with small limits, under which even this small cluster uses hash rings instead of a full mesh.
+/// A configuration with small limits, under which even this small cluster uses hash rings instead
+/// of a full mesh.
 pub fn config() -> Config {
     let config = Config::builder("fuzz").members_max(MEMBERS_MAX).events_max(EVENTS_MAX);
     config
@@ -89,7 +90,8 @@ pub enum Disk {
     New,
     /// The first view: the node is a voter.
     Founded,
-    /// A later view with a lease, a suspension, tombstones and a joint configuration, and an accepted Paxos value.
+    /// A later view with a lease, a suspension, tombstones and a joint configuration, and an
+    /// accepted Paxos value.
     Later,
 }
 
@@ -144,7 +146,10 @@ pub fn later_view() -> View {
     view.electorate.since = Epoch::try_from(290).expect("in range");
     view.electorate.next = Some(voters(1..5));
     for (number, cause) in [(5, Cause::Dead), (6, Cause::Left)] {
-        assert!(view.gone.insert(id(number), Tombstone { incarnation, cause, epoch: Epoch::GENESIS.next() }));
+        assert!(
+            view.gone
+                .insert(id(number), Tombstone { incarnation, cause, epoch: Epoch::GENESIS.next() })
+        );
     }
     view.floor = Some(Incarnation::FIRST);
     assert!(view.suspended.insert(id(7), Suspension { incarnation, since: view.electorate.since }));

@@ -1,7 +1,8 @@
 //! The checks of the fuzz targets, and the generators of their seeds.
 //!
-//! Each check accepts arbitrary bytes, and panics if an invariant is violated. Nothing here depends on the fuzzer, so that
-//! `tests/fuzz.rs` can include this file by path and run on a stable toolchain.
+//! Each check accepts arbitrary bytes, and panics if an invariant is violated. Nothing here depends
+//! on the fuzzer, so that `tests/fuzz.rs` can include this file by path and run on a stable
+//! toolchain.
 #![allow(dead_code, unreachable_pub, reason = "each program that includes it uses a part of it")]
 #![allow(clippy::expect_used, reason = "inputs that cannot be set up have to stop the run")]
 

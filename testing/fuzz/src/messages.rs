@@ -1,7 +1,8 @@
 //! One sample of every kind of quorum message.
 //!
-//! Each kind maps to the next one. Add a new kind at the end of its sequence: this does not compile until it has a match arm, and
-//! `every_kind_is_sampled` in `tests/fuzz.rs` checks that the sequence reaches it.
+//! Each kind maps to the next one. Add a new kind at the end of its sequence: this does not compile
+//! until it has a match arm, and `every_kind_is_sampled` in `tests/fuzz.rs` checks that the
+//! sequence reaches it.
 
 use std::fmt::Debug;
 use std::iter;
@@ -61,15 +62,18 @@ pub fn after(message: &Message) -> Option<Message> {
         Message::Ask { .. } => Message::Answer { question, subject, opinion: Opinion::Suspect },
         Message::Answer { .. } => Message::Certificate { subject, since: Epoch::GENESIS.next() },
         Message::Certificate { .. } => Message::Inquire { question, subject },
-        Message::Inquire { .. } => Message::Testimony { question, opinion: Opinion::Trust, silent_ms: 0 },
+        Message::Inquire { .. } => {
+            Message::Testimony { question, opinion: Opinion::Trust, silent_ms: 0 }
+        }
         Message::Testimony { .. } => {
             Message::Sealed { epoch: view.epoch, certified: Some(view.electorate.since) }
         }
         Message::Sealed { .. } => Message::Enlist,
         Message::Enlist => Message::Enlisted { name: id(4) },
-        Message::Enlisted { .. } => {
-            Message::Fetch { after: Some(Epoch::GENESIS), snapshot: Some((Epoch::GENESIS.next(), 3)) }
-        }
+        Message::Enlisted { .. } => Message::Fetch {
+            after: Some(Epoch::GENESIS),
+            snapshot: Some((Epoch::GENESIS.next(), 3)),
+        },
         Message::Fetch { .. } => {
             Message::Decided { epoch: view.epoch.next(), before: view.hash(), delta: first_delta() }
         }
@@ -100,7 +104,9 @@ pub fn after_register(message: &RegisterMessage) -> Option<RegisterMessage> {
             Some(delta) => RegisterMessage::Accept { ballot, delta },
             None => RegisterMessage::Accepted { ballot },
         },
-        RegisterMessage::Accepted { .. } => RegisterMessage::Beaten { ballot, promised: fixture::ballot(2) },
+        RegisterMessage::Accepted { .. } => {
+            RegisterMessage::Beaten { ballot, promised: fixture::ballot(2) }
+        }
         RegisterMessage::Beaten { .. } => return None,
     })
 }

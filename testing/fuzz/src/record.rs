@@ -9,7 +9,8 @@ use gossip::{Identity, Incarnation, Metadata, NodeId};
 
 use super::fixture::config;
 
-/// Checks the bytes unchanged, which nearly always fails the checksum, and again with a corrected one.
+/// Checks the bytes unchanged, which nearly always fails the checksum, and again with a corrected
+/// one.
 pub fn check(bytes: &[u8]) {
     check_record(bytes);
     if let Some((body, _)) = bytes.split_last_chunk::<4>() {
@@ -17,7 +18,8 @@ pub fn check(bytes: &[u8]) {
     }
 }
 
-/// A record that decodes is encoded to one that is equal. A node that keeps reading it does not panic, and writes only valid records.
+/// A record that decodes is encoded to one that is equal. A node that keeps reading it does not
+/// panic, and writes only valid records.
 fn check_record(bytes: &[u8]) {
     let Ok(record) = Record::decode(bytes) else { return };
     assert_eq!(Record::decode(&record.encode()), Ok(record));
@@ -30,7 +32,9 @@ fn check_record(bytes: &[u8]) {
                 Record::decode(&record).expect("a node writes only valid records");
                 node.handle_store(now, StoreReply::Swapped(Some(Version::new("2"))));
             }
-            Some(_) => node.handle_store(now, StoreReply::Read(Some((Version::new("1"), bytes.to_vec())))),
+            Some(_) => {
+                node.handle_store(now, StoreReply::Read(Some((Version::new("1"), bytes.to_vec()))));
+            }
             None => {}
         }
         while node.poll_transmit(&mut [0; DATAGRAM_MAX]).is_some() {}
@@ -57,7 +61,8 @@ fn node() -> Node {
     Node::with_store(Duration::ZERO.into(), setup, None)
 }
 
-/// A record with an entry in each of its parts. The node writes the registration and the claim, which only it can construct.
+/// A record with an entry in each of its parts. The node writes the registration and the claim,
+/// which only it can construct.
 pub fn sample() -> Record {
     let mut node = node();
     let mut written = |second: u64, found: Option<Vec<u8>>| {
@@ -65,7 +70,9 @@ pub fn sample() -> Record {
         node.handle_timeout(now);
         assert_eq!(node.poll_store(), Some(StoreRequest::Read));
         node.handle_store(now, StoreReply::Read(found.map(|bytes| (Version::new("1"), bytes))));
-        let Some(StoreRequest::Swap { record, .. }) = node.poll_store() else { panic!("it writes") };
+        let Some(StoreRequest::Swap { record, .. }) = node.poll_store() else {
+            panic!("it writes")
+        };
         node.handle_store(now, StoreReply::Swapped(None));
         Record::decode(&record).expect("valid")
     };

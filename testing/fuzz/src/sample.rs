@@ -8,15 +8,17 @@ use gossip::core::DATAGRAM_MAX;
 use gossip::lease::Epoch;
 use gossip::member::{Refusal, Version};
 use gossip::wire::{
-    Ack, Age, Bucket, Contact, Count, Doubt, Doubts, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Key,
-    Level, Message, Micros, Opinions, Padding, QuorumStatus, Stamp, Sums, Survey, Tag, Voucher,
+    Ack, Age, Bucket, Contact, Count, Doubt, Doubts, Encoder, Head, Heartbeat, HeartbeatInterval,
+    Item, Key, Level, Message, Micros, Opinions, Padding, QuorumStatus, Stamp, Sums, Survey, Tag,
+    Voucher,
 };
 use gossip::{Incarnation, Opinion, Record, Status};
 
 use super::fixture::{self, addr, config, instance, record};
 use super::messages;
 
-/// Every kind of head, in the order of the wire format. The last kind appears once for each kind of quorum message.
+/// Every kind of head, in the order of the wire format. The last kind appears once for each kind of
+/// quorum message.
 pub fn heads() -> impl Iterator<Item = Head> {
     iter::successors(Some(first()), |head| after(head).1)
 }
@@ -44,21 +46,22 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
     buf[..len].to_vec()
 }
 
-/// From node 1: failure reports about node 2 and their refutation, a batch, and a decision with more than eight subjects.
+/// From node 1: failure reports about node 2 and their refutation, a batch, and a decision with
+/// more than eight subjects.
 pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
     use gossip::wire::{Level, Minor, More, pack, unpack};
 
     let write = |head: &Head, list: Option<(u16, Vec<u8>)>| {
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-        let mut encoder =
-            Encoder::new(&config, &mut buf, instance(1), instance(0).tag(), head).to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&config, &mut buf, instance(1), instance(0).tag(), head)
+            .to_reader(Minor::OURS);
         let more = list.and_then(|list| unpack::<More>(&pack(&list)).ok());
         assert!(more.is_none_or(|more| encoder.push(&Item::More(more))));
         let len = encoder.finish();
         buf[..len].to_vec()
     };
-    let reports =
-        [Some((instance(1).tag(), Level::of(8.0))), None].map(|suspicion| (instance(2).tag(), suspicion));
+    let reports = [Some((instance(1).tag(), Level::of(8.0))), None]
+        .map(|suspicion| (instance(2).tag(), suspicion));
     let subject = gossip::core::quorum::Subject {
         id: record(2).identity.id.clone(),
         incarnation: record(2).identity.incarnation,
@@ -105,7 +108,8 @@ fn first() -> Head {
             wall: Some(1_700_000_000_000_000),
             contact: Some(Contact {
                 electorate: Epoch::GENESIS,
-                ages: [Age::at_least(Some(Duration::from_millis(250)), Duration::from_millis(100)); 9],
+                ages: [Age::at_least(Some(Duration::from_millis(250)), Duration::from_millis(100));
+                    9],
             }),
         }),
     })
@@ -113,16 +117,17 @@ fn first() -> Head {
 
 /// The items that may follow a head in a datagram, and the next head in the wire format.
 ///
-/// Add a new head at the end. This does not compile until it has a match arm, and `every_kind_is_sampled` in `tests/fuzz.rs`
-/// checks that the sequence reaches it.
+/// Add a new head at the end. This does not compile until it has a match arm, and
+/// `every_kind_is_sampled` in `tests/fuzz.rs` checks that the sequence reaches it.
 fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
     let key = |number| record(number).identity.id.key();
     let nonce = Tag(1);
     let (items, next) = match head {
         Head::Heartbeat(_) => (vec![record_item(1), opinions_item(1)], Head::Hello { reply: true }),
-        Head::Hello { .. } => {
-            (vec![record_item(1), Item::Padding(Padding::of(9))], Head::Welcome { observed: addr(0) })
-        }
+        Head::Hello { .. } => (
+            vec![record_item(1), Item::Padding(Padding::of(9))],
+            Head::Welcome { observed: addr(0) },
+        ),
         Head::Welcome { .. } => {
             let highest = Incarnation::FIRST;
             (vec![record_item(1), record_item(9)], Head::Refused(Refusal::Incarnation { highest }))
@@ -132,9 +137,10 @@ fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
         Head::Probe { .. } => (Vec::new(), Head::Ping { nonce, origin: key(2) }),
         Head::Ping { .. } => (Vec::new(), Head::Pong { nonce, origin: key(2) }),
         Head::Pong { .. } => (Vec::new(), Head::Alive { nonce, life: instance(2) }),
-        Head::Alive { .. } => {
-            (Vec::new(), Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) })
-        }
+        Head::Alive { .. } => (
+            Vec::new(),
+            Head::Summary { bucket: Some(Bucket::of(63)), sums: Sums::from_fn(|i| i as u32) },
+        ),
         Head::Summary { .. } => {
             let (first, last) = (key(2).min(key(3)), key(2).max(key(3)));
             (Vec::new(), Head::Versions { first, last })
@@ -144,7 +150,9 @@ fn after(head: &Head) -> (Vec<Item>, Option<Head>) {
         Head::Delta => (vec![record_item(9), opinions_item(2)], Head::Leave),
         Head::Leave => (vec![leave_record(1)], Head::LeaveAck { version: Version::FIRST }),
         Head::LeaveAck { .. } => (Vec::new(), quorum_head(messages::first())),
-        Head::Quorum(envelope) => return (Vec::new(), messages::after(&envelope.message).map(quorum_head)),
+        Head::Quorum(envelope) => {
+            return (Vec::new(), messages::after(&envelope.message).map(quorum_head));
+        }
     };
     (items, Some(next))
 }
@@ -159,7 +167,11 @@ fn record_item(number: u8) -> Item {
 
 fn leave_record(number: u8) -> Item {
     let record = Record::clone(&record(number));
-    Item::Record(Arc::new(Record { status: Status::Left, version: record.version.next(), ..record }))
+    Item::Record(Arc::new(Record {
+        status: Status::Left,
+        version: record.version.next(),
+        ..record
+    }))
 }
 
 fn opinions_item(observer: u8) -> Item {

@@ -1,8 +1,9 @@
 //! The invariants of a node under any sequence of inputs.
 //!
-//! The first byte of an input selects the node's stored state, and whether writes complete immediately. A script of steps
-//! follows. Each step has four bytes, two of which give the length of the datagram or message after them. Every datagram gets a
-//! correct checksum, and every message an envelope with the fixture's cluster id.
+//! The first byte of an input selects the node's stored state, and whether writes complete
+//! immediately. A script of steps follows. Each step has four bytes, two of which give the length
+//! of the datagram or message after them. Every datagram gets a correct checksum, and every message
+//! an envelope with the fixture's cluster id.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,8 +19,8 @@ use gossip::wire::{self, Head, InstanceId, Tag, reseal};
 use super::fixture::{self, Disk, EVENTS_MAX, MEMBERS_MAX, addr, config};
 use super::{messages, sample, state};
 
-/// The peak memory of a node: a full outbox of 1,024 datagrams of 1,200 bytes, its membership state and, while a write hangs, a
-/// few thousand messages of about that size and some views.
+/// The peak memory of a node: a full outbox of 1,024 datagrams of 1,200 bytes, its membership state
+/// and, while a write hangs, a few thousand messages of about that size and some views.
 const MEMORY_MAX: u64 = 8 << 20;
 /// The limits on pending work in the quorum, and on the bytes of two snapshots.
 const LOAD_MAX: Load = Load {
@@ -43,7 +44,8 @@ pub fn state_size(script: &[u8]) -> usize {
 /// Runs a script on a node that knows a few others. Returns the node's counters.
 pub fn check(script: &[u8]) -> Counters {
     let mut counters = Counters::default();
-    let peak = measure(|| counters = run(script).map(|node| node.counters()).unwrap_or_default()).bytes_max;
+    let peak = measure(|| counters = run(script).map(|node| node.counters()).unwrap_or_default())
+        .bytes_max;
     assert!(peak <= MEMORY_MAX, "{peak} bytes");
     counters
 }
@@ -173,8 +175,9 @@ impl Driver {
             ACQUIRE => _ = node.acquire(now, &lease(sender)),
             RELEASE => _ = node.release(now, &lease(sender)),
             CHANGE => {
-                let names: Vec<NodeId> =
-                    (0..=sender).map(|number| fixture::record(number).identity.id.clone()).collect();
+                let names: Vec<NodeId> = (0..=sender)
+                    .map(|number| fixture::record(number).identity.id.clone())
+                    .collect();
                 _ = node.change_voters(now, &names);
             }
             MESSAGE | ADAPTED_MESSAGE => {
@@ -185,16 +188,24 @@ impl Driver {
             }
             STATE_REPLY => self.deliver(now, sender, state::piece(sender, self.pulled, datagram)),
             STATE_ECHO => {
-                self.deliver(now, sender, self.echoes.get(usize::from(sender)).cloned().unwrap_or_default());
+                self.deliver(
+                    now,
+                    sender,
+                    self.echoes.get(usize::from(sender)).cloned().unwrap_or_default(),
+                );
             }
             WRITE_STATE => {
-                _ = node.write_state(now, &Batch::new().set_with_ttl(sender.to_string(), datagram, self.now));
+                _ = node.write_state(
+                    now,
+                    &Batch::new().set_with_ttl(sender.to_string(), datagram, self.now),
+                );
             }
             // Any other action delivers a datagram.
             _ => self.deliver(now, sender, datagram.to_vec()),
         }
         self.write_if_fast(now);
-        // Handle due timers as a driver would. A timer that is always due would make the driver spin.
+        // Handle due timers as a driver would. A timer that is always due would make the driver
+        // spin.
         for _ in 0..64 {
             if self.node.poll_timeout().is_none_or(|due| due > now.boot) {
                 return;
@@ -205,7 +216,8 @@ impl Driver {
         panic!("{:?} and still due at {:?}", now.boot, self.node.poll_timeout());
     }
 
-    /// Corrects the checksum and the receiver, since a node without storage has a different instance id than in the samples.
+    /// Corrects the checksum and the receiver, since a node without storage has a different
+    /// instance id than in the samples.
     fn deliver(&mut self, now: Now, sender: u8, mut datagram: Vec<u8>) {
         let tag = |instance: InstanceId| instance.tag().0.to_le_bytes();
         if let Some(to) = datagram.get_mut(16..20).filter(|to| **to == tag(fixture::instance(0))) {
@@ -225,7 +237,8 @@ impl Driver {
         panic!("the node never stops writing");
     }
 
-    /// Adapts a message to the node's stored view, or a `Decided` to the newest view, so that the node does not discard it.
+    /// Adapts a message to the node's stored view, or a `Decided` to the newest view, so that the
+    /// node does not discard it.
     fn adapt(&mut self, message: Message) -> Message {
         let Some(stored) = self.node.quorum().view().cloned() else { return message };
         match message {
@@ -233,14 +246,18 @@ impl Driver {
                 Message::Register { base: stored.epoch, hash: stored.hash(), message }
             }
             Message::Decided { delta, .. } => {
-                let newest =
-                    self.newest.take().filter(|newest| newest.epoch > stored.epoch).unwrap_or(stored);
+                let newest = self
+                    .newest
+                    .take()
+                    .filter(|newest| newest.epoch > stored.epoch)
+                    .unwrap_or(stored);
                 self.newest = Some(newest.after(&delta).unwrap_or_else(|_| newest.clone()));
                 Message::Decided { epoch: newest.epoch.next(), before: newest.hash(), delta }
             }
-            Message::Sealed { certified, .. } => {
-                Message::Sealed { epoch: stored.epoch, certified: certified.map(|_| stored.electorate.since) }
-            }
+            Message::Sealed { certified, .. } => Message::Sealed {
+                epoch: stored.epoch,
+                certified: certified.map(|_| stored.electorate.since),
+            },
             Message::Certificate { subject, since } => {
                 let suspension = stored.suspended.get(&subject.id);
                 Message::Certificate { since: suspension.map_or(since, |s| s.since), subject }
@@ -260,7 +277,10 @@ impl Driver {
             {
                 self.echoes[usize::from(to)] = echo;
             }
-            assert!(transmit.len <= DATAGRAM_MAX && sent <= OUTBOX_MAX, "{sent} datagrams, {transmit:?}");
+            assert!(
+                transmit.len <= DATAGRAM_MAX && sent <= OUTBOX_MAX,
+                "{sent} datagrams, {transmit:?}"
+            );
         }
         let events = std::iter::from_fn(|| self.node.poll_event()).take(EVENTS_MAX + 2).count();
         // One additional event reports how many were lost.

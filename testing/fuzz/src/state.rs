@@ -1,4 +1,5 @@
-//! Datagrams about key/value state, as seeds for the fuzzer. The library builds them only inside a node, so they are spelt out here.
+//! Datagrams about key/value state, as seeds for the fuzzer. The library builds them only inside a
+//! node, so they are spelt out here.
 
 use gossip::wire::{Head, Tag, reseal};
 
@@ -6,7 +7,8 @@ use super::{fixture, sample};
 
 /// The run of node 1: the hash of its boot id.
 const RUN: u64 = 0xd3c7_0126_a156_cc12;
-/// The kind of item that [`More`](gossip::wire::More) is, and the kinds of `More` for a pull, a piece and a cookie.
+/// The kind of item that [`More`](gossip::wire::More) is, and the kinds of `More` for a pull, a
+/// piece and a cookie.
 const MORE: u8 = 5;
 const PULL: u8 = 19;
 const PIECE: u8 = 21;
@@ -15,7 +17,8 @@ const COOKIE: u8 = 22;
 const ITEMS_AT: usize = 21;
 
 /// A whole reply: one block of 23 bytes with one delta of 19, which creates the keys `ab` and `ac`.
-pub const REPLY: &[u8] = b"\x17\x17\x13\0\0\0\x02\x46\x01\x00\x02\x00\x00\x02ab\x011\x02\x00\x01\x01c\x012";
+pub const REPLY: &[u8] =
+    b"\x17\x17\x13\0\0\0\x02\x46\x01\x00\x02\x00\x00\x02ab\x011\x02\x00\x01\x01c\x012";
 
 /// One datagram of each kind from node 1, with its name.
 pub fn datagrams() -> Vec<(&'static str, Vec<u8>)> {
@@ -24,7 +27,10 @@ pub fn datagrams() -> Vec<(&'static str, Vec<u8>)> {
     };
     let heartbeat = sample::datagram(1, &sample::heads().next().expect("the first"));
     vec![
-        ("state_summary", with_item(&heartbeat[..heartbeat.len() - 4], 16, &[7, 0, 0, 0, 0, 0, 0, 0, 1])),
+        (
+            "state_summary",
+            with_item(&heartbeat[..heartbeat.len() - 4], 16, &[7, 0, 0, 0, 0, 0, 0, 0, 1]),
+        ),
         ("state_rounds", with_item(&heartbeat[..heartbeat.len() - 4], 23, &[1])),
         ("state_cookie", message(1, COOKIE, &[7, 0, 0, 0, 0, 0, 0, 0, 0])),
         ("state_list", message(1, 17, &[0])),
@@ -44,7 +50,8 @@ pub fn piece(from: u8, transfer: Tag, bytes: &[u8]) -> Vec<u8> {
     message(
         from,
         PIECE,
-        &[&transfer.0.to_le_bytes()[..], &[0, 0, 0, 0, 1, 0, 0, 0, 1, 0, bytes.len() as u8], bytes].concat(),
+        &[&transfer.0.to_le_bytes()[..], &[0, 0, 0, 0, 1, 0, 0, 0, 1, 0, bytes.len() as u8], bytes]
+            .concat(),
     )
 }
 

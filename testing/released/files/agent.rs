@@ -1,4 +1,5 @@
-//! The exit files and handovers that agents of releases have left. `gossipd` tests the files that only it reads.
+//! The exit files and handovers that agents of releases have left. `gossipd` tests the files that
+//! only it reads.
 
 use std::fs;
 use std::net::UdpSocket;
@@ -15,7 +16,8 @@ use super::{in_releases, json};
 /// The length of an exit file's header, which ends with the length of the body.
 const HEADER_LEN: usize = 14;
 
-/// Makes a copy of an exit file look as if it had been written where it is now. Only then is it a proof.
+/// Makes a copy of an exit file look as if it had been written where it is now. Only then is it a
+/// proof.
 fn move_here(file: &Path) {
     let stored = fs::read(file).expect("an exit file");
     let (header, rest) = stored.split_at(HEADER_LEN);
@@ -25,7 +27,8 @@ fn move_here(file: &Path) {
     let place_len = (0..body.len()).find(is_place).expect("a place");
     let boot_id = fs::read_to_string("/proc/sys/kernel/random/boot_id").expect("Linux has it");
     let metadata = fs::metadata(file).expect("it exists");
-    let body = [&wire::pack(&(boot_id, metadata.dev(), metadata.ino())), &body[place_len..]].concat();
+    let body =
+        [&wire::pack(&(boot_id, metadata.dev(), metadata.ino())), &body[place_len..]].concat();
     let mut bytes = [&header[..10], &(body.len() as u32).to_le_bytes(), &body].concat();
     bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());
     fs::write(file, bytes).expect("it can be written");
@@ -43,12 +46,17 @@ async fn exit_files_give_their_notice_and_keep_their_names() {
         assert_eq!(exit::notify(&file).expect("it is read"), Outcome::Elsewhere, "{folder:?}");
 
         move_here(&file);
-        let recipient = UdpSocket::bind(value("recipient")).expect("no other test uses this address");
+        let recipient =
+            UdpSocket::bind(value("recipient")).expect("no other test uses this address");
         recipient.set_read_timeout(Some(Duration::from_secs(60))).expect("a timeout");
         let Ok(Outcome::Sent { notice, recipients: 1, .. }) = exit::notify(&file) else {
             panic!("{folder:?}: {:?}", exit::notify(&file));
         };
-        assert_eq!((notice.process.id.as_str(), notice.frees_leases), (value("name"), true), "{folder:?}");
+        assert_eq!(
+            (notice.process.id.as_str(), notice.frees_leases),
+            (value("name"), true),
+            "{folder:?}"
+        );
         recipient.recv(&mut [0; gossip::DATAGRAM_MAX]).expect("the notice arrives");
 
         // A node finds the file of its previous process by the name.
@@ -58,12 +66,17 @@ async fn exit_files_give_their_notice_and_keep_their_names() {
     }
 }
 
-/// A handover is of use for a lease length on its own host. `.ci/upgrade` continues a running agent from one.
+/// A handover is of use for a lease length on its own host. `.ci/upgrade` continues a running agent
+/// from one.
 #[test]
 fn handovers_are_read_and_written_alike() {
     for folder in in_releases("agent") {
         let file = json(&folder.join("handover"));
         let stored = Base64::decode_vec(file["node"].as_str().expect("a text")).expect("Base64");
-        assert_eq!(Handover::from_bytes(&stored).expect("it is read").into_bytes(), stored, "{folder:?}");
+        assert_eq!(
+            Handover::from_bytes(&stored).expect("it is read").into_bytes(),
+            stored,
+            "{folder:?}"
+        );
     }
 }

@@ -17,8 +17,8 @@ use gossip::core::quorum::Durable;
 use gossip::seal::{Keys, Sealer};
 use gossip::wire::{self, pack, unpack};
 use gossip::{
-    BootId, Config, ConfigBuilder, Denial, Epoch, GenesisId, Identity, Incarnation, Metadata, Node, NodeId,
-    Opinion, Pause, Record, Refusal, Standing, Status, StorageId, Version, View,
+    BootId, Config, ConfigBuilder, Denial, Epoch, GenesisId, Identity, Incarnation, Metadata, Node,
+    NodeId, Opinion, Pause, Record, Refusal, Standing, Status, StorageId, Version, View,
 };
 use phi_detector::{AskingDetector, Calibration, Learnt, LearntAnswers, PhiDetector};
 use serde::de::DeserializeOwned;
@@ -30,7 +30,8 @@ fn releases() -> impl Iterator<Item = (PathBuf, &'static str)> {
     include_str!("../releases.txt").lines().filter(|line| !line.starts_with('#')).map(|line| {
         let mut columns = line.split(' ');
         // The line of a release that is being frozen has no hash yet.
-        let (version, hash) = (columns.next().unwrap_or_default(), columns.nth(1).unwrap_or_default());
+        let (version, hash) =
+            (columns.next().unwrap_or_default(), columns.nth(1).unwrap_or_default());
         (Path::new(env!("CARGO_MANIFEST_DIR")).join(version), hash)
     })
 }
@@ -43,11 +44,14 @@ fn in_releases(name: &str) -> Vec<PathBuf> {
     paths
 }
 
-/// The files in this folder of all releases, each with the JSON file beside it that says what is in it.
+/// The files in this folder of all releases, each with the JSON file beside it that says what is in
+/// it.
 fn with_values(folder: &str) -> Vec<(PathBuf, Value)> {
-    let entries = in_releases(folder).into_iter().flat_map(|folder| fs::read_dir(folder).expect("a folder"));
-    let files =
-        entries.map(|entry| entry.expect("an entry").path()).filter(|path| path.extension().is_none());
+    let entries =
+        in_releases(folder).into_iter().flat_map(|folder| fs::read_dir(folder).expect("a folder"));
+    let files = entries
+        .map(|entry| entry.expect("an entry").path())
+        .filter(|path| path.extension().is_none());
     files.map(|path| (path.clone(), json(&path.with_extension("json")))).collect()
 }
 
@@ -67,7 +71,8 @@ fn unhex(hex: &str) -> Vec<u8> {
 /// The named byte strings in this file of all releases, each on a line of its own.
 fn bytes(file: &str) -> Vec<(String, Vec<u8>)> {
     let all: String = in_releases(file).iter().map(|path| text(path)).collect();
-    let lines = all.lines().map(|line| line.split_once(' ').expect("a name and hexadecimal digits"));
+    let lines =
+        all.lines().map(|line| line.split_once(' ').expect("a name and hexadecimal digits"));
     lines.map(|(name, hex)| (name.to_owned(), unhex(hex))).collect()
 }
 
@@ -87,7 +92,11 @@ fn what_was_released_is_as_it_was() {
         // FNV-1a.
         let fold = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
         let hash = files.iter().fold(0xcbf2_9ce4_8422_2325, |hash, path| {
-            let name = path.strip_prefix(&root).expect("it is inside").to_string_lossy().replace('\\', "/");
+            let name = path
+                .strip_prefix(&root)
+                .expect("it is inside")
+                .to_string_lossy()
+                .replace('\\', "/");
             let content = fs::read(path).expect("a file");
             content.iter().fold(name.as_bytes().iter().fold(hash, fold), fold)
         });
@@ -108,7 +117,11 @@ async fn nodes_go_on_from_the_state_files_of_a_release() {
     for (path, values) in with_values("states") {
         let (stored, kind) = (fs::read(&path).expect("a state file"), path.display());
         let durable: Durable = unpack(promises(&stored)).expect("it is read");
-        assert_eq!(serde_json::to_value(&durable).expect("it has a JSON form"), values["durable"], "{kind}");
+        assert_eq!(
+            serde_json::to_value(&durable).expect("it has a JSON form"),
+            values["durable"],
+            "{kind}"
+        );
 
         let dir = tempfile::tempdir().expect("a folder");
         fs::write(dir.path().join("state"), &stored).expect("it can be written");
@@ -122,13 +135,22 @@ async fn nodes_go_on_from_the_state_files_of_a_release() {
             .unwrap_or_else(|error| panic!("{kind}: {error}"));
         let written = fs::read(dir.path().join("state")).expect("a state file");
         let identity = node.identity().await.expect("it runs");
-        let before = Incarnation::new(values["incarnation"].as_u64().expect("a number")).expect("in range");
+        let before =
+            Incarnation::new(values["incarnation"].as_u64().expect("a number")).expect("in range");
         assert_eq!(identity.incarnation, durable.begins_at(before.next()), "{kind}");
-        assert_eq!(serde_json::to_value(identity.storage).expect("JSON"), values["storage"], "{kind}");
+        assert_eq!(
+            serde_json::to_value(identity.storage).expect("JSON"),
+            values["storage"],
+            "{kind}"
+        );
         assert_eq!(node.view().await.expect("it runs"), durable.view, "{kind}");
         node.shutdown().await;
         // Written again, so that the release can also go on from it.
-        assert_eq!((&written[..10], promises(&written)), (&stored[..10], promises(&stored)), "{kind}");
+        assert_eq!(
+            (&written[..10], promises(&written)),
+            (&stored[..10], promises(&stored)),
+            "{kind}"
+        );
     }
 }
 
@@ -149,8 +171,9 @@ fn datagrams_are_read_and_sent_alike() {
     let clusters = ["golden", "fuzz"].map(|name| Config::builder(name).build().expect("valid"));
     for (name, mut bytes) in bytes("datagrams.txt") {
         let mut items = Vec::new();
-        let read =
-            clusters.iter().find_map(|config| Some((config, wire::decode(config, &bytes, &mut items).ok()?)));
+        let read = clusters
+            .iter()
+            .find_map(|config| Some((config, wire::decode(config, &bytes, &mut items).ok()?)));
         let (config, frame) = read.unwrap_or_else(|| panic!("{name} is refused"));
         let again = frame::encoded(config, &frame, &items);
         bytes[2] = bytes[2] & 0xf0 | again[2] & 0x0f;
@@ -167,12 +190,13 @@ fn gates_remember_the_highest_token() {
             fs::copy(gates.join(name), dir.path().join(name)).expect("it can be copied");
         }
         let (genesis, lease, highest) = (u64::MAX - 1, "größer", Token::new(70_000));
-        let mut gate = PersistentGate::open(dir.path().join("used"), genesis, lease).expect("it opens");
+        let mut gate =
+            PersistentGate::open(dir.path().join("used"), genesis, lease).expect("it opens");
         assert_eq!(gate.highest(), Some(highest));
         let stale = gate.admit(genesis, lease, Token::new(69_999));
-        assert!(
-            matches!(stale, Err(GateError::Refused(Refused::Stale { highest: of, .. })) if of == highest)
-        );
+        assert!(matches!(
+            stale, Err(GateError::Refused(Refused::Stale { highest: of, .. })) if of == highest
+        ));
         gate.admit(genesis, lease, Token::new(70_001)).expect("it is newer");
         let gate = PersistentGate::open(dir.path().join("new"), 7, "leader").expect("it opens");
         assert_eq!(gate.highest(), None);
@@ -189,20 +213,26 @@ fn learnt_files() -> impl Iterator<Item = PathBuf> {
 fn assert_calibration(kept: Calibration, values: &Value, name: &Path) {
     assert_eq!(Some(kept.heartbeats()), values["heartbeats"].as_u64(), "{name:?}");
     for (level, exceeded) in values["exceeded"].as_array().expect("a list").iter().enumerate() {
-        assert_eq!(kept.exceeded(level).map(u64::from), exceeded.as_u64(), "{name:?}, level {level}");
+        assert_eq!(
+            kept.exceeded(level).map(u64::from),
+            exceeded.as_u64(),
+            "{name:?}, level {level}"
+        );
     }
 }
 
 #[test]
 fn detectors_go_on_from_what_was_learnt() {
     for path in learnt_files() {
-        let learnt: Learnt = serde_json::from_str(&text(&path.with_extension("json"))).expect("it is read");
+        let learnt: Learnt =
+            serde_json::from_str(&text(&path.with_extension("json"))).expect("it is read");
         let (values, name) = (json(&path.with_extension("values.json")), path.display());
         let interval = learnt.interval().map(|interval| interval.as_nanos() as u64);
         assert_eq!(interval, values["interval_ns"].as_u64(), "{name}");
         let kept = learnt.calibration();
         assert_calibration(kept, &values, &path);
-        let mut detector = PhiDetector::restore(phi_detector::Config::learning(), &learnt).expect("valid");
+        let mut detector =
+            PhiDetector::restore(phi_detector::Config::learning(), &learnt).expect("valid");
         assert_eq!(detector.interval(), learnt.interval(), "{name}");
         detector.heartbeat(0, Duration::from_secs(1));
         assert_eq!(
@@ -215,36 +245,51 @@ fn detectors_go_on_from_what_was_learnt() {
 
 #[test]
 fn asking_detectors_go_on_from_what_was_learnt_about_answers() {
-    let files: Vec<_> = learnt_files().filter(|path| path.with_extension("answers.json").exists()).collect();
+    let files: Vec<_> =
+        learnt_files().filter(|path| path.with_extension("answers.json").exists()).collect();
     assert!(!files.is_empty());
     for path in files {
         let saved = text(&path.with_extension("answers.json"));
         let answers: LearntAnswers = serde_json::from_str(&saved).expect("it is read");
         let values = &json(&path.with_extension("values.json"))["answers"];
-        assert_eq!(Some(answers.first_answer().as_nanos() as u64), values["first_answer_ns"].as_u64());
+        assert_eq!(
+            Some(answers.first_answer().as_nanos() as u64),
+            values["first_answer_ns"].as_u64()
+        );
         assert_calibration(answers.calibration(), values, &path);
-        let learnt: Learnt = serde_json::from_str(&text(&path.with_extension("json"))).expect("it is read");
+        let learnt: Learnt =
+            serde_json::from_str(&text(&path.with_extension("json"))).expect("it is read");
         let config = phi_detector::Config::new(Duration::from_millis(100));
-        let detector =
-            AskingDetector::restore(config, answers.first_answer(), &learnt, &answers).expect("valid");
-        assert_eq!(serde_json::to_string(&detector.learnt_answers()).expect("JSON"), saved, "{path:?}");
+        let detector = AskingDetector::restore(config, answers.first_answer(), &learnt, &answers)
+            .expect("valid");
+        assert_eq!(
+            serde_json::to_string(&detector.learnt_answers()).expect("JSON"),
+            saved,
+            "{path:?}"
+        );
     }
 }
 
 #[test]
 fn key_files_give_the_keys_that_the_release_sealed_with() {
     let config = Config::builder("released").sealed(true).build().expect("valid");
-    let (id, incarnation) = (NodeId::new("n2").expect("a name"), Incarnation::new(1).expect("in range"));
-    let receiver = Identity { id, storage: StorageId::default(), incarnation, boot: BootId([2; 16]) };
+    let (id, incarnation) =
+        (NodeId::new("n2").expect("a name"), Incarnation::new(1).expect("in range"));
+    let receiver =
+        Identity { id, storage: StorageId::default(), incarnation, boot: BootId([2; 16]) };
     for (path, values) in with_values("keys") {
-        let keys = Keys::parse(&fs::read(&path).expect("a key file"), "released").expect("it is read");
+        let keys =
+            Keys::parse(&fs::read(&path).expect("a key file"), "released").expect("it is read");
         let entries: Value = keys.entries().map(|entry| entry.to_string()).collect();
         assert_eq!(entries, values["entries"], "{path:?}");
-        let read = |datagram: &[u8]| wire::decode(&config, datagram, &mut Vec::new()).expect("a datagram");
+        let read =
+            |datagram: &[u8]| wire::decode(&config, datagram, &mut Vec::new()).expect("a datagram");
         let plain = read(&unhex(values["plain"].as_str().expect("a text")));
         for sent in values["sent"].as_array().expect("a list") {
             let mut datagram = unhex(sent.as_str().expect("a text"));
-            let len = Sealer::new(&config, keys.clone(), &receiver).open(&mut datagram).expect("it opens");
+            let len = Sealer::new(&config, keys.clone(), &receiver)
+                .open(&mut datagram)
+                .expect("it opens");
             assert_eq!(read(&datagram[..len]), plain, "{path:?}");
         }
     }
@@ -254,7 +299,8 @@ fn key_files_give_the_keys_that_the_release_sealed_with() {
 fn configuration_files_give_the_same_settings() {
     for path in in_releases("config.json") {
         let saved = json(&path);
-        let config = ConfigBuilder::deserialize(&saved).expect("it is read").build().expect("valid");
+        let config =
+            ConfigBuilder::deserialize(&saved).expect("it is read").build().expect("valid");
         let today = serde_json::to_value(config).expect("JSON");
         for (name, value) in saved.as_object().expect("an object") {
             assert_eq!(today[name], *value, "{name} of {path:?}");

@@ -26,7 +26,10 @@ fn a_cluster_goes_on_from_each_record_with_higher_tokens() {
     for (path, _) in with_values("records") {
         let stored = fs::read(&path).expect("a record");
         let before = gossip_sim::gossip::store::Record::decode(&stored).expect("it is read");
-        let config = Config::builder("released").store_grace(Duration::from_secs(10)).build().expect("valid");
+        let config = Config::builder("released")
+            .store_grace(Duration::from_secs(10))
+            .build()
+            .expect("valid");
         let mut pods = Pods::new(config, 1, 1);
         pods.store.content.put(stored);
         pods.start(0);

@@ -32,7 +32,8 @@ def run(*command, cwd=ROOT, **variables):
 
 def write_api(source, out):
     selected = [argument for name in LIBRARIES for argument in ("-p", name)]
-    # JSON output is unstable. Only rustdoc gets the variable that allows it: build scripts would run again if they saw it.
+    # JSON output is unstable. Only rustdoc gets the variable that allows it: build scripts would
+    # run again if they saw it.
     rustdoc = TARGET / "rustdoc"
     rustdoc.write_text('#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc -Z unstable-options --output-format json "$@"\n')
     rustdoc.chmod(0o755)

@@ -53,7 +53,8 @@ class Crate:
         if tuple(path) in self.exported:
             return self.exported[tuple(path)]
         if self.doc["paths"][str(id)]["crate_id"] == 0:
-            # Programs cannot name this type, but the compiler can infer it in the body of a function.
+            # Programs cannot name this type, but the compiler can infer it in the body of a
+            # function.
             return "_"
         # Other crates define items in private modules, and export them from the first level.
         crate = {"core": "std", "alloc": "std", "serde_core": "serde"}.get(path[0], path[0])

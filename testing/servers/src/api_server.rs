@@ -19,7 +19,8 @@ apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
 rules:
-- {level: Metadata, userGroups: ['system:serviceaccounts'], resources: [{group: coordination.k8s.io}]}
+- {level: Metadata, userGroups: ['system:serviceaccounts'], resources: [{group: \
+                            coordination.k8s.io}]}
 ";
 
 /// A running `kube-apiserver`.
@@ -35,9 +36,11 @@ pub struct ApiServer {
 
 impl ApiServer {
     /// The programs that this needs.
-    pub const PROGRAMS: &[&str] = &["etcd", "etcdctl", "kube-apiserver", "kubectl", "openssl", "setpriv"];
+    pub const PROGRAMS: &[&str] =
+        &["etcd", "etcdctl", "kube-apiserver", "kubectl", "openssl", "setpriv"];
 
-    /// Starts a server that keeps its objects in `etcd`, which must not use TLS, and waits until it is ready.
+    /// Starts a server that keeps its objects in `etcd`, which must not use TLS, and waits until it
+    /// is ready.
     pub fn start(ip: Ipv4Addr, etcd: &EtcdCluster) -> Result<Self> {
         let (authority, dir) = (Authority::new()?, tempfile::tempdir()?);
         let certificate = authority.issue("server", "/CN=kube-apiserver", ip)?;
@@ -115,7 +118,8 @@ impl ApiServer {
         output(command.arg("--certificate-authority").arg(self.authority.cert()).args(args), input)
     }
 
-    /// Writes the files that a kubelet mounts for a service account into `folder`, with a new token. `options` go to `kubectl create token`.
+    /// Writes the files that a kubelet mounts for a service account into `folder`, with a new
+    /// token. `options` go to `kubectl create token`.
     pub fn mount_account(
         &self,
         namespace: &str,
@@ -123,8 +127,10 @@ impl ApiServer {
         options: &[&str],
         folder: &Path,
     ) -> Result<()> {
-        let token =
-            self.kubectl(&[&["--namespace", namespace, "create", "token", account], options].concat(), "")?;
+        let token = self.kubectl(
+            &[&["--namespace", namespace, "create", "token", account], options].concat(),
+            "",
+        )?;
         fs::create_dir_all(folder)?;
         fs::copy(self.authority.cert(), folder.join("ca.crt"))?;
         fs::write(folder.join("namespace"), namespace)?;

@@ -39,11 +39,13 @@ impl Authority {
     /// Issues a certificate for clients, and for servers at `ip`. `subject` has the form `/O=name`.
     pub fn issue(&self, name: &str, subject: &str, ip: Ipv4Addr) -> Result<Certificate> {
         let address = format!("subjectAltName=IP:{ip}");
-        let extensions = ["basicConstraints=CA:FALSE", "extendedKeyUsage=serverAuth,clientAuth", &address];
+        let extensions =
+            ["basicConstraints=CA:FALSE", "extendedKeyUsage=serverAuth,clientAuth", &address];
         self.create(name, subject, &extensions, &["-CA", "ca.crt", "-CAkey", "ca.key"])
     }
 
-    /// Runs `openssl` in the authority's folder, to make files of other kinds. Returns the files `NAME.crt` and `NAME.key`.
+    /// Runs `openssl` in the authority's folder, to make files of other kinds. Returns the files
+    /// `NAME.crt` and `NAME.key`.
     pub fn openssl(&self, name: &str, commands: &[String]) -> Result<Certificate> {
         for arguments in commands {
             output(Command::new("openssl").current_dir(&self.0).args(arguments.split(' ')), "")?;
@@ -52,13 +54,20 @@ impl Authority {
         Ok(Certificate { cert: file("crt"), key: file("key") })
     }
 
-    fn create(&self, name: &str, subject: &str, extensions: &[&str], signer: &[&str]) -> Result<Certificate> {
+    fn create(
+        &self,
+        name: &str,
+        subject: &str,
+        extensions: &[&str],
+        signer: &[&str],
+    ) -> Result<Certificate> {
         let file = |extension| self.0.path().join(format!("{name}.{extension}"));
         let files = Certificate { cert: file("crt"), key: file("key") };
         let mut command = Command::new("openssl");
         command.current_dir(&self.0);
         command.args(
-            "req -x509 -config /dev/null -days 2 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256"
+            "req -x509 -config /dev/null -days 2 -nodes -newkey ec -pkeyopt \
+             ec_paramgen_curve:P-256"
                 .split(' '),
         );
         command

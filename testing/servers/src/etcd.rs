@@ -38,7 +38,8 @@ impl EtcdCluster {
     /// The programs that this needs.
     pub const PROGRAMS: &[&str] = &["etcd", "etcdctl", "openssl", "setpriv"];
 
-    /// Starts up to ten members, and waits until they serve. With an authority, they use TLS and demand client certificates.
+    /// Starts up to ten members, and waits until they serve. With an authority, they use TLS and
+    /// demand client certificates.
     pub fn start(ip: Ipv4Addr, members: usize, authority: Option<&Authority>) -> Result<Self> {
         let tls = match authority {
             Some(authority) => {
@@ -52,8 +53,12 @@ impl EtcdCluster {
 
     /// The same, with these certificates.
     pub fn start_with(ip: Ipv4Addr, members: usize, tls: Option<Tls>) -> Result<Self> {
-        let mut cluster =
-            Self { members: (0..members).map(|_| None).collect(), ip, tls, dir: tempfile::tempdir()? };
+        let mut cluster = Self {
+            members: (0..members).map(|_| None).collect(),
+            ip,
+            tls,
+            dir: tempfile::tempdir()?,
+        };
         (0..members).try_for_each(|member| cluster.start_member(member))?;
         wait_until("etcd serves", START_TIMEOUT, || cluster.etcdctl(&["endpoint", "health"]))
             .with_context(|| program::log_tail(&cluster.log(0)))?;
@@ -62,7 +67,9 @@ impl EtcdCluster {
 
     /// `IP:PORT` of each member.
     pub fn endpoints(&self) -> Vec<String> {
-        (0..self.members.len()).map(|member| format!("{}:{}", self.ip, CLIENT_PORT + member)).collect()
+        (0..self.members.len())
+            .map(|member| format!("{}:{}", self.ip, CLIENT_PORT + member))
+            .collect()
     }
 
     /// The URL of each member.
@@ -78,9 +85,19 @@ impl EtcdCluster {
             (0..self.members.len()).map(|member| format!("m{member}={}", peer(member))).collect();
         let (name, client) = (format!("m{member}"), &self.urls()[member]);
         let mut command = program::server("etcd");
-        command.current_dir(&self.dir).args(["--name", &name, "--initial-cluster", &peers.join(",")]);
+        command.current_dir(&self.dir).args([
+            "--name",
+            &name,
+            "--initial-cluster",
+            &peers.join(","),
+        ]);
         command.args(["--listen-client-urls", client, "--advertise-client-urls", client]);
-        command.args(["--listen-peer-urls", &peer(member), "--initial-advertise-peer-urls", &peer(member)]);
+        command.args([
+            "--listen-peer-urls",
+            &peer(member),
+            "--initial-advertise-peer-urls",
+            &peer(member),
+        ]);
         // The lowest cost of hashing a password.
         command.args(["--bcrypt-cost", "4"]);
         if let Some(Tls { authority, server: own, .. }) = &self.tls {

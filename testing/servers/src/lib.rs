@@ -1,7 +1,7 @@
 //! Starts real etcd clusters and Kubernetes API servers for tests and measurements.
 //!
-//! The programs must be on `PATH`; `.ci/tools` installs them. Each server keeps its files in a temporary folder, and is killed when
-//! its value is dropped or the thread that started it ends.
+//! The programs must be on `PATH`; `.ci/tools` installs them. Each server keeps its files in a
+//! temporary folder, and is killed when its value is dropped or the thread that started it ends.
 #![cfg(target_os = "linux")]
 
 mod api_server;

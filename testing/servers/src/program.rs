@@ -23,7 +23,8 @@ pub(crate) const START_TIMEOUT: Duration = Duration::from_secs(120);
 /// A program is missing, and the variable `CI` is set.
 pub fn installed(test: &str, programs: &[&str]) -> bool {
     let path = env::var_os("PATH").unwrap_or_default();
-    let is_missing = |program: &&str| !env::split_paths(&path).any(|folder| folder.join(program).is_file());
+    let is_missing =
+        |program: &&str| !env::split_paths(&path).any(|folder| folder.join(program).is_file());
     let missing = programs.iter().copied().filter(is_missing).collect::<Vec<_>>().join(", ");
     if missing.is_empty() {
         return true;
@@ -35,26 +36,36 @@ pub fn installed(test: &str, programs: &[&str]) -> bool {
     false
 }
 
-/// A loopback address that no other test uses, so that servers can have fixed ports. Only Linux has such addresses.
+/// A loopback address that no other test uses, so that servers can have fixed ports. Only Linux has
+/// such addresses.
 pub fn loopback() -> Ipv4Addr {
     static NEXT: AtomicU8 = AtomicU8::new(1);
     let [.., high, low] = std::process::id().to_be_bytes();
     Ipv4Addr::new(127, high.max(1), low, NEXT.fetch_add(1, Ordering::Relaxed))
 }
 
-/// Runs a command with this standard input, and returns its standard output. A failure has its standard error.
+/// Runs a command with this standard input, and returns its standard output. A failure has its
+/// standard error.
 pub fn output(command: &mut Command, input: &str) -> Result<String> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().with_context(|| format!("cannot start {command:?}"))?;
     let written = child.stdin.take().context("no pipe")?.write_all(input.as_bytes());
     let output = child.wait_with_output()?;
-    ensure!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr).trim());
+    ensure!(
+        output.status.success(),
+        "{command:?}: {}",
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
     written?;
     Ok(String::from_utf8(output.stdout)?)
 }
 
 /// Calls `attempt` until it succeeds. After `timeout`, returns its last error.
-pub fn wait_until<T>(what: &str, timeout: Duration, mut attempt: impl FnMut() -> Result<T>) -> Result<T> {
+pub fn wait_until<T>(
+    what: &str,
+    timeout: Duration,
+    mut attempt: impl FnMut() -> Result<T>,
+) -> Result<T> {
     let start = Instant::now();
     loop {
         match attempt() {
@@ -63,13 +74,17 @@ pub fn wait_until<T>(what: &str, timeout: Duration, mut attempt: impl FnMut() ->
                 return Err(error.context(format!("waited {timeout:?} until {what}")));
             }
             Err(_) => {
-                sleep((start.elapsed() / 10).clamp(Duration::from_millis(10), Duration::from_millis(250)));
+                sleep(
+                    (start.elapsed() / 10)
+                        .clamp(Duration::from_millis(10), Duration::from_millis(250)),
+                );
             }
         }
     }
 }
 
-/// A command whose process is killed when the thread that starts it ends, so that a killed test leaves no server behind.
+/// A command whose process is killed when the thread that starts it ends, so that a killed test
+/// leaves no server behind.
 pub(crate) fn server(program: &str) -> Command {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL", program]);

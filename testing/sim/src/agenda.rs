@@ -35,7 +35,8 @@ impl<T> Agenda<T> {
 
     /// Removes the next item, unless its time is after `until`.
     pub(crate) fn pop(&mut self, until: Nanos) -> Option<(Nanos, T)> {
-        let &Reverse((at, _, place)) = self.order.peek().filter(|Reverse((at, ..))| *at <= until)?;
+        let &Reverse((at, _, place)) =
+            self.order.peek().filter(|Reverse((at, ..))| *at <= until)?;
         self.order.pop();
         self.free.push(place);
         Some((at, self.things[place].take().expect("every heap entry has an item")))

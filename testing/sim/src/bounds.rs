@@ -20,7 +20,8 @@ pub struct FewDatagrams {
 }
 
 impl FewDatagrams {
-    /// Allowed datagrams for each other host: a burst, as when a partition heals, plus a number per interval.
+    /// Allowed datagrams for each other host: a burst, as when a partition heals, plus a number per
+    /// interval.
     const ONCE: u64 = 80;
     const PER_INTERVAL: u64 = 10;
 }
@@ -89,7 +90,10 @@ impl Check for FewSuspensions {
             times.retain(|&at| at >= since);
             times.push_back(world.now);
             if times.len() >= Self::MAX {
-                return Err(format!("flapping: view {} suspends {id} once more: {times:?}", view.epoch));
+                return Err(format!(
+                    "flapping: view {} suspends {id} once more: {times:?}",
+                    view.epoch
+                ));
             }
         }
         Ok(())

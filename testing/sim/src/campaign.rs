@@ -4,8 +4,9 @@ use super::fault::Scenario;
 use super::run::{Failure, Mutation, Run, run};
 use super::writes::{Crashed, choose, crash_at_writes};
 
-/// Runs a random scenario, then continues from copies with a crash at each of up to `writes` of its writes. Returns the
-/// number of writes that were tried. If something fails, it shrinks the faults and explains the failure.
+/// Runs a random scenario, then continues from copies with a crash at each of up to `writes` of its
+/// writes. Returns the number of writes that were tried. If something fails, it shrinks the faults
+/// and explains the failure.
 pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
     if scenario.seed % 4 == 3 {
         // The same schedule, while applications write key/value state.
@@ -40,9 +41,10 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
     let tail: Vec<&str> = log.lines().rev().take(120).collect();
     let tail: Vec<&str> = tail.into_iter().rev().collect();
     format!(
-        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip-sim --test simulation seeds\n\
-         or, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed 1\n\
-         {} hosts, {:?}, interval {} ms, mesh up to {}, resting: {}; {} of {} faults are enough:\n{:#?}\nfor: {}\nthe log ends:\n{}",
+        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip-sim \
+         --test simulation seeds\nor, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed \
+         1\n{} hosts, {:?}, interval {} ms, mesh up to {}, resting: {}; {} of {} faults are \
+         enough:\n{:#?}\nfor: {}\nthe log ends:\n{}",
         scenario.seed,
         failure.at as f64 / 1e9,
         failure.what,

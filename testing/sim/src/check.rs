@@ -75,10 +75,14 @@ impl Check for OwnerWrites {
             }
             match self.written.get(&key(&record)) {
                 None => {
-                    return Err(format!("S6: n{host} has a record that its owner never wrote: {record:?}"));
+                    return Err(format!(
+                        "S6: n{host} has a record that its owner never wrote: {record:?}"
+                    ));
                 }
                 Some(written) if *written != record => {
-                    return Err(format!("S6: n{host} has {record:?}, but its owner wrote {written:?}"));
+                    return Err(format!(
+                        "S6: n{host} has {record:?}, but its owner wrote {written:?}"
+                    ));
                 }
                 Some(_) => {}
             }
@@ -101,12 +105,16 @@ impl Check for HonestOpinions {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         let own = &world.hosts[host].id;
         for event in events {
-            let Event::Opinion { observer, target, incarnation, opinion, .. } = event else { continue };
+            let Event::Opinion { observer, target, incarnation, opinion, .. } = event else {
+                continue;
+            };
             let claim = (observer.clone(), target.clone(), *incarnation, *opinion);
             if observer == own {
                 self.held.insert(claim);
             } else if *opinion == Opinion::Suspect && !self.held.contains(&claim) {
-                return Err(format!("S6: n{host} was told that {observer} suspects {target}, who never did"));
+                return Err(format!(
+                    "S6: n{host} was told that {observer} suspects {target}, who never did"
+                ));
             }
         }
         Ok(())
@@ -133,16 +141,22 @@ impl Check for OwnPause {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         let own = &world.hosts[host].id;
         for event in events {
-            let Event::Opinion { observer, target, opinion, incarnation, .. } = event else { continue };
+            let Event::Opinion { observer, target, opinion, incarnation, .. } = event else {
+                continue;
+            };
             let gives_reason = |event: &Event| match event {
-                Event::SuspicionReason { observer: by, target: of, .. } => by == own && of == target,
+                Event::SuspicionReason { observer: by, target: of, .. } => {
+                    by == own && of == target
+                }
                 _ => false,
             };
             if observer != own || *opinion == Opinion::Trust || events.iter().any(gives_reason) {
                 continue;
             }
             let Some(target) = world.hosts.iter().position(|h| h.id == *target) else { continue };
-            if !same_incarnation(world, host, target) || !world.hosts[target].runs_incarnation(*incarnation) {
+            if !same_incarnation(world, host, target)
+                || !world.hosts[target].runs_incarnation(*incarnation)
+            {
                 // The observer's opinion is about an incarnation that has ended.
                 continue;
             }
@@ -150,7 +164,8 @@ impl Check for OwnPause {
             let awake = awake_between(world, host, heard);
             if awake < self.silence_min {
                 return Err(format!(
-                    "S8: n{host} no longer trusts n{target} after {:.3} s awake without a heartbeat: {event:?}",
+                    "S8: n{host} no longer trusts n{target} after {:.3} s awake without a \
+                     heartbeat: {event:?}",
                     awake as f64 / 1e9
                 ));
             }
@@ -161,7 +176,8 @@ impl Check for OwnPause {
 
 /// Whether `host` knows the incarnation that currently runs on `target`.
 fn same_incarnation(world: &World, host: usize, target: usize) -> bool {
-    let known = world.hosts[host].node.as_ref().and_then(|node| node.member(&world.hosts[target].id));
+    let known =
+        world.hosts[host].node.as_ref().and_then(|node| node.member(&world.hosts[target].id));
     let running = world.hosts[target].node.as_ref().map(|node| node.identity().clone());
     known.map(|member| member.record.identity.clone()) == running
 }
@@ -198,10 +214,15 @@ fn trusts_all(world: &World, host: usize, node: &Node) -> Result<(), String> {
     let now = world.hosts[host].now(world.now).boot;
     for other in world.hosts.iter().filter(|other| other.is_up()) {
         let id = &other.id;
-        let Some(member) = node.member(id) else { return Err(format!("n{host} does not know {id}")) };
+        let Some(member) = node.member(id) else {
+            return Err(format!("n{host} does not know {id}"));
+        };
         let owned = other.node.as_ref().map(Node::record);
         if owned != Some(&member.record) {
-            return Err(format!("n{host} has an old record of {id}: {:?}, not {owned:?}", member.record));
+            return Err(format!(
+                "n{host} has an old record of {id}: {:?}, not {owned:?}",
+                member.record
+            ));
         }
         if member.opinion.is_some_and(|opinion| opinion != Opinion::Trust) || member.accusers > 0 {
             return Err(format!("n{host} does not trust {id}: {member:?}"));
@@ -220,7 +241,9 @@ fn trusts_all(world: &World, host: usize, node: &Node) -> Result<(), String> {
 fn knows_no_other(world: &World, host: usize, node: &Node) -> Result<(), String> {
     for member in node.members() {
         let id = &member.record.identity.id;
-        let Some(other) = world.host_called(id) else { return Err(format!("n{host} has a ghost: {id}")) };
+        let Some(other) = world.host_called(id) else {
+            return Err(format!("n{host} has a ghost: {id}"));
+        };
         if other.left && !other.is_up() {
             return Err(format!("n{host} has not noticed that {id} left"));
         }
@@ -231,8 +254,9 @@ fn knows_no_other(world: &World, host: usize, node: &Node) -> Result<(), String>
     Ok(())
 }
 
-/// L6: every suspicion that an event announced is withdrawn by an event, unless the node still holds it or has removed the member.
-/// Nodes of earlier releases are exempt, because the simulator gets only some of their events.
+/// L6: every suspicion that an event announced is withdrawn by an event, unless the node still
+/// holds it or has removed the member. Nodes of earlier releases are exempt, because the simulator
+/// gets only some of their events.
 pub fn suspicions_are_withdrawn(world: &World) -> Result<(), String> {
     for host in world.hosts.iter().filter(|host| host.is_up()) {
         let Some(node) = &host.node else { continue };
@@ -240,8 +264,11 @@ pub fn suspicions_are_withdrawn(world: &World) -> Result<(), String> {
             continue;
         }
         for (id, incarnation) in host.suspicions.iter() {
-            let member = node.member(id).filter(|member| member.record.identity.incarnation == *incarnation);
-            if member.is_some_and(|member| member.opinion.is_none_or(|opinion| opinion == Opinion::Trust)) {
+            let member =
+                node.member(id).filter(|member| member.record.identity.incarnation == *incarnation);
+            if member.is_some_and(|member| {
+                member.opinion.is_none_or(|opinion| opinion == Opinion::Trust)
+            }) {
                 return Err(format!(
                     "L6: {} has announced a suspicion of {id}, and never withdrawn it",
                     host.id

@@ -32,7 +32,8 @@ pub struct TruthInside {
 }
 
 impl TruthInside {
-    /// In intervals: within this time, a node notices that its clock is slewed faster than others can allow for.
+    /// In intervals: within this time, a node notices that its clock is slewed faster than others
+    /// can allow for.
     const NOTICED: Nanos = 12;
     /// In intervals: the maximum age of the voters' clock readings, at a node that hears the voters
     /// and at one that does not.
@@ -44,7 +45,13 @@ impl TruthInside {
         Self { apart: 10, ..Self::default() }
     }
 
-    fn neighbours(&mut self, world: &World, index: usize, node: &Node, now: Now) -> Result<(), String> {
+    fn neighbours(
+        &mut self,
+        world: &World,
+        index: usize,
+        node: &Node,
+        now: Now,
+    ) -> Result<(), String> {
         let own = &world.hosts[index];
         for clock in node.member_clocks(now) {
             let Some(other) = world.host_called(&clock.id) else { continue };
@@ -56,7 +63,8 @@ impl TruthInside {
             if clock.ahead.at_least * 1_000 > truth || clock.ahead.at_most * 1_000 < truth {
                 let truth = truth as f64 / 1e9;
                 return Err(format!(
-                    "C1: n{index} has a wrong bound on a clock that is {truth:.6} s ahead: {clock:?}"
+                    "C1: n{index} has a wrong bound on a clock that is {truth:.6} s ahead: \
+                     {clock:?}"
                 ));
             }
             self.neighbours += 1;
@@ -73,9 +81,12 @@ impl TruthInside {
             self.electorate = Some((since, world.now));
         }
         let mesh = world.hosts.len() <= world.config_mesh;
-        let told = world.now.saturating_sub(if mesh { Self::HEARD } else { Self::TOLD } * world.interval());
+        let told = world
+            .now
+            .saturating_sub(if mesh { Self::HEARD } else { Self::TOLD } * world.interval());
         // Other nodes may have sent the median of another voter configuration.
-        let one = self.electorate.is_some_and(|(newest, at)| newest == since && (mesh || at < told));
+        let one =
+            self.electorate.is_some_and(|(newest, at)| newest == since && (mesh || at < told));
         let own = &world.hosts[index];
         let known = |voter: &&Host| {
             !was_slewed_since(world, [own, voter], told)
@@ -93,10 +104,12 @@ impl TruthInside {
     fn time(&mut self, world: &World, index: usize, node: &Node, now: Now) -> Result<(), String> {
         let Some(time) = node.clock().now(now) else { return Ok(()) };
         let Some(truth) = self.truth(world, index, node) else { return Ok(()) };
-        let (earliest, latest) = (time.earliest.as_nanos() as Nanos, time.latest.as_nanos() as Nanos);
+        let (earliest, latest) =
+            (time.earliest.as_nanos() as Nanos, time.latest.as_nanos() as Nanos);
         if truth < earliest || latest < truth {
             return Err(format!(
-                "C2: n{index} is wrong about the time: it is {truth}, and is said to be {earliest} to {latest}"
+                "C2: n{index} is wrong about the time: it is {truth}, and is said to be \
+                 {earliest} to {latest}"
             ));
         }
         self.times += 1;
@@ -105,15 +118,25 @@ impl TruthInside {
     }
 
     /// Checks that a clock which is reported as wrong really is wrong.
-    fn accused(&mut self, world: &World, index: usize, node: &Node, id: &NodeId) -> Result<(), String> {
+    fn accused(
+        &mut self,
+        world: &World,
+        index: usize,
+        node: &Node,
+        id: &NodeId,
+    ) -> Result<(), String> {
         let Some(host) = world.host_called(id) else { return Ok(()) };
         let lately = world.now.saturating_sub(Self::TOLD * world.interval());
-        let Some(truth) = self.truth(world, index, node).filter(|_| !was_set_since(host, lately)) else {
+        let Some(truth) = self.truth(world, index, node).filter(|_| !was_set_since(host, lately))
+        else {
             return Ok(());
         };
         let apart = host.wall(world.now).abs_diff(truth);
         if apart < 250 * MS {
-            return Err(format!("C3: n{index} says that the clock of {id} is off, by {} µs", apart / 1_000));
+            return Err(format!(
+                "C3: n{index} says that the clock of {id} is off, by {} µs",
+                apart / 1_000
+            ));
         }
         self.accused += 1;
         Ok(())
@@ -123,7 +146,8 @@ impl TruthInside {
 impl Check for TruthInside {
     fn after(&mut self, world: &World, index: usize, events: &[Event]) -> Result<(), String> {
         let host = &world.hosts[index];
-        let Some(node) = host.node.as_ref().filter(|node| !node.is_stopped() && !host.paused) else {
+        let Some(node) = host.node.as_ref().filter(|node| !node.is_stopped() && !host.paused)
+        else {
             return Ok(());
         };
         for event in events {

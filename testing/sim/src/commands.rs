@@ -6,7 +6,8 @@ use super::check::Check;
 use super::exits::Command;
 use super::world::World;
 
-/// S5 for commands: no node holds a lease while a command of an earlier holder may still work under it.
+/// S5 for commands: no node holds a lease while a command of an earlier holder may still work under
+/// it.
 #[derive(Debug, Clone)]
 pub struct CommandsAreAlone;
 
@@ -18,7 +19,9 @@ impl Check for CommandsAreAlone {
                 && world.view(host).is_some_and(|view| view.genesis == *cluster)
                 && node.quorum().holds(lease).is_some()
             {
-                return Err(format!("S5: n{host} holds {lease} while a command on n{other} works under it"));
+                return Err(format!(
+                    "S5: n{host} holds {lease} while a command on n{other} works under it"
+                ));
             }
         }
         Ok(())

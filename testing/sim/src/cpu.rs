@@ -1,7 +1,8 @@
 //! Machines whose CPU several nodes share.
 //!
-//! A process that has work waits in its machine's run queue. Meanwhile its timers are late, and datagrams collect in its socket until
-//! that is full. When its turn comes it handles all of them, and the machine is busy for as long as that costs.
+//! A process that has work waits in its machine's run queue. Meanwhile its timers are late, and
+//! datagrams collect in its socket until that is full. When its turn comes it handles all of them,
+//! and the machine is busy for as long as that costs.
 
 use std::collections::VecDeque;
 
@@ -18,8 +19,8 @@ pub struct Costs {
 }
 
 impl Costs {
-    /// These match the CPU time of 200 real processes on two cores, both idle and in a storm of 660 datagrams a second from each
-    /// (`docs/measured.md`).
+    /// These match the CPU time of 200 real processes on two cores, both idle and in a storm of 660
+    /// datagrams a second from each (`docs/measured.md`).
     pub const MEASURED: Self = Self { wakeup: 14_000, datagram: 6_000, byte: 25 };
 }
 
@@ -49,7 +50,16 @@ impl Cpu {
     pub fn new(hosts: usize, hosts_per_machine: usize, cores: u64, costs: Costs) -> Self {
         let machines = vec![Machine::default(); hosts.div_ceil(hosts_per_machine)];
         let (queued, socket_buffer) = (vec![false; hosts], super::host::SOCKET_BUFFER);
-        Self { costs, cores, hosts_per_machine, machines, queued, socket_buffer, used: 0, dropped: 0 }
+        Self {
+            costs,
+            cores,
+            hosts_per_machine,
+            machines,
+            queued,
+            socket_buffer,
+            used: 0,
+            dropped: 0,
+        }
     }
 
     /// The CPU time that all machines together have in `length`.

@@ -44,7 +44,10 @@ impl Check for OneViewChain {
         }
         match self.views.get(&(view.genesis, view.epoch)) {
             Some(known) if **known != **view => {
-                return Err(format!("S1: two views of epoch {}: {known:?} and {view:?}", view.epoch));
+                return Err(format!(
+                    "S1: two views of epoch {}: {known:?} and {view:?}",
+                    view.epoch
+                ));
             }
             Some(_) => return Ok(()),
             None => {}
@@ -72,7 +75,9 @@ impl OneViewChain {
         // A delta that restores a node ends no incarnation. In any other delta, a suspension
         // disappears only because that incarnation has ended.
         let restores = before.gone == view.gone && before.floor == view.floor;
-        for (id, suspension) in before.suspended.iter().filter(|(id, _)| !view.suspended.contains(id)) {
+        for (id, suspension) in
+            before.suspended.iter().filter(|(id, _)| !view.suspended.contains(id))
+        {
             if !restores && !view.is_gone(id, suspension.incarnation) {
                 return Err(format!("S2: view {} has no tombstone for {id}", view.epoch));
             }
@@ -83,9 +88,13 @@ impl OneViewChain {
                 return Err(format!("S5: {lease} passes from {known:?} to {grant:?}"));
             }
         }
-        let has = |voter: &StorageId| world.disk(voter).is_some_and(|disk| holds(disk, before, view));
+        let has =
+            |voter: &StorageId| world.disk(voter).is_some_and(|disk| holds(disk, before, view));
         if !majority(&before.electorate.voters, has) {
-            return Err(format!("S9: view {} is not on the disks of a majority of its voters", view.epoch));
+            return Err(format!(
+                "S9: view {} is not on the disks of a majority of its voters",
+                view.epoch
+            ));
         }
         Ok(())
     }
@@ -98,7 +107,8 @@ fn holds(disk: &Durable, before: &View, view: &View) -> bool {
     let accepted = disk.ballots.accepted.as_ref().map(|(_, delta)| delta);
     let steps = |delta: &Delta| before.after(delta).is_ok_and(|after| *after == *view);
     stored.is_some_and(|stored| stored.epoch >= view.epoch)
-        || (stored.is_some_and(|stored| stored.epoch == before.epoch) && accepted.is_some_and(steps))
+        || (stored.is_some_and(|stored| stored.epoch == before.epoch)
+            && accepted.is_some_and(steps))
 }
 
 /// S4 and S5: no node that is in quorum is dead in any view, and no lease has two valid handles.
@@ -136,14 +146,20 @@ impl Check for NoTwoInQuorum {
         }
         self.not_dead_and_in(world, host)?;
         for event in events {
-            let Event::Lease { lease, token: Some(token), state: gossip::lease::LeaseState::Granted } = event
+            let Event::Lease {
+                lease,
+                token: Some(token),
+                state: gossip::lease::LeaseState::Granted,
+            } = event
             else {
                 continue;
             };
             if let Some((before, by)) = self.granted.insert(lease.clone(), (*token, host))
                 && before >= *token
             {
-                return Err(format!("S5: n{host} got {lease} with token {token}, after n{by} had {before}"));
+                return Err(format!(
+                    "S5: n{host} got {lease} with token {token}, after n{by} had {before}"
+                ));
             }
         }
         // A second valid handle can only appear through a step of its own holder.
@@ -187,7 +203,8 @@ fn one_holder(world: &World) -> Result<(), String> {
     Ok(())
 }
 
-/// S3: a suspended node was recently suspected by a majority of the voters, each by its own observation.
+/// S3: a suspended node was recently suspected by a majority of the voters, each by its own
+/// observation.
 ///
 /// A voter also counts if the subject could not hear it, or if the voter never heard the current
 /// incarnation and probed it without a reply. The checker skips suspensions with other possible
@@ -203,8 +220,8 @@ pub struct SuspectedByMajority {
     /// When each host was last seen to have missed a voter's heartbeats for a long time, even if
     /// other voters gave it vouchers meanwhile.
     deaf: BTreeMap<(NodeId, StorageId), Nanos>,
-    /// The earliest time at which each host can next be deaf to a voter, computed for this view and this number of
-    /// replaced disks.
+    /// The earliest time at which each host can next be deaf to a voter, computed for this view and
+    /// this number of replaced disks.
     deaf_from: BTreeMap<usize, (Nanos, Epoch, usize)>,
 }
 
@@ -213,15 +230,17 @@ impl SuspectedByMajority {
     const LATELY: Nanos = 30;
     /// For how many intervals a node stays exempt after it was isolated.
     const TROUBLE: Nanos = 120;
-    /// After this many intervals without hearing a voter, a host counts as deaf to it (T4). Voters wait for W, which is
-    /// longer.
+    /// After this many intervals without hearing a voter, a host counts as deaf to it (T4). Voters
+    /// wait for W, which is longer.
     const DEAF: Nanos = 20;
 
     fn note(&mut self, world: &World, host: usize, events: &[Event]) {
         let disk = world.hosts[host].disk;
         for event in events {
             match event {
-                Event::Opinion { observer, target, opinion, .. } if *observer == world.hosts[host].id => {
+                Event::Opinion { observer, target, opinion, .. }
+                    if *observer == world.hosts[host].id =>
+                {
                     let until = if *opinion == Opinion::Suspect { Nanos::MAX } else { world.now };
                     self.suspected.insert((disk, target.clone()), until);
                 }
@@ -229,7 +248,9 @@ impl SuspectedByMajority {
                     self.troubled.insert(world.hosts[host].id.clone(), Nanos::MAX);
                 }
                 Event::Standing { .. } => {
-                    self.troubled.entry(world.hosts[host].id.clone()).and_modify(|at| *at = world.now);
+                    self.troubled
+                        .entry(world.hosts[host].id.clone())
+                        .and_modify(|at| *at = world.now);
                 }
                 _ => {}
             }
@@ -287,24 +308,30 @@ impl Check for SuspectedByMajority {
         let lately = world.now.saturating_sub(Self::LATELY * world.interval());
         for (id, suspension) in view.suspended.iter().filter(|(_, s)| s.since == view.epoch) {
             let trouble = self.troubled.get(id).copied().unwrap_or_default();
-            let excepted =
-                trouble.saturating_add(Self::TROUBLE * world.interval()) >= world.now && trouble > 0;
+            let excepted = trouble.saturating_add(Self::TROUBLE * world.interval()) >= world.now
+                && trouble > 0;
             let host = world.hosts.iter().position(|h| h.id == *id);
             let well = |host: usize| {
-                world.hosts[host].runs_incarnation(suspension.incarnation) && !slept(world, host, lately)
+                world.hosts[host].runs_incarnation(suspension.incarnation)
+                    && !slept(world, host, lately)
             };
             let Some(host) = host.filter(|&host| !excepted && well(host)) else { continue };
             let did = |voter: &StorageId| {
                 let until = self.suspected.get(&(*voter, id.clone())).copied().unwrap_or_default();
                 let deaf = self.deaf.get(&(id.clone(), *voter)).copied().unwrap_or_default();
                 let by = world.hosts.iter().position(|h| h.disk == *voter);
-                let called = |by: usize| world.hosts[by].is_up() && world.had_not_heard(by, host, lately);
-                let asks = |by: usize| called(by) || world.hosts[by].is_young(world.now, world.interval());
+                let called =
+                    |by: usize| world.hosts[by].is_up() && world.had_not_heard(by, host, lately);
+                let asks =
+                    |by: usize| called(by) || world.hosts[by].is_young(world.now, world.interval());
                 // No voter suspects itself.
                 until.max(deaf) >= lately || by.is_none_or(|by| by != host && asks(by))
             };
             if !majority(&view.electorate.voters, did) {
-                return Err(format!("S3: view {} suspends {id}, whom no majority suspected", view.epoch));
+                return Err(format!(
+                    "S3: view {} suspends {id}, whom no majority suspected",
+                    view.epoch
+                ));
             }
         }
         Ok(())
@@ -317,7 +344,8 @@ impl World {
         self.hosts[host].node.as_ref()?.quorum().view()
     }
 
-    /// Whether a host may consider itself in quorum at this moment, by its own clocks, even if it is paused.
+    /// Whether a host may consider itself in quorum at this moment, by its own clocks, even if it
+    /// is paused.
     pub fn in_quorum(&self, host: usize) -> bool {
         let Some(node) = &self.hosts[host].node else { return false };
         let now = Moment::from(self.hosts[host].now(self.now));
@@ -353,7 +381,8 @@ impl World {
 
     /// Whether enough of the current voters are up, with working disks, to decide a view.
     pub fn can_decide(&self) -> bool {
-        let newest = (0..self.hosts.len()).filter_map(|host| self.view(host)).max_by_key(|view| view.epoch);
+        let newest =
+            (0..self.hosts.len()).filter_map(|host| self.view(host)).max_by_key(|view| view.epoch);
         let up = |voter: &StorageId| {
             let well = |host: &Host| host.is_up() && !host.leaving && !host.disk_fails;
             self.host_of(voter)
@@ -375,17 +404,25 @@ pub fn settled(world: &World) -> Result<(), String> {
         return Ok(());
     }
     let up: Vec<usize> = (0..world.hosts.len()).filter(|&h| world.hosts[h].is_up()).collect();
-    let newest = up.iter().filter_map(|&host| world.view(host)).max_by_key(|view| view.epoch).cloned();
+    let newest =
+        up.iter().filter_map(|&host| world.view(host)).max_by_key(|view| view.epoch).cloned();
     let Some(newest) = newest else { return Err("L4: no node has a view".into()) };
     let follows = |host: &usize| !world.hosts[*host].is_behind(&newest);
     let followers: Vec<usize> = up.iter().copied().filter(follows).collect();
     for &host in &followers {
         if world.view(host).map(|view| view.epoch) != Some(newest.epoch) {
-            return Err(format!("L4: n{host} is not at view {}, but {:?}", newest.epoch, world.view(host)));
+            return Err(format!(
+                "L4: n{host} is not at view {}, but {:?}",
+                newest.epoch,
+                world.view(host)
+            ));
         }
         let Some(node) = &world.hosts[host].node else { continue };
         let mesh = up.len() <= world.config_mesh;
-        if mesh && !world.hosts[host].leaving && node.quorum().quorum_status() != QuorumStatus::InQuorum {
+        if mesh
+            && !world.hosts[host].leaving
+            && node.quorum().quorum_status() != QuorumStatus::InQuorum
+        {
             return Err(format!("L2: n{host} is {:?}", node.quorum().quorum_status()));
         }
         for &other in up.iter().filter(|&&other| !world.hosts[other].leaving) {
@@ -408,7 +445,9 @@ fn why_not_bootstrapped(world: &World) -> Option<String> {
     let founders = world.config.voters();
     let well = |id: &NodeId| {
         let host = world.hosts.iter().find(|host| host.id == *id);
-        host.is_some_and(|host| host.is_up() && !host.leaving && !host.disk_fails && !host.disk_replaced)
+        host.is_some_and(|host| {
+            host.is_up() && !host.leaving && !host.disk_fails && !host.disk_replaced
+        })
     };
     let begun = (0..world.hosts.len()).any(|host| world.view(host).is_some());
     (!begun && !founders.is_empty() && founders.iter().all(well))
@@ -421,7 +460,8 @@ fn crashed_are_dead(world: &World, up: &[usize]) -> Result<(), String> {
         let Some(node) = &world.hosts[host].node else { continue };
         for member in node.members() {
             let listed = &member.record.identity;
-            let runs = |h: &&Host| h.node.as_ref().is_some_and(|n| n.identity() == listed && h.is_up());
+            let runs =
+                |h: &&Host| h.node.as_ref().is_some_and(|n| n.identity() == listed && h.is_up());
             if world.hosts.iter().find(runs).is_none() {
                 return Err(format!(
                     "L1: n{host} lists {listed:?}, which no longer runs: {:?}",
@@ -435,7 +475,8 @@ fn crashed_are_dead(world: &World, up: &[usize]) -> Result<(), String> {
 
 fn leases_are_granted(world: &World, up: &[usize], newest: &View) -> Result<(), String> {
     for &host in up {
-        let Some(node) = world.hosts[host].node.as_ref().filter(|_| !world.hosts[host].is_behind(newest))
+        let Some(node) =
+            world.hosts[host].node.as_ref().filter(|_| !world.hosts[host].is_behind(newest))
         else {
             continue;
         };
@@ -446,9 +487,12 @@ fn leases_are_granted(world: &World, up: &[usize], newest: &View) -> Result<(), 
             }
         }
     }
-    // Compares whole identities, not names: a lease that a former process of that name owned must be free by now.
+    // Compares whole identities, not names: a lease that a former process of that name owned must
+    // be free by now.
     let runs = |owner: &gossip::Identity| {
-        up.iter().any(|&host| world.hosts[host].node.as_ref().is_some_and(|node| node.identity() == owner))
+        up.iter().any(|&host| {
+            world.hosts[host].node.as_ref().is_some_and(|node| node.identity() == owner)
+        })
     };
     match newest.leases.iter().find(|(_, grant)| !runs(&grant.owner)) {
         Some((lease, grant)) => {

@@ -1,4 +1,5 @@
-//! Processes that end on a host that stays up, the notices about them, and the commands that outlive them.
+//! Processes that end on a host that stays up, the notices about them, and the commands that
+//! outlive them.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -12,11 +13,13 @@ pub struct Exits {
     /// The notice of each fault, and its recipients.
     pub(crate) notices: BTreeMap<usize, (ExitNotice, Vec<SocketAddr>)>,
     pub(crate) commands: Vec<Command>,
-    /// A mutant: hosts report paused processes as ended, as after a check of a reused process id or of a copied disk.
+    /// A mutant: hosts report paused processes as ended, as after a check of a reused process id or
+    /// of a copied disk.
     pub reports_paused: bool,
     /// A mutant: every notice frees the leases, although commands may outlive the process.
     pub ignores_commands: bool,
-    /// A mutant: notices name only the node, so that a late one is taken for one about its current process.
+    /// A mutant: notices name only the node, so that a late one is taken for one about its current
+    /// process.
     pub names_only: bool,
 }
 

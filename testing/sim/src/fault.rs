@@ -22,8 +22,9 @@ pub enum Fault {
     Crash { host: usize, disk: bool },
     /// The process is killed and never restarted.
     Kill(usize),
-    /// The process is killed, and its host sends an exit notice. If it has `commands`, they outlive it under its leases,
-    /// and the notice says so. At the end it may `restart`, and the notice is sent again.
+    /// The process is killed, and its host sends an exit notice. If it has `commands`, they outlive
+    /// it under its leases, and the notice says so. At the end it may `restart`, and the notice is
+    /// sent again.
     Exit { host: usize, commands: bool, restart: bool },
     /// The process is killed and never restarted. At the end a spare host starts under its own
     /// name, perhaps at the same address.
@@ -91,7 +92,8 @@ pub struct Scenario {
     pub rests: bool,
     /// Whether voters raise the cluster version automatically, after twenty intervals.
     pub raises: bool,
-    /// Whether a crash leaves the host up, so that it refuses datagrams. Otherwise the host is silent.
+    /// Whether a crash leaves the host up, so that it refuses datagrams. Otherwise the host is
+    /// silent.
     pub refuses: bool,
     pub faults: Vec<Scheduled>,
     /// When all faults are over, and when the cluster must have recovered.
@@ -100,11 +102,12 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// A random mixture of faults for 5 to 30 hosts. Half of the seeds have a lower limit for a full mesh, which many
-    /// clusters exceed.
+    /// A random mixture of faults for 5 to 30 hosts. Half of the seeds have a lower limit for a
+    /// full mesh, which many clusters exceed.
     pub fn random(seed: u64) -> Self {
         let mut rng = Rng::new(seed);
-        // Small clusters are more frequent, since the cost of a run grows with the square of the number of hosts.
+        // Small clusters are more frequent, since the cost of a run grows with the square of the
+        // number of hosts.
         let hosts = 5 + rng.index(26).min(rng.index(26));
         let interval_ms = [50, 100, 200, 1000][rng.index(4)];
         let interval = interval_ms * super::MS;
@@ -145,41 +148,67 @@ impl Scenario {
         let record = (voters > 0 && rng.chance(0.05)).then(|| Record::random(&mut rng));
         let (rests, end) = (seed.is_multiple_of(2), calm + 240 * interval);
         let calm_run = Self::calm(seed, hosts, interval_ms);
-        let scenario = Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
+        let scenario =
+            Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
         let scenario = if seed % 7 >= 5 { scenario.with_refusals() } else { scenario };
         let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
-        if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) { scenario.with_churn(&mut rng) } else { scenario }
+        if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) {
+            scenario.with_churn(&mut rng)
+        } else {
+            scenario
+        }
     }
 
-    /// Adds exits, most of them of a node that holds a lease which another wants. The rest of the schedule stays the same.
+    /// Adds exits, most of them of a node that holds a lease which another wants. The rest of the
+    /// schedule stays the same.
     #[must_use]
     pub fn with_exits(mut self) -> Self {
         let (mut rng, interval) = (Rng::new(!self.seed), self.interval_ms * super::MS);
         for _ in 0..rng.between(1, 4) {
-            let (host, rival, at) = (rng.index(self.hosts), rng.index(self.hosts), rng.between(40, 170));
+            let (host, rival, at) =
+                (rng.index(self.hosts), rng.index(self.hosts), rng.between(40, 170));
             let exit = Fault::Exit { host, commands: rng.chance(0.3), restart: rng.chance(0.8) };
-            let down = if rng.chance(0.5) { rng.between(1, interval) } else { rng.between(1, 30 * interval) };
-            self.faults.push(Scheduled { from: at * interval, until: at * interval + down, fault: exit });
-            for (host, from) in [(host, at - 20), (rival, at - 10)].into_iter().filter(|_| self.voters > 0) {
+            let down = if rng.chance(0.5) {
+                rng.between(1, interval)
+            } else {
+                rng.between(1, 30 * interval)
+            };
+            self.faults.push(Scheduled {
+                from: at * interval,
+                until: at * interval + down,
+                fault: exit,
+            });
+            for (host, from) in
+                [(host, at - 20), (rival, at - 10)].into_iter().filter(|_| self.voters > 0)
+            {
                 let fault = Fault::Lease(host, 2);
-                self.faults.push(Scheduled { from: from * interval, until: (at + 20) * interval, fault });
+                self.faults.push(Scheduled {
+                    from: from * interval,
+                    until: (at + 20) * interval,
+                    fault,
+                });
             }
         }
         self.faults.sort_by_key(|fault| fault.from);
         self
     }
 
-    /// Lets hosts refuse datagrams after a crash, turns cut links into rejecting firewalls, and has refusals forged in place of
-    /// duplicates. This draws no random numbers, so the rest of the schedule stays the same.
+    /// Lets hosts refuse datagrams after a crash, turns cut links into rejecting firewalls, and has
+    /// refusals forged in place of duplicates. This draws no random numbers, so the rest of the
+    /// schedule stays the same.
     fn with_refusals(mut self) -> Self {
         let mut firewalls = Vec::new();
         for scheduled in &mut self.faults {
             let rule = match &scheduled.fault {
                 Fault::Net(Rule::OneWay(from, to)) => Rule::Reject(from.clone(), to.clone()),
                 Fault::Net(Rule::Partition(side)) => {
-                    let rest: Vec<usize> = (0..self.hosts).filter(|host| !side.contains(host)).collect();
+                    let rest: Vec<usize> =
+                        (0..self.hosts).filter(|host| !side.contains(host)).collect();
                     firewalls.extend([(side.clone(), rest.clone()), (rest, side.clone())].map(
-                        |(from, to)| Scheduled { fault: Fault::Net(Rule::Reject(from, to)), ..*scheduled },
+                        |(from, to)| Scheduled {
+                            fault: Fault::Net(Rule::Reject(from, to)),
+                            ..*scheduled
+                        },
                     ));
                     continue;
                 }
@@ -193,7 +222,8 @@ impl Scenario {
         Self { refuses: true, ..self }
     }
 
-    /// Adds waves of replacements under new names, draining, forgetting and, in half of the runs, a long loss of the majority.
+    /// Adds waves of replacements under new names, draining, forgetting and, in half of the runs, a
+    /// long loss of the majority.
     fn with_churn(mut self, rng: &mut Rng) -> Self {
         let interval = self.interval_ms * super::MS;
         self.forget_after = [20, 60, 9_000][rng.index(3)];
@@ -213,7 +243,11 @@ impl Scenario {
                     Fault::Replace { host, spare, same_addr: rng.chance(0.3) },
                 );
                 if rng.chance(0.2) {
-                    add(from + 10, from + 11, Fault::Forget { host: rng.index(self.hosts), member: host });
+                    add(
+                        from + 10,
+                        from + 11,
+                        Fault::Forget { host: rng.index(self.hosts), member: host },
+                    );
                 }
                 self.spares += 1;
             }
@@ -283,7 +317,9 @@ fn random_quorum_fault(hosts: usize, rng: &mut Rng) -> Fault {
         6 => Fault::DiskFails(host),
         _ => {
             let first = rng.index(hosts);
-            Fault::Voters((0..1 + rng.index(5).min(hosts - 1)).map(|n| (first + n) % hosts).collect())
+            Fault::Voters(
+                (0..1 + rng.index(5).min(hosts - 1)).map(|n| (first + n) % hosts).collect(),
+            )
         }
     }
 }
@@ -344,7 +380,9 @@ impl World {
                 return vec![host];
             }
             &Fault::Drain(host) => {
-                self.command(host, |node, now| node.set_metadata(now, Metadata::READY, "false").is_ok());
+                self.command(host, |node, now| {
+                    node.set_metadata(now, Metadata::READY, "false").is_ok()
+                });
                 return vec![host];
             }
             &Fault::Leave(host) => {
@@ -355,7 +393,9 @@ impl World {
             &Fault::WallJump(host, seconds) => {
                 self.hosts[host].set_wall(now, i64::from(seconds) * 1_000_000_000);
             }
-            &Fault::WallSet(host, micros) => self.hosts[host].set_wall(now, 1_000 * i64::from(micros)),
+            &Fault::WallSet(host, micros) => {
+                self.hosts[host].set_wall(now, 1_000 * i64::from(micros));
+            }
             &Fault::Starve(host, lateness) => self.hosts[host].starved = lateness,
             &Fault::Lease(host, lease) => {
                 let name = lease_name(lease);
@@ -366,7 +406,8 @@ impl World {
             &Fault::PowerFails { host, after } => self.hosts[host].power_fails = Some(after),
             &Fault::Slew(host, ppm) => self.hosts[host].slew(now, f64::from(ppm)),
             Fault::Voters(voters) => {
-                let names: Vec<_> = voters.iter().map(|&host| self.hosts[host].id.clone()).collect();
+                let names: Vec<_> =
+                    voters.iter().map(|&host| self.hosts[host].id.clone()).collect();
                 let Some(by) = (0..self.hosts.len()).find(|&host| self.hosts[host].is_up()) else {
                     return Vec::new();
                 };
@@ -378,7 +419,9 @@ impl World {
                 return vec![host];
             }
             &Fault::Metadata(host) => {
-                self.command(host, |node, at| node.set_metadata(at, "at", &now.to_string()).is_ok());
+                self.command(host, |node, at| {
+                    node.set_metadata(at, "at", &now.to_string()).is_ok()
+                });
                 return vec![host];
             }
             &Fault::Announced(host) => {
@@ -399,7 +442,11 @@ impl World {
     }
 
     /// Ends a fault, and returns the hosts that it touched, with their events.
-    pub fn end(&mut self, number: usize, scheduled: &Scheduled) -> Vec<(usize, Vec<gossip::Event>)> {
+    pub fn end(
+        &mut self,
+        number: usize,
+        scheduled: &Scheduled,
+    ) -> Vec<(usize, Vec<gossip::Event>)> {
         self.say(|| format!("fault {number} ends: {:?}", scheduled.fault));
         if !scheduled.fault.is_request() {
             self.faults_on -= 1;
@@ -408,7 +455,9 @@ impl World {
         self.network.rules.retain(|(of, _)| *of != number);
         match scheduled.fault {
             Fault::Pause(host) | Fault::Announced(host) => return vec![(host, self.unpause(host))],
-            Fault::Crash { host, disk } if self.hosts[host].node.is_none() && !self.hosts[host].leaving => {
+            Fault::Crash { host, disk }
+                if self.hosts[host].node.is_none() && !self.hosts[host].leaving =>
+            {
                 let incarnation = if disk { self.hosts[host].stored + 1 } else { self.wipe(host) };
                 self.start(host, incarnation);
                 return vec![(host, self.drain(host))];
@@ -428,7 +477,9 @@ impl World {
                 return vec![(spare, self.drain(spare))];
             }
             Fault::Drain(host) => {
-                self.command(host, |node, now| node.set_metadata(now, Metadata::READY, "true").is_ok());
+                self.command(host, |node, now| {
+                    node.set_metadata(now, Metadata::READY, "true").is_ok()
+                });
             }
             Fault::Lease(host, lease) => {
                 let name = lease_name(lease);
@@ -449,7 +500,8 @@ impl World {
         if self.crashes_refuse { self.kill(index) } else { self.crash(index) }
     }
 
-    /// Wipes a host's disk, if it has one, and returns the incarnation in which the host starts again.
+    /// Wipes a host's disk, if it has one, and returns the incarnation in which the host starts
+    /// again.
     fn wipe(&mut self, index: usize) -> u64 {
         let host = &mut self.hosts[index];
         match self.wiping_keeps {
@@ -457,7 +509,9 @@ impl World {
             // always higher.
             _ if host.disk == StorageId::default() => return host.stored + 1,
             Kept::Nothing => self.replace_disk(index),
-            Kept::Id | Kept::IdAndCount => (host.durable, host.disk_replaced) = (Durable::default(), true),
+            Kept::Id | Kept::IdAndCount => {
+                (host.durable, host.disk_replaced) = (Durable::default(), true);
+            }
         }
         if self.wiping_keeps == Kept::IdAndCount { self.hosts[index].stored + 1 } else { 1 }
     }

@@ -17,8 +17,8 @@ const FILE_VARIABLE: &str = "SIM_FINGERPRINT_FILE";
 
 /// Hashes of what the nodes of a run do, in order, each item with its true time and its host.
 ///
-/// They are the same on every machine, and independent of how the code is arranged. Events have a hash of their own, because
-/// their `Debug` form changes when a type is renamed.
+/// They are the same on every machine, and independent of how the code is arranged. Events have a
+/// hash of their own, because their `Debug` form changes when a type is renamed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Fingerprint {
     /// Every datagram that is sent, and every state that is written, in its on-disk encoding.
@@ -60,7 +60,8 @@ impl Fingerprint {
     }
 }
 
-/// The fingerprint of a world so far. If `SIM_FINGERPRINT_FILE` is set, it is appended to that file when the world ends.
+/// The fingerprint of a world so far. If `SIM_FINGERPRINT_FILE` is set, it is appended to that file
+/// when the world ends.
 #[derive(Debug, Clone, Default)]
 pub struct WorldFingerprint {
     pub current: Fingerprint,

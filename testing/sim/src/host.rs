@@ -47,7 +47,11 @@ impl Packet {
 
     /// Whether this is addressed to another incarnation than the given one.
     pub fn is_for_another(&self, instance: InstanceId) -> bool {
-        let to = self.message().get(..4).and_then(|tag| tag.try_into().ok()).map_or(0, u32::from_le_bytes);
+        let to = self
+            .message()
+            .get(..4)
+            .and_then(|tag| tag.try_into().ok())
+            .map_or(0, u32::from_le_bytes);
         to != 0 && Tag(to) != instance.tag()
     }
 }
@@ -152,8 +156,8 @@ pub struct Host {
     pub raw: Clock,
     /// Whether its node listens on all addresses, and has to learn from others which one they use.
     pub learns_addr: bool,
-    /// The rejoin backoff after an eviction, and the run (`incarnation`) in which the host is waiting to
-    /// rejoin.
+    /// The rejoin backoff after an eviction, and the run (`incarnation`) in which the host is
+    /// waiting to rejoin.
     pub rejoin_backoff: RejoinBackoff,
     pub waits_in: Option<u64>,
     /// The metadata that its node starts with.
@@ -168,7 +172,8 @@ pub const SOCKET_BUFFER: usize = 400;
 
 impl Host {
     pub fn new(index: usize, rng: &mut Rng) -> Self {
-        let addr = SocketAddr::from(([10, (index >> 16) as u8, (index >> 8) as u8, index as u8], 7000));
+        let addr =
+            SocketAddr::from(([10, (index >> 16) as u8, (index >> 8) as u8, index as u8], 7000));
         let id = NodeId::new(format!("n{index}")).expect("a short name");
         let clock = Clock::new(rng.between(0, 1 << 40), rng.between(0, 200) as f64 - 100.0);
         let raw = Clock::new(rng.between(0, 1 << 40), rng.between(0, 200) as f64 - 100.0);
@@ -179,7 +184,8 @@ impl Host {
             sealer: None,
             clock,
             // All wall clocks start within 10 ms of each other.
-            wall_ahead: 1_700_000_000_000_000_000 - (clock.at(0) - clock.at(0) % (10 * MS)).cast_signed(),
+            wall_ahead: 1_700_000_000_000_000_000
+                - (clock.at(0) - clock.at(0) % (10 * MS)).cast_signed(),
             wall_set: 0,
             slewed: 0,
             stored: 0,
@@ -267,7 +273,8 @@ impl Host {
         random.copy_from_slice(&boot[..11]);
         let boot = former.map_or(Minor::announce(random), |node| node.identity().boot);
         self.last_record = self.node.as_ref().map(|node| node.record().clone());
-        let incarnation = self.durable.begins_at(Incarnation::new(incarnation).expect("a small number"));
+        let incarnation =
+            self.durable.begins_at(Incarnation::new(incarnation).expect("a small number"));
         self.stored = incarnation.get();
         self.writing = None;
         self.starts += 1;
@@ -317,7 +324,9 @@ impl Host {
 
     /// Whether the process runs a release that cannot follow this view.
     pub fn is_behind(&self, view: &View) -> bool {
-        self.node.as_ref().is_some_and(|node| Minor::announced(node.identity().boot) < view.cluster_version())
+        self.node
+            .as_ref()
+            .is_some_and(|node| Minor::announced(node.identity().boot) < view.cluster_version())
     }
 
     /// Whether the host runs a node that has not stopped, paused or not.

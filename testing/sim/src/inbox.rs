@@ -47,14 +47,18 @@ impl World {
         let now = host.now(read);
         let looked = Duration::from_nanos(host.clock.at(host.looked));
         for mut packet in std::mem::take(&mut host.inbox) {
-            let opened = host.sealer.as_mut().map_or(Ok(packet.bytes.len()), |of| of.open(&mut packet.bytes));
+            let opened = host
+                .sealer
+                .as_mut()
+                .map_or(Ok(packet.bytes.len()), |of| of.open(&mut packet.bytes));
             // A datagram that is rejected here never reaches the node.
             let Ok(len) = opened else { continue };
             let ago = now.wall.zip(packet.stamp).map(|(wall, stamp)| wall.saturating_sub(stamp));
             let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(looked);
             if let Some(node) = &mut host.node {
                 node.handle_arrived(now, arrived, packet.from, &packet.bytes[..len]);
-                let excused = packet.damaged || packet.is_for_another(node.identity().instance_id());
+                let excused =
+                    packet.damaged || packet.is_for_another(node.identity().instance_id());
                 host.excused += u64::from(excused);
             }
         }
@@ -90,7 +94,8 @@ impl World {
         let starved = host.starved;
         // The process has polled its socket periodically since it last received something.
         let looks = self.now.saturating_sub(host.looked).div_ceil(self.read_delay_max()).max(1);
-        let mut at = if self.rests(index) { host.looked + looks * self.read_delay_max() } else { self.now };
+        let mut at =
+            if self.rests(index) { host.looked + looks * self.read_delay_max() } else { self.now };
         if starved > 0 {
             at += self.rng.between(0, starved);
         }

@@ -5,8 +5,8 @@
 //! state of all of them. It takes a scenario, and returns the result of the checks and a readable
 //! log.
 //!
-//! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only the public interface
-//! of `gossip`, so that it tests what users get.
+//! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only
+//! the public interface of `gossip`, so that it tests what users get.
 //!
 //! The tests in `tests/simulation` run it, and the `scale` program of `benches` uses it for
 //! measurements.

@@ -79,7 +79,8 @@ pub fn invents_accusations(world: &mut World) {
                     opinion: Opinion::Suspect,
                     level: Level::of(9.0),
                 };
-                forged.doubts = Doubts::sorted(forged.doubts.iter().copied().chain([accusation]).collect());
+                forged.doubts =
+                    Doubts::sorted(forged.doubts.iter().copied().chain([accusation]).collect());
                 forged.version = forged.version.next();
                 *opinions = Arc::new(forged);
             }
@@ -177,8 +178,11 @@ impl World {
             self.hosts.iter().filter_map(|other| other.node.as_ref()?.member(&self.hosts[host].id));
         if let (&Head::Ping { nonce, origin }, Some(dead)) = (&frame.head, known.next()) {
             let (from, to) = (dead.record.identity.instance_id(), frame.from.tag());
-            let answer =
-                encoded(&self.config, &Frame { from, to, head: Head::Pong { nonce, origin }, ..frame }, &[]);
+            let answer = encoded(
+                &self.config,
+                &Frame { from, to, head: Head::Pong { nonce, origin }, ..frame },
+                &[],
+            );
             self.send(host, packet.from, &answer);
         }
     }

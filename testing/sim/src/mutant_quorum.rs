@@ -9,15 +9,18 @@ use super::mutant::forge;
 use super::world::{Kept, World};
 
 /// Changes the messages about views that nodes send. `change` gets the sender's index.
-fn forge_message(world: &mut World, mut change: impl FnMut(usize, &mut Message) + Clone + Send + 'static) {
+fn forge_message(
+    world: &mut World,
+    mut change: impl FnMut(usize, &mut Message) + Clone + Send + 'static,
+) {
     let config = world.config.clone();
     world.tamper = Some(forge(&config, move |from, frame, items| {
         for_each_message(frame, items, |message| change(from, message));
     }));
 }
 
-/// Changes the quorum messages of a datagram. One in a batch that is changed to [`Message::Enlist`], which stands for a lost message
-/// here, is removed.
+/// Changes the quorum messages of a datagram. One in a batch that is changed to
+/// [`Message::Enlist`], which stands for a lost message here, is removed.
 fn for_each_message(frame: &mut Frame, items: &mut [Item], mut change: impl FnMut(&mut Message)) {
     let Head::Quorum(envelope) = &mut frame.head else { return };
     change(&mut envelope.message);
@@ -27,7 +30,8 @@ fn for_each_message(frame: &mut Frame, items: &mut [Item], mut change: impl FnMu
     }
 }
 
-/// Changes datagrams from and to one node. `change` gets the sender's index, and whether the datagram is for that node.
+/// Changes datagrams from and to one node. `change` gets the sender's index, and whether the
+/// datagram is for that node.
 fn forge_around(
     world: &mut World,
     node: usize,
@@ -150,7 +154,10 @@ pub fn asks_for_nothing(world: &mut World) {
 
 /// Whether a message reports a decision after view 0.
 fn tells_decisions(message: &Message) -> bool {
-    matches!(message, Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if *epoch > Epoch::GENESIS)
+    matches!(
+        message,
+        Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if *epoch > Epoch::GENESIS
+    )
 }
 
 /// Nodes that never pass on a decision.

@@ -14,8 +14,8 @@ pub enum Rule {
     LossTo(usize, f64),
     /// Losses in bursts: on each link, this share of all 200 ms windows loses everything.
     Bursts(f64),
-    /// Longer bursts, a Gilbert–Elliott model driven by the clock: each link loses everything for this share of the time,
-    /// in bursts of this many slots of 100 ms on average.
+    /// Longer bursts, a Gilbert–Elliott model driven by the clock: each link loses everything for
+    /// this share of the time, in bursts of this many slots of 100 ms on average.
     LongBursts { share: f64, slots: f64 },
     /// Gilbert–Elliott bursts counted in datagrams, as in link emulators: each link loses this
     /// share of them, in runs of this mean length.
@@ -28,7 +28,8 @@ pub enum Rule {
     Overtaken(Nanos),
     /// Additional delay, exponential with this mean.
     Jitter(Nanos),
-    /// Additional delay with a heavy tail: Pareto with index 1.5 from this minimum, for one datagram in ten.
+    /// Additional delay with a heavy tail: Pareto with index 1.5 from this minimum, for one
+    /// datagram in ten.
     HeavyTail(Nanos),
     /// Each datagram arrives twice with this probability, the second time up to a second later.
     Duplicate(f64),
@@ -40,7 +41,8 @@ pub enum Rule {
     OneWay(Vec<usize>, Vec<usize>),
     /// The same, but a firewall answers each datagram with ICMP "port unreachable".
     Reject(Vec<usize>, Vec<usize>),
-    /// An attacker on the path answers each datagram with ICMP "port unreachable" with this probability, and lets it pass.
+    /// An attacker on the path answers each datagram with ICMP "port unreachable" with this
+    /// probability, and lets it pass.
     ForgedRefusals(f64),
 }
 
@@ -67,7 +69,12 @@ pub type Arrivals = [Option<(Nanos, bool)>; 2];
 
 impl Default for Network {
     fn default() -> Self {
-        Self { rules: Vec::new(), delay: (MS / 10, MS), stats: Stats::default(), losing: BTreeSet::new() }
+        Self {
+            rules: Vec::new(),
+            delay: (MS / 10, MS),
+            stats: Stats::default(),
+            losing: BTreeSet::new(),
+        }
     }
 }
 
@@ -121,7 +128,9 @@ impl Network {
                     delay += (min as f64 * tail) as Nanos;
                 }
                 Rule::Corrupt(p) => damaged |= rng.chance(p),
-                Rule::Duplicate(p) if rng.chance(p) => twice = Some(delay + rng.between(0, 1000 * MS)),
+                Rule::Duplicate(p) if rng.chance(p) => {
+                    twice = Some(delay + rng.between(0, 1000 * MS));
+                }
                 _ => {}
             }
         }
@@ -136,7 +145,8 @@ impl Network {
             Rule::Bursts(share) => {
                 // Seeded by window and link, so that the answer is the same for the whole window.
                 let window = now / (200 * MS);
-                let salt = window ^ ((from as u64) << 40) ^ ((to as u64) << 20) ^ ((*id as u64) << 56);
+                let salt =
+                    window ^ ((from as u64) << 40) ^ ((to as u64) << 20) ^ ((*id as u64) << 56);
                 Rng::new(salt).unit() >= *share
             }
             Rule::LongBursts { share, slots } => {
@@ -146,7 +156,8 @@ impl Network {
             Rule::Runs { share, length } => {
                 let link = (*id, from, to);
                 let (begins, ends) = (share / (length * (1.0 - share)), 1.0 / length);
-                let loses = if losing.contains(&link) { !rng.chance(ends) } else { rng.chance(begins) };
+                let loses =
+                    if losing.contains(&link) { !rng.chance(ends) } else { rng.chance(begins) };
                 if loses {
                     losing.insert(link)
                 } else {
@@ -170,8 +181,8 @@ impl Network {
     }
 }
 
-/// Whether a link is in a burst in this slot: one that began at most ten mean lengths ago, and whose geometrically
-/// distributed length reaches this slot.
+/// Whether a link is in a burst in this slot: one that began at most ten mean lengths ago, and
+/// whose geometrically distributed length reaches this slot.
 fn in_long_burst(link: u64, slot: u64, share: f64, mean: f64) -> bool {
     let begins = share / (mean * (1.0 - share));
     let longest = (10.0 * mean) as u64;

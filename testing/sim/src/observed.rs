@@ -51,10 +51,11 @@ impl SuspectedByObservers {
 
     fn was_suspected(&self, world: &World, target: &NodeId, since: Nanos) -> bool {
         let of_target = (target.clone(), 0, 0)..=(target.clone(), usize::MAX, u64::MAX);
-        let runs = |host: usize, starts| world.hosts[host].starts == starts && world.hosts[host].is_up();
-        self.suspected
-            .range(of_target)
-            .any(|(&(_, host, starts), &until)| until >= since && (until < Nanos::MAX || runs(host, starts)))
+        let runs =
+            |host: usize, starts| world.hosts[host].starts == starts && world.hosts[host].is_up();
+        self.suspected.range(of_target).any(|(&(_, host, starts), &until)| {
+            until >= since && (until < Nanos::MAX || runs(host, starts))
+        })
     }
 }
 
@@ -84,7 +85,10 @@ impl Check for SuspectedByObservers {
                 && world.hosts.iter().any(well)
                 && !self.was_suspected(world, id, since(Self::LATELY))
             {
-                return Err(format!("S3: view {} suspends {id}, which no observer suspected", view.epoch));
+                return Err(format!(
+                    "S3: view {} suspends {id}, which no observer suspected",
+                    view.epoch
+                ));
             }
         }
         Ok(())

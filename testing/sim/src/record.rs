@@ -34,9 +34,10 @@ impl Record {
         for number in 0..GONE_MAX - self.room {
             let name = NodeId::new(format!("gone{number}")).expect("a name");
             let incarnation = Incarnation::new(self.lowest + number as u64).expect("in range");
-            assert!(
-                view.gone.insert(name, Tombstone { incarnation, cause: Cause::Dead, epoch: Epoch::GENESIS })
-            );
+            assert!(view.gone.insert(
+                name,
+                Tombstone { incarnation, cause: Cause::Dead, epoch: Epoch::GENESIS }
+            ));
         }
         for host in &mut world.hosts {
             host.durable.view = Some(view.clone().into());

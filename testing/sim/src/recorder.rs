@@ -6,8 +6,8 @@ use super::host::Packet;
 use super::rng::Rng;
 use super::{Nanos, SECOND};
 
-/// Records a share of all datagrams that arrive, and for each of them delivers an earlier one: to the same host or to another, under
-/// the address of its sender.
+/// Records a share of all datagrams that arrive, and for each of them delivers an earlier one: to
+/// the same host or to another, under the address of its sender.
 #[derive(Debug, Clone)]
 pub struct Recorder {
     share: f64,
@@ -29,7 +29,11 @@ impl Recorder {
     }
 
     /// Observes a datagram. Returns what to replay, and after how long.
-    pub(super) fn hear(&mut self, packet: &Packet, hosts: &[SocketAddr]) -> Option<(Nanos, Packet)> {
+    pub(super) fn hear(
+        &mut self,
+        packet: &Packet,
+        hosts: &[SocketAddr],
+    ) -> Option<(Nanos, Packet)> {
         if packet.repeated || !self.rng.chance(self.share) {
             return None;
         }

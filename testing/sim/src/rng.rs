@@ -34,8 +34,8 @@ impl Rng {
         p > 0.0 && self.unit() < p
     }
 
-    /// A random subset of `0..len`, each with probability one half. It is neither empty nor everything, where that is
-    /// possible.
+    /// A random subset of `0..len`, each with probability one half. It is neither empty nor
+    /// everything, where that is possible.
     pub fn side(&mut self, len: usize) -> Vec<usize> {
         let mut side: Vec<usize> = (0..len).filter(|_| self.chance(0.5)).collect();
         if side.is_empty() {

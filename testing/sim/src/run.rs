@@ -35,8 +35,9 @@ pub fn run(scenario: &Scenario, log: bool, mutation: Mutation<'_>) -> Result<Wor
 impl Fingerprint {
     /// The fingerprint of a whole run, without checkers.
     pub fn of(scenario: &Scenario) -> Self {
-        let mut run =
-            Run::new(scenario, false, &|world| world.fingerprint = Some(WorldFingerprint::default()));
+        let mut run = Run::new(scenario, false, &|world| {
+            world.fingerprint = Some(WorldFingerprint::default());
+        });
         run.unchecked = true;
         while run.step().expect("nothing is checked") {}
         run.world.fingerprint.expect("it was set above").current
@@ -46,7 +47,8 @@ impl Fingerprint {
 /// The configuration of all nodes in a scenario.
 pub(super) fn config(scenario: &Scenario) -> ConfigBuilder {
     let config = world::config(scenario.interval_ms).full_mesh_max(scenario.full_mesh_max);
-    let config = config.forget_after(Duration::from_millis(scenario.interval_ms) * scenario.forget_after);
+    let config =
+        config.forget_after(Duration::from_millis(scenario.interval_ms) * scenario.forget_after);
     let wait = Duration::from_millis(20 * scenario.interval_ms);
     config.voters((0..scenario.voters).map(|n| format!("n{n}"))).raise_after(if scenario.raises {
         wait
@@ -55,7 +57,8 @@ pub(super) fn config(scenario: &Scenario) -> ConfigBuilder {
     })
 }
 
-/// A run of a scenario under its checkers. A clone continues independently, and in exactly the same way.
+/// A run of a scenario under its checkers. A clone continues independently, and in exactly the same
+/// way.
 #[derive(Clone)]
 pub struct Run<'a> {
     pub world: World,
@@ -88,7 +91,8 @@ impl<'a> Run<'a> {
         mutation(&mut world);
         let checks = Checks::new(world.interval());
         let end = scenario.end;
-        let mut run = Self { world, scenario, end, checks, unchecked: false, steps: 0, writes: Vec::new() };
+        let mut run =
+            Self { world, scenario, end, checks, unchecked: false, steps: 0, writes: Vec::new() };
         run.schedule();
         run
     }
@@ -118,8 +122,8 @@ impl<'a> Run<'a> {
         Ok(true)
     }
 
-    /// Runs the next step without checking it. Returns the hosts that it touched, with their events, or `None` if nothing was left
-    /// before the end.
+    /// Runs the next step without checking it. Returns the hosts that it touched, with their
+    /// events, or `None` if nothing was left before the end.
     pub fn advance(&mut self) -> Option<Vec<(usize, Vec<Event>)>> {
         Some(match self.world.step(self.end)? {
             Step::Nothing => Vec::new(),
@@ -135,7 +139,8 @@ impl<'a> Run<'a> {
         self.checks.after(&self.world, host, events).map_err(|what| self.failed(what))
     }
 
-    /// Starts a host, or begins or ends a fault. Returns the hosts that this touched, with their events.
+    /// Starts a host, or begins or ends a fault. Returns the hosts that this touched, with their
+    /// events.
     fn mark(&mut self, mark: usize) -> Vec<(usize, Vec<Event>)> {
         let world = &mut self.world;
         let Some(of_fault) = mark.checked_sub(world.hosts.len()) else {

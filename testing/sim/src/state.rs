@@ -14,15 +14,22 @@ use super::world::World;
 use super::writers::{Writers, contents, own};
 
 impl World {
-    /// Makes two hosts in three write to their state now and then, until the scenario's faults are over.
+    /// Makes two hosts in three write to their state now and then, until the scenario's faults are
+    /// over.
     pub fn write_state(&mut self, scenario: &Scenario) {
         let (next, versions, history) = Default::default();
-        self.writers =
-            Some(Writers { rng: Rng::new(!scenario.seed), until: scenario.calm, next, versions, history });
+        self.writers = Some(Writers {
+            rng: Rng::new(!scenario.seed),
+            until: scenario.calm,
+            next,
+            versions,
+            history,
+        });
     }
 }
 
-/// Every copy is a state that its owner has had. So batches are atomic, no key vanishes for a moment, and no removed key returns.
+/// Every copy is a state that its owner has had. So batches are atomic, no key vanishes for a
+/// moment, and no removed key returns.
 #[derive(Debug, Clone, Default)]
 pub struct CopiesWereStates {
     /// For each host, a hash of the versions that were checked.
@@ -33,8 +40,9 @@ impl Check for CopiesWereStates {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
         let snapshot = world.hosts[host].node.as_ref().and_then(|node| node.state());
         let Some((writers, snapshot)) = world.writers.as_ref().zip(snapshot) else { return Ok(()) };
-        let versions =
-            snapshot.iter().fold(0_u64, |all, (_, copy)| all.wrapping_mul(1_000_003) ^ copy.version());
+        let versions = snapshot
+            .iter()
+            .fold(0_u64, |all, (_, copy)| all.wrapping_mul(1_000_003) ^ copy.version());
         if self.checked.insert(host, versions) == Some(versions) {
             return Ok(());
         }
@@ -43,13 +51,16 @@ impl Check for CopiesWereStates {
                 || writers.history.contains(&(id.clone(), copy.version(), contents(copy)))
         };
         match snapshot.iter().find(|&(id, copy)| !is_true(id, copy)) {
-            Some((id, copy)) => Err(format!("state: n{host} has {copy:?} of {id}, which {id} never had")),
+            Some((id, copy)) => {
+                Err(format!("state: n{host} has {copy:?} of {id}, which {id} never had"))
+            }
             None => Ok(()),
         }
     }
 }
 
-/// Checks that each running node has the present state of each running node, except for releases without state.
+/// Checks that each running node has the present state of each running node, except for releases
+/// without state.
 pub fn state_has_converged(world: &World) -> Result<(), String> {
     let replicates = |host: &&Host| {
         host.is_up()
@@ -62,7 +73,9 @@ pub fn state_has_converged(world: &World) -> Result<(), String> {
     for (host, owner) in running().flat_map(|host| running().map(move |owner| (host, owner))) {
         let copy = host.node.as_ref().and_then(|node| node.state()?.of(&owner.id));
         let agrees = match own(owner) {
-            Some(own) => copy.is_some_and(|copy| copy.status() == Status::Live && copy.iter().eq(own.iter())),
+            Some(own) => {
+                copy.is_some_and(|copy| copy.status() == Status::Live && copy.iter().eq(own.iter()))
+            }
             None => copy.is_none_or(|copy| copy.status() == Status::Gone),
         };
         if !agrees {

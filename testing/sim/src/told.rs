@@ -27,7 +27,9 @@ impl Check for SameOrder {
         let mut told: Vec<(&NodeId, Incarnation, Verdict)> = Vec::new();
         for event in events {
             match event {
-                Event::Verdict { id, incarnation, verdict } => told.push((id, *incarnation, *verdict)),
+                Event::Verdict { id, incarnation, verdict } => {
+                    told.push((id, *incarnation, *verdict));
+                }
                 Event::View { view } => {
                     let mut all = told.drain(..);
                     all.try_for_each(|said| self.hear(view.genesis, host, said))?;
@@ -51,19 +53,22 @@ impl SameOrder {
         host: usize,
         (id, incarnation, verdict): (&NodeId, Incarnation, Verdict),
     ) -> Result<(), String> {
-        let (Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch }) = verdict
+        let (Verdict::Suspended { epoch } | Verdict::Dead { epoch } | Verdict::Left { epoch }) =
+            verdict
         else {
             return Ok(());
         };
         let said = (incarnation, verdict);
         let first = self.decided.entry((genesis, epoch, id.clone())).or_insert(said);
         if *first != said {
-            return Err(format!("S1: n{host} is told {said:?} of {id}, and another node {first:?}"));
+            return Err(format!(
+                "S1: n{host} is told {said:?} of {id}, and another node {first:?}"
+            ));
         }
         match self.last.insert(host, (genesis, epoch, id.clone())) {
-            Some((of, before, whom)) if of == genesis && (before, &whom) >= (epoch, id) => {
-                Err(format!("S1: n{host} is told of view {epoch} and {id} after {before} and {whom}"))
-            }
+            Some((of, before, whom)) if of == genesis && (before, &whom) >= (epoch, id) => Err(
+                format!("S1: n{host} is told of view {epoch} and {id} after {before} and {whom}"),
+            ),
             _ => Ok(()),
         }
     }

@@ -21,7 +21,8 @@ pub struct Traffic(pub BTreeMap<&'static str, Amount>);
 impl Traffic {
     pub(super) fn count(&mut self, config: &Config, datagram: &[u8]) {
         let mut items = Vec::new();
-        let kind = decode(config, datagram, &mut items).map_or("invalid", |frame| kind(&frame.head, &items));
+        let kind = decode(config, datagram, &mut items)
+            .map_or("invalid", |frame| kind(&frame.head, &items));
         let amount = self.0.entry(kind).or_default();
         amount.datagrams += 1;
         amount.bytes += datagram.len() as u64 + HEADERS;

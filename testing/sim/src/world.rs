@@ -299,7 +299,8 @@ impl World {
         self.overhear(&packet);
         // A host that has moved no longer receives at its old address.
         let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
-        if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none()) {
+        if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none())
+        {
             self.answer_for_dead(dead, &packet);
         }
         if let Some(closed) = to.filter(|&to| self.hosts[to].node.is_none()) {
@@ -346,12 +347,16 @@ impl World {
         self.run_writer(index);
         self.begin_write(index);
         let mut buf = [0; DATAGRAM_MAX];
-        while let Some(transmit) = self.hosts[index].node.as_mut().and_then(|n| n.poll_transmit(&mut buf)) {
+        while let Some(transmit) =
+            self.hosts[index].node.as_mut().and_then(|n| n.poll_transmit(&mut buf))
+        {
             self.send(index, transmit.to, &buf[..transmit.len]);
         }
         self.hosts[index].sealer.iter_mut().for_each(Sealer::answered);
         let mut events = Vec::new();
-        while let Some(event) = self.hosts[index].node.as_mut().and_then(gossip::core::Node::poll_event) {
+        while let Some(event) =
+            self.hosts[index].node.as_mut().and_then(gossip::core::Node::poll_event)
+        {
             self.say(|| format!("n{index}: {event:?}"));
             if let Some(fingerprint) = &mut self.fingerprint {
                 fingerprint.current.reported(self.now, index, &event);
@@ -365,7 +370,8 @@ impl World {
             self.hosts[index].rejoin_backoff.note(now, well);
         }
         self.obey(index, &events);
-        if self.lookups && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
+        if self.lookups
+            && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
         {
             self.look_up(index);
         }
@@ -406,14 +412,17 @@ impl World {
                 }
             }
             let (from, sent) = (self.hosts[from].addr, self.now);
-            let packet = Packet { from, to, bytes, sent, stamp: None, damaged, sealed, repeated: false };
+            let packet =
+                Packet { from, to, bytes, sent, stamp: None, damaged, sealed, repeated: false };
             self.schedule(at, Next::Deliver(packet));
         }
     }
 
     fn schedule_wake(&mut self, index: usize) {
         let host = &mut self.hosts[index];
-        let Some(due) = host.node.as_ref().and_then(gossip::core::Node::poll_timeout) else { return };
+        let Some(due) = host.node.as_ref().and_then(gossip::core::Node::poll_timeout) else {
+            return;
+        };
         let mut at = host.clock.when(due.as_nanos() as Nanos);
         if host.starved > 0 {
             at += self.rng.between(0, host.starved);
@@ -428,8 +437,9 @@ impl World {
 
     /// Reacts to events as the driver or an application would.
     fn obey(&mut self, index: usize, events: &[Event]) {
-        let rewound =
-            |event: &&Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
+        let rewound = |event: &&Event| {
+            matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. })
+        };
         // The driver reads all events before it starts another incarnation.
         for event in events.iter().find(rewound).into_iter().chain(events) {
             let wanted = match event {
@@ -478,7 +488,10 @@ impl World {
         if let Some(why) = why.filter(|_| host.waits_in != Some(host.starts)) {
             host.waits_in = Some(host.starts);
             let (wait, starts) = (host.rejoin_backoff.wait(why), host.starts);
-            self.schedule(self.now + wait.as_nanos() as Nanos, Next::Rejoin(index, starts, incarnation));
+            self.schedule(
+                self.now + wait.as_nanos() as Nanos,
+                Next::Rejoin(index, starts, incarnation),
+            );
         }
     }
 

@@ -43,7 +43,11 @@ impl Writers {
             let value: Vec<u8> = (0..words).flat_map(|_| rng.word().to_le_bytes()).collect();
             match rng.index(4) {
                 0 => batch.remove(key),
-                1 => batch.set_with_ttl(key, value, Duration::from_nanos(rng.between(0, 30 * interval))),
+                1 => batch.set_with_ttl(
+                    key,
+                    value,
+                    Duration::from_nanos(rng.between(0, 30 * interval)),
+                ),
                 _ => batch.set(key, value),
             }
         })

@@ -1,4 +1,5 @@
-//! Power failures at writes: for each chosen write of a run, a copy of the run continues with a crash there.
+//! Power failures at writes: for each chosen write of a run, a copy of the run continues with a
+//! crash there.
 
 use super::Nanos;
 use super::fault::Scenario;
@@ -23,13 +24,16 @@ const STABLE_INTERVALS: Nanos = 50;
 /// The number of a write, and the step in which it begins.
 pub type Chosen = (u64, u64);
 
-/// Chooses up to `count` writes of a run, given the step of each: all of them, or a random sample, which is smaller if a
-/// write is drawn twice.
+/// Chooses up to `count` writes of a run, given the step of each: all of them, or a random sample,
+/// which is smaller if a write is drawn twice.
 pub fn choose(steps: &[u64], count: u64, seed: u64) -> Vec<Chosen> {
     let all = steps.len() as u64;
     let mut rng = Rng::new(!seed);
-    let mut writes: Vec<u64> =
-        if count >= all { (0..all).collect() } else { (0..count).map(|_| rng.between(0, all)).collect() };
+    let mut writes: Vec<u64> = if count >= all {
+        (0..all).collect()
+    } else {
+        (0..count).map(|_| rng.between(0, all)).collect()
+    };
     writes.sort_unstable();
     writes.dedup();
     writes.into_iter().map(|write| (write, steps[write as usize])).collect()
@@ -67,7 +71,8 @@ fn recover(run: &mut Run<'_>, scenario: &Scenario) -> Result<(), Failure> {
             continue;
         }
         look = now + 10 * interval;
-        let back = run.world.powerless == 0 && run.world.hosts.iter().all(|host| !host.crash_after_write);
+        let back =
+            run.world.powerless == 0 && run.world.hosts.iter().all(|host| !host.crash_after_write);
         well_since = (back && run.well().is_ok()).then(|| well_since.unwrap_or(now));
         if well_since.is_some_and(|since: Nanos| now >= since + STABLE_INTERVALS * interval) {
             return run.sound().map_err(|what| run.failed(what));

@@ -1,4 +1,5 @@
-//! Checks the detector against the golden values on a bare Cortex-M4, and reports the result through semihosting.
+//! Checks the detector against the golden values on a bare Cortex-M4, and reports the result
+//! through semihosting.
 
 #![no_std]
 #![no_main]
@@ -10,12 +11,14 @@ use phi_detector::{AccrualDetector, Normal, NormalConfig};
 
 const GOLDEN: &str = include_str!("../../../../phi-detector/tests/golden/normal_phi.csv");
 
-/// The golden values' z is in these units, and the last heartbeat is at -40 of them, as in phi-detector/tests/golden.rs.
+/// The golden values' z is in these units, and the last heartbeat is at -40 of them, as in
+/// phi-detector/tests/golden.rs.
 const STD_DEV_NS: u64 = 1 << 30;
 const CENTER: u64 = 40;
 
 /// The vector table: reset and the fourteen exceptions after it, such as NMI and faults.
-// Choosing a section is unsafe because its content may be interpreted. Here it is: the CPU reads this table.
+// Choosing a section is unsafe because its content may be interpreted. Here it is: the CPU reads
+// this table.
 #[unsafe(link_section = ".vectors")]
 #[used]
 static VECTORS: [extern "C" fn() -> !; 15] = {
@@ -24,7 +27,8 @@ static VECTORS: [extern "C" fn() -> !; 15] = {
     vectors
 };
 
-// The linker script needs this name. The attribute is unsafe because names could clash, but there is no other program here.
+// The linker script needs this name. The attribute is unsafe because names could clash, but there
+// is no other program here.
 #[unsafe(no_mangle)]
 extern "C" fn start() -> ! {
     let mut out = Host;
@@ -45,7 +49,8 @@ fn panic(info: &core::panic::PanicInfo<'_>) -> ! {
     exit(false)
 }
 
-/// Checks that the detector meets all golden values at whole nanoseconds, and agrees with its own deadlines.
+/// Checks that the detector meets all golden values at whole nanoseconds, and agrees with its own
+/// deadlines.
 fn golden(out: &mut impl Write) -> Result<bool, fmt::Error> {
     let deviations = |n| Duration::from_nanos(n * STD_DEV_NS);
     let config = NormalConfig::new(deviations(4))
@@ -87,7 +92,8 @@ fn golden(out: &mut impl Write) -> Result<bool, fmt::Error> {
     Ok(met >= 400 && worst <= 1e-12)
 }
 
-/// The console of the host, through Arm's semihosting (Arm IHI 0100): a breakpoint that the debugger answers.
+/// The console of the host, through Arm's semihosting (Arm IHI 0100): a breakpoint that the
+/// debugger answers.
 struct Host;
 
 impl Write for Host {
@@ -111,6 +117,11 @@ fn exit(ok: bool) -> ! {
 fn semihost(operation: u32, argument: u32) {
     // SAFETY: the two operations above read one byte or nothing, and return a result in r0 only.
     unsafe {
-        asm!("bkpt 0xab", inout("r0") operation => _, in("r1") argument, options(nostack, preserves_flags));
+        asm!(
+            "bkpt 0xab",
+            inout("r0") operation => _,
+            in("r1") argument,
+            options(nostack, preserves_flags)
+        );
     }
 }

@@ -1,9 +1,11 @@
-//! Shared by all agents: the part of the `node` example's command line, output and commands that the harness uses.
+//! Shared by all agents: the part of the `node` example's command line, output and commands that
+//! the harness uses.
 //!
-//! The library's events are translated directly. A member that the library calls up or alive is reported as `joined`, the first
-//! time in each of its incarnations, and as `trusted`. A member that it calls down, dead or faulty is reported as `suspected`, since a
-//! user of the library would act then, and as `dead`. A member that leaves on purpose is reported as `left`, if the library can
-//! tell.
+//! The library's events are translated directly. A member that the library calls up or alive is
+//! reported as `joined`, the first time in each of its incarnations, and as `trusted`. A member
+//! that it calls down, dead or faulty is reported as `suspected`, since a user of the library would
+//! act then, and as `dead`. A member that leaves on purpose is reported as `left`, if the library
+//! can tell.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, Write as _};
@@ -66,7 +68,11 @@ impl Args {
             cluster: required("--cluster")?.clone(),
             name: required("--name")?.clone(),
             bind: addr(required("--bind")?)?,
-            seeds: seeds.split(',').filter(|s| !s.is_empty()).map(addr).collect::<Result<_, _>>()?,
+            seeds: seeds
+                .split(',')
+                .filter(|s| !s.is_empty())
+                .map(addr)
+                .collect::<Result<_, _>>()?,
             profile: match required("--profile")?.as_str() {
                 "default" => Profile::Default,
                 "tuned" => Profile::Tuned,
@@ -86,7 +92,8 @@ fn die_with_parent() -> Result<(), String> {
     set_parent_process_death_signal(Some(Signal::KILL)).map_err(|error| error.to_string())
 }
 
-/// Milliseconds since 1970. This is higher after each start, as the libraries need it to tell incarnations apart.
+/// Milliseconds since 1970. This is higher after each start, as the libraries need it to tell
+/// incarnations apart.
 pub fn generation() -> u64 {
     let since = std::time::UNIX_EPOCH.elapsed().unwrap_or(Duration::ZERO);
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
@@ -102,7 +109,8 @@ pub struct Report {
 }
 
 impl Report {
-    /// Reports that the agent has started. If its wall clock can be changed by the harness, also reports each change.
+    /// Reports that the agent has started. If its wall clock can be changed by the harness, also
+    /// reports each change.
     pub fn start(args: &Args) -> Self {
         let report = Self::of(&args.name);
         if std::env::var_os("FAKETIME_TIMESTAMP_FILE").is_some() {
@@ -168,7 +176,8 @@ fn say(begun: Instant, event: &str, node: &str, more: &str) {
     _ = out.flush();
 }
 
-/// Starts a thread that reports how far the wall clock has run ahead of the monotonic one, whenever that changes.
+/// Starts a thread that reports how far the wall clock has run ahead of the monotonic one, whenever
+/// that changes.
 fn watch_wall_clock(own: String, begun: Instant) {
     let gained = move || generation() as f64 / 1e3 - begun.elapsed().as_secs_f64();
     let at_first = gained();
@@ -203,7 +212,8 @@ pub fn commands() -> mpsc::Receiver<()> {
     receiver
 }
 
-/// The same for async code: returns a function that tells whether the agent has been asked to leave.
+/// The same for async code: returns a function that tells whether the agent has been asked to
+/// leave.
 pub fn asked_to_leave() -> impl FnMut() -> bool {
     let commands = commands();
     move || commands.try_recv().is_ok()

@@ -5,15 +5,17 @@ use std::time::Duration;
 
 use agent::{Args, Profile, Report};
 use chitchat::transport::UdpTransport;
-use chitchat::{ChitchatConfig, ChitchatId, FailureDetectorConfig, ProtocolVersion, spawn_chitchat};
+use chitchat::{
+    ChitchatConfig, ChitchatId, FailureDetectorConfig, ProtocolVersion, spawn_chitchat,
+};
 
 const GLANCE: Duration = Duration::from_millis(100);
 /// The interval that chitchat's own examples and its users have.
 const GOSSIP_INTERVAL: Duration = Duration::from_secs(1);
 const GOSSIP_INTERVAL_TUNED_MS: u64 = 100;
 
-/// The detector's settings: the defaults, or, tuned, a shorter initial interval and a shorter longest interval, to match the
-/// faster gossip.
+/// The detector's settings: the defaults, or, tuned, a shorter initial interval and a shorter
+/// longest interval, to match the faster gossip.
 fn detector(args: &Args) -> FailureDetectorConfig {
     match args.profile {
         Profile::Default => FailureDetectorConfig::default(),

@@ -1,4 +1,5 @@
-//! A node of foca, driven by a single task with a socket and a queue of timers. It reports on standard output.
+//! A node of foca, driven by a single task with a socket and a queue of timers. It reports on
+//! standard output.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -8,7 +9,8 @@ use std::time::Duration;
 
 use agent::{Args, Profile, Report};
 use foca::{
-    AccumulatingRuntime, Config, Foca, Identity, OwnedNotification, PeriodicParams, PostcardCodec, Timer,
+    AccumulatingRuntime, Config, Foca, Identity, OwnedNotification, PeriodicParams, PostcardCodec,
+    Timer,
 };
 use rand::rngs::StdRng;
 use serde::{Deserialize, Serialize};
@@ -20,7 +22,8 @@ const CLUSTER_SIZE: NonZeroU32 = NonZeroU32::new(20).unwrap();
 /// How often the agent checks for commands, and whether it has to contact its seeds.
 const GLANCE: Duration = Duration::from_millis(100);
 
-/// A node's identity: its address, the name that the harness knows, and a number for its current incarnation.
+/// A node's identity: its address, the name that the harness knows, and a number for its current
+/// incarnation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct Id {
     addr: SocketAddr,
@@ -44,7 +47,8 @@ impl Identity for Id {
     }
 }
 
-/// The settings that foca recommends for a local network, or faster ones that keep foca's rules about how settings relate.
+/// The settings that foca recommends for a local network, or faster ones that keep foca's rules
+/// about how settings relate.
 fn config(args: &Args) -> Config {
     let lan = Config::new_lan(CLUSTER_SIZE);
     let every = |ms, members| {
@@ -89,8 +93,11 @@ impl Node {
         while let Some(notification) = self.runtime.to_notify() {
             match notification {
                 OwnedNotification::MemberUp(id) => self.report.up(&id.name, id.generation),
-                // A newer incarnation of a member that is up is up as well. foca does not report that separately.
-                OwnedNotification::Rename(old, new) if self.report.members_up().contains(&old.name) => {
+                // A newer incarnation of a member that is up is up as well. foca does not report
+                // that separately.
+                OwnedNotification::Rename(old, new)
+                    if self.report.members_up().contains(&old.name) =>
+                {
                     self.report.up(&new.name, new.generation);
                 }
                 OwnedNotification::MemberDown(id) => self.report.down(&id.name),
@@ -131,7 +138,9 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
                 }
             }
             () = sleep_until(node.next_timer()) => {
-                while let Some(entry) = node.timers.first_entry().filter(|e| e.key().0 <= Instant::now()) {
+                while let Some(entry) = node.timers.first_entry().filter(
+                    |e| e.key().0 <= Instant::now()
+                ) {
                     let ((_, timer, _), ()) = entry.remove_entry();
                     _ = node.foca.handle_timer(timer, &mut node.runtime);
                 }

@@ -1,4 +1,5 @@
-//! `kube-lease-agent LEASE DURATION GRACE COMMAND...` runs the command once this pod holds the Lease.
+//! `kube-lease-agent LEASE DURATION GRACE COMMAND...` runs the command once this pod holds the
+//! Lease.
 //!
 //! The Lease lasts DURATION seconds, and its holder renews it GRACE seconds before it ends.
 

@@ -14,12 +14,13 @@ use smol_str::SmolStr;
 
 const GLANCE: Duration = Duration::from_millis(100);
 
-/// The defaults for a local network or, tuned, shorter intervals where they decide when a node is declared dead.
+/// The defaults for a local network or, tuned, shorter intervals where they decide when a node is
+/// declared dead.
 fn options(args: &Args) -> Options {
     match args.profile {
         Profile::Default => Options::lan(),
-        // If a host does not answer at all, the fallback over TCP waits for `timeout`, 10 s by default, and nobody is suspected
-        // before that.
+        // If a host does not answer at all, the fallback over TCP waits for `timeout`, 10 s by
+        // default, and nobody is suspected before that.
         Profile::Tuned => Options::lan()
             .with_timeout(args.ms(300))
             .with_probe_interval(args.ms(200))
@@ -65,11 +66,12 @@ impl EventDelegate for Told {
 async fn main() -> anyhow::Result<()> {
     let args = Args::parse();
     let report = Report::start(&args);
-    let mut transport =
-        NetTransportOptions::<SmolStr, TokioSocketAddrResolver, TokioTcp>::new(args.name.as_str().into());
+    let mut transport = NetTransportOptions::<SmolStr, TokioSocketAddrResolver, TokioTcp>::new(
+        args.name.as_str().into(),
+    );
     transport.add_bind_address(args.bind);
-    let delegate =
-        CompositeDelegate::<SmolStr, SocketAddr>::new().with_event_delegate(Told(Mutex::new(report)));
+    let delegate = CompositeDelegate::<SmolStr, SocketAddr>::new()
+        .with_event_delegate(Told(Mutex::new(report)));
     let node = TokioTcpMemberlist::<SmolStr, TokioSocketAddrResolver, _>::with_delegate(
         delegate,
         transport,

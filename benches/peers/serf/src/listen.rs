@@ -1,4 +1,5 @@
-//! The child process: translates serf's log into the harness's lines, and obeys the harness's commands.
+//! The child process: translates serf's log into the harness's lines, and obeys the harness's
+//! commands.
 
 use std::fs::File;
 use std::io::{BufRead as _, BufReader};
@@ -13,7 +14,8 @@ use crate::log::{self, Event};
 /// How many lines of the log are shown if serf never gets to run.
 const LAST_WORDS_MAX: usize = 20;
 
-/// Runs until the log ends, which happens when serf ends. `fd` is the number of the file descriptor to read the log from.
+/// Runs until the log ends, which happens when serf ends. `fd` is the number of the file descriptor
+/// to read the log from.
 pub(crate) fn run(fd: &str, serf: i32, name: &str) -> anyhow::Result<()> {
     let input = File::open(format!("/dev/fd/{fd}")).context("cannot open serf's log")?;
     thread::spawn(move || obey(serf));
@@ -47,7 +49,8 @@ fn obey(serf: i32) {
     if agent::commands().recv().is_err() {
         return;
     }
-    // If serf has ended, another process may have its id by now. But then serf is not the parent of this process any more.
+    // If serf has ended, another process may have its id by now. But then serf is not the parent of
+    // this process any more.
     if let Some(pid) = getppid().filter(|parent| parent.as_raw_nonzero().get() == serf)
         && let Err(error) = kill_process(pid, Signal::INT)
     {

@@ -1,7 +1,8 @@
-//! A node of the program serf: this process *becomes* `serf agent`, and a child process translates its log into lines.
+//! A node of the program serf: this process *becomes* `serf agent`, and a child process translates
+//! its log into lines.
 //!
-//! So the process that the harness started is serf itself: signals reach serf, and the measured cost is serf's. The child ends
-//! when serf's log ends, which is when serf does.
+//! So the process that the harness started is serf itself: signals reach serf, and the measured
+//! cost is serf's. The child ends when serf's log ends, which is when serf does.
 
 mod listen;
 mod log;
@@ -14,7 +15,8 @@ use std::process::Command;
 use agent::{Args, Profile};
 use anyhow::Context as _;
 
-/// The first argument of the child. The file descriptor of the log, serf's process id and the name of the node follow.
+/// The first argument of the child. The file descriptor of the log, serf's process id and the name
+/// of the node follow.
 const LISTEN: &str = "listen";
 
 fn main() -> anyhow::Result<()> {
@@ -32,10 +34,12 @@ fn main() -> anyhow::Result<()> {
 
 /// Starts the child and returns the pipe for serf's log.
 ///
-/// The child inherits standard input, output and error of this process, for commands, lines and error messages.
+/// The child inherits standard input, output and error of this process, for commands, lines and
+/// error messages.
 fn start_listener(name: &str) -> anyhow::Result<PipeWriter> {
     let (reader, writer) = std::io::pipe().context("cannot make a pipe")?;
-    // Unlike the original, the copy stays open in the child. In this process it is closed when serf replaces it.
+    // Unlike the original, the copy stays open in the child. In this process it is closed when serf
+    // replaces it.
     let inherited = rustix::io::dup(&reader).context("cannot hand on a pipe")?;
     Command::new(std::env::current_exe().context("cannot tell where this program lies")?)
         .args([LISTEN, &inherited.as_raw_fd().to_string(), &std::process::id().to_string(), name])
@@ -77,7 +81,9 @@ mod tests {
             quarters: 4,
         };
         let options = options(&args);
-        for option in ["-node=n2", "-bind=10.77.0.2:7946", "-profile=local", "-retry-join=10.77.0.1:7946"] {
+        for option in
+            ["-node=n2", "-bind=10.77.0.2:7946", "-profile=local", "-retry-join=10.77.0.1:7946"]
+        {
             assert!(options.iter().any(|o| o == option), "{option} in {options:?}");
         }
     }

@@ -34,9 +34,15 @@ pub const SYSTEMS: [System; 6] = [
     System { name: "chitchat, 1 s", chitchat: Some(1000), ..GOSSIP },
     System { name: "chitchat, 500 ms", chitchat: Some(500), ..GOSSIP },
     System { name: "chitchat, 100 ms", chitchat: Some(100), ..GOSSIP },
-    // Chitchat visits all keys in each round, so 30 members at 100 ms can use up a small machine. This newcomer makes about as many
-    // exchanges as one among such members, which start half of them.
-    System { name: "chitchat, newcomer at 50 ms", chitchat: Some(1000), newcomer: Some(50), ..GOSSIP },
+    // Chitchat visits all keys in each round, so 30 members at 100 ms can use up a small machine.
+    // This newcomer makes about as many exchanges as one among such members, which start half of
+    // them.
+    System {
+        name: "chitchat, newcomer at 50 ms",
+        chitchat: Some(1000),
+        newcomer: Some(50),
+        ..GOSSIP
+    },
 ];
 
 /// A line of a node: its first word, its second, and the numbers that follow the first.
@@ -68,10 +74,12 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts `size` nodes, of which `writers` have `keys` keys each, and waits until all have all of them.
+    /// Starts `size` nodes, of which `writers` have `keys` keys each, and waits until all have all
+    /// of them.
     pub fn start(system: System, size: usize, writers: usize, keys: usize) -> Result<Self> {
         let (lines, data) = (channel(), tempfile::tempdir()?);
-        let mut cluster = Self { system, processes: Vec::new(), size, keys: writers * keys, lines, data };
+        let mut cluster =
+            Self { system, processes: Vec::new(), size, keys: writers * keys, lines, data };
         for index in 0..size {
             let preload = if writers == size { size } else { 0 };
             cluster.spawn(
@@ -87,7 +95,8 @@ impl Cluster {
             "only {full} of {size} nodes of {} have got all keys in four minutes",
             system.name
         );
-        // Failure detectors need some heartbeats of each neighbour, and chitchat some rounds to know who is live.
+        // Failure detectors need some heartbeats of each neighbour, and chitchat some rounds to
+        // know who is live.
         std::thread::sleep(Duration::from_secs(3));
         cluster.health()?;
         Ok(cluster)
@@ -97,13 +106,21 @@ impl Cluster {
     pub fn add_newcomer(&mut self, far: Option<&Far>) -> Result<usize> {
         let (index, program) = (self.processes.len(), std::env::current_exe()?);
         match far {
-            Some(far) => self.spawn(far.command(program), (FAR, addr(index).port()).into(), 0, 0)?,
+            Some(far) => {
+                self.spawn(far.command(program), (FAR, addr(index).port()).into(), 0, 0)?
+            }
             None => self.spawn(Command::new(program), addr(index), 0, 0)?,
         }
         Ok(index)
     }
 
-    fn spawn(&mut self, mut command: Command, bind: SocketAddr, keys: usize, preload: usize) -> Result<()> {
+    fn spawn(
+        &mut self,
+        mut command: Command,
+        bind: SocketAddr,
+        keys: usize,
+        preload: usize,
+    ) -> Result<()> {
         let node = self.processes.len();
         command
             .args(["node", "--bind", &bind.to_string(), "--data"])
@@ -133,7 +150,9 @@ impl Cluster {
 
     pub fn tell(&mut self, node: usize, command: &str) -> Result<()> {
         let input = self.processes[node].stdin.as_mut().context("no input")?;
-        input.write_all(format!("{command}\n").as_bytes()).with_context(|| format!("node {node} has ended"))
+        input
+            .write_all(format!("{command}\n").as_bytes())
+            .with_context(|| format!("node {node} has ended"))
     }
 
     /// The share of all keys that a node holds.

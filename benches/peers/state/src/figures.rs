@@ -22,7 +22,8 @@ pub enum Figure {
 
 impl Figure {
     pub fn title(self) -> String {
-        let state = |times| format!("{:.0} MB", workload::bytes(MEMBERS, times * KEYS) as f64 / 1e6);
+        let state =
+            |times| format!("{:.0} MB", workload::bytes(MEMBERS, times * KEYS) as f64 / 1e6);
         match self {
             Self::Join => format!("a newcomer has {} from {MEMBERS} members", state(1)),
             Self::FarJoin => "the same at 5 % loss and 100 ms round trip".into(),
@@ -49,7 +50,9 @@ impl Figure {
     pub fn show(self, value: Value) -> String {
         let figure = format!("{value} {}", self.unit());
         match value {
-            Value::Unfinished(_, share) => format!("{figure} ({:.0} % by then)", (100.0 * share).floor()),
+            Value::Unfinished(_, share) => {
+                format!("{figure} ({:.0} % by then)", (100.0 * share).floor())
+            }
             _ => figure,
         }
     }
@@ -119,7 +122,12 @@ impl Figures {
 
     /// The figure at each of chitchat's intervals.
     pub fn of_chitchat(&self, figure: Figure) -> impl Iterator<Item = (System, Value)> {
-        self.values.get(&figure).into_iter().flatten().copied().filter(|(of, _)| of.chitchat.is_some())
+        self.values
+            .get(&figure)
+            .into_iter()
+            .flatten()
+            .copied()
+            .filter(|(of, _)| of.chitchat.is_some())
     }
 
     /// The counts over all workloads of the systems that `is_wanted` accepts.
@@ -135,11 +143,14 @@ impl Figures {
 
     pub fn table(&self, systems: &[System]) -> String {
         let line = |title: &str, cell: &dyn Fn(System) -> Option<String>| {
-            let cells: String =
-                systems.iter().map(|&system| format!(" {} |", cell(system).unwrap_or_default())).collect();
+            let cells: String = systems
+                .iter()
+                .map(|&system| format!(" {} |", cell(system).unwrap_or_default()))
+                .collect();
             format!("| {title} |{}\n", cells.replace("  ", " "))
         };
-        let mut table = line("figure", &|of| Some(of.name.into())) + &line("---", &|_| Some("---".into()));
+        let mut table =
+            line("figure", &|of| Some(of.name.into())) + &line("---", &|_| Some("---".into()));
         for &figure in self.values.keys() {
             table += &line(&figure.title(), &|of| Some(figure.show(self.get(figure, of)?)));
         }

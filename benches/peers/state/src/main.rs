@@ -1,4 +1,5 @@
-//! Measures key/value state in real processes of gossip and of chitchat. `benches/README.md` describes the workloads.
+//! Measures key/value state in real processes of gossip and of chitchat. `benches/README.md`
+//! describes the workloads.
 
 mod chart;
 mod cluster;
@@ -20,7 +21,8 @@ use clap::{Parser, Subcommand, ValueEnum};
 use crate::cluster::{BUFFER_LARGE, GOSSIP, SYSTEMS, System};
 use crate::figures::Figures;
 
-/// Measures key/value state in real processes of gossip and of chitchat. Status 1 if gossip misses a requirement
+/// Measures key/value state in real processes of gossip and of chitchat. Status 1 if gossip misses
+/// a requirement
 #[derive(Debug, Parser)]
 struct Args {
     /// The workloads to run
@@ -29,7 +31,8 @@ struct Args {
     /// Run only the systems whose names contain this
     #[arg(long, default_value = "")]
     system: String,
-    /// How many shards of a member each burst writes to while newcomers join. A member has 569, or 5,699 in `large`
+    /// How many shards of a member each burst writes to while newcomers join. A member has 569, or
+    /// 5,699 in `large`
     #[arg(long, default_value_t = measure::BUSY_SHARDS)]
     busy_shards: usize,
     /// The directory for summary.md and state.svg

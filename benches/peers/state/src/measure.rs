@@ -16,7 +16,8 @@ pub const BUSY_SHARDS: usize = 100;
 /// When a newcomer is given up, on the local network and behind the slow link.
 const LOCAL_LIMIT: Duration = Duration::from_secs(30);
 const FAR_LIMIT: Duration = Duration::from_secs(15);
-/// The figure is the median of this many newcomers. But a first one that takes longer than `REPEATED_MAX` is the only one.
+/// The figure is the median of this many newcomers. But a first one that takes longer than
+/// `REPEATED_MAX` is the only one.
 const NEWCOMERS: usize = 3;
 const REPEATED_MAX: f64 = 6.0;
 
@@ -58,7 +59,8 @@ impl Bursts {
     }
 }
 
-/// Newcomers join 30 members with 10 MB that keep writing: on the local network, and behind the slow link.
+/// Newcomers join 30 members with 10 MB that keep writing: on the local network, and behind the
+/// slow link.
 pub fn join(figures: &mut Figures, system: System, shards: usize, far: &Far) -> Result<()> {
     let mut cluster = Cluster::start(system, MEMBERS, MEMBERS, KEYS)?;
     newcomers(figures, &mut cluster, shards, None, (Figure::Join, Some(Figure::Memory)))?;
@@ -71,7 +73,8 @@ pub fn large(figures: &mut Figures, system: System, shards: usize) -> Result<()>
     newcomers(figures, &mut cluster, shards, None, (Figure::LargeJoin, Some(Figure::LargeMemory)))
 }
 
-/// Newcomers join one after the other. Each has finished when it holds every key of every member, in any version.
+/// Newcomers join one after the other. Each has finished when it holds every key of every member,
+/// in any version.
 fn newcomers(
     figures: &mut Figures,
     cluster: &mut Cluster,
@@ -80,16 +83,21 @@ fn newcomers(
     (time, memory): (Figure, Option<Figure>),
 ) -> Result<()> {
     let (system, limit) = (cluster.system, if far.is_some() { FAR_LIMIT } else { LOCAL_LIMIT });
-    let (mut bursts, mut times, mut megabytes) = (Bursts::new(MEMBERS, shards), Vec::new(), Vec::new());
-    while times.len() < NEWCOMERS && times.first().is_none_or(|first: &Value| first.number() <= REPEATED_MAX)
+    let (mut bursts, mut times, mut megabytes) =
+        (Bursts::new(MEMBERS, shards), Vec::new(), Vec::new());
+    while times.len() < NEWCOMERS
+        && times.first().is_none_or(|first: &Value| first.number() <= REPEATED_MAX)
     {
         let newcomer = cluster.add_newcomer(far)?;
-        match bursts.collect(cluster, "full", 1, limit)?.pop().filter(|line| line.node == newcomer) {
+        match bursts.collect(cluster, "full", 1, limit)?.pop().filter(|line| line.node == newcomer)
+        {
             Some(full) => {
                 times.push(Value::Exactly(full.numbers[0] as f64 / 1e6));
                 megabytes.push(full.numbers[1] as f64 * 1024.0 / 1e6);
             }
-            None => times.push(Value::Unfinished(limit.as_secs_f64(), cluster.share_held(newcomer)?)),
+            None => {
+                times.push(Value::Unfinished(limit.as_secs_f64(), cluster.share_held(newcomer)?))
+            }
         }
         figures.note(time, system, cluster.health_of(&[newcomer])?);
         cluster.remove(newcomer)?;
@@ -125,8 +133,12 @@ pub fn spread(figures: &mut Figures, system: System) -> Result<()> {
 pub fn indexers(figures: &mut Figures, system: System) -> Result<()> {
     let mut cluster = Cluster::start(system, 20, 10, 500)?;
     let (mut bursts, meter) = (Bursts::new(10, BUSY_SHARDS), Meter::start(&cluster)?);
-    let seen =
-        bursts.collect(&mut cluster, "seen", usize::MAX, 2 * BURST_INTERVAL - Duration::from_millis(1))?;
+    let seen = bursts.collect(
+        &mut cluster,
+        "seen",
+        usize::MAX,
+        2 * BURST_INTERVAL - Duration::from_millis(1),
+    )?;
     let (kilobytes, cpu) = meter.read(&cluster)?;
     figures.add(Figure::Burst, system, delay(&cluster, seen, bursts.count));
     figures.add(Figure::BurstTraffic, system, Value::Exactly(kilobytes));
@@ -135,17 +147,22 @@ pub fn indexers(figures: &mut Figures, system: System) -> Result<()> {
     Ok(())
 }
 
-/// The 99th percentile of the time that `writes` took to reach their last node. It waits for those that are still on their way.
+/// The 99th percentile of the time that `writes` took to reach their last node. It waits for those
+/// that are still on their way.
 fn delay(cluster: &Cluster, mut seen: Vec<Line>, writes: usize) -> Value {
     const LIMIT: Duration = Duration::from_secs(10);
     let others = cluster.size - 1;
     seen.extend(cluster.collect("seen", (writes * others).saturating_sub(seen.len()), LIMIT));
     let mut by_write: BTreeMap<String, Vec<f64>> = BTreeMap::new();
-    seen.into_iter()
-        .for_each(|line| by_write.entry(line.subject).or_default().push(line.numbers[0] as f64 / 1e6));
-    let complete = by_write.into_values().filter(|all| all.len() == others).map(|all| quantile(all, 1.0));
-    let seconds = quantile(complete.chain(std::iter::repeat(f64::INFINITY)).take(writes).collect(), 0.99);
-    // A node that missed a burst has got the writer's next one instead, so that took at least this long.
+    seen.into_iter().for_each(|line| {
+        by_write.entry(line.subject).or_default().push(line.numbers[0] as f64 / 1e6)
+    });
+    let complete =
+        by_write.into_values().filter(|all| all.len() == others).map(|all| quantile(all, 1.0));
+    let seconds =
+        quantile(complete.chain(std::iter::repeat(f64::INFINITY)).take(writes).collect(), 0.99);
+    // A node that missed a burst has got the writer's next one instead, so that took at least this
+    // long.
     if seconds.is_finite() {
         Value::Exactly(seconds)
     } else {

@@ -1,6 +1,8 @@
-//! The benchmark's own network: a namespace for the cluster, and a second one behind a slow and lossy link.
+//! The benchmark's own network: a namespace for the cluster, and a second one behind a slow and
+//! lossy link.
 //!
-//! Within the cluster, even chitchat's datagrams of 64 kB travel whole. The slow link has an MTU of 1,500 bytes, as on Ethernet.
+//! Within the cluster, even chitchat's datagrams of 64 kB travel whole. The slow link has an MTU of
+//! 1,500 bytes, as on Ethernet.
 
 use std::net::Ipv4Addr;
 use std::os::unix::process::CommandExt as _;
@@ -19,7 +21,8 @@ pub const FAR: Ipv4Addr = Ipv4Addr::new(10, 56, 0, 2);
 /// In each direction.
 const DELAY: Duration = Duration::from_millis(50);
 const LOSS_PERCENT: u64 = 5;
-/// Linux keeps the fragments of incomplete datagrams for 30 s, and drops all others once these fill 4 MiB. That would stop chitchat.
+/// Linux keeps the fragments of incomplete datagrams for 30 s, and drops all others once these fill
+/// 4 MiB. That would stop chitchat.
 const FORGET_FRAGMENTS: &str = "echo 1 > /proc/sys/net/ipv4/ipfrag_time";
 
 /// Replaces this process by a copy in a new network namespace, unless it is that copy.
@@ -30,7 +33,8 @@ pub fn enter() -> Result<()> {
             .args(["--map-root-user", "--net"])
             .arg(std::env::current_exe()?)
             .args(std::env::args_os().skip(1));
-        return Err(unshare.env(INSIDE, "1").exec()).context("cannot run unshare: install util-linux");
+        return Err(unshare.env(INSIDE, "1").exec())
+            .context("cannot run unshare: install util-linux");
     }
     shell(Command::new("sh"), "ip link set lo up && ip addr add 10.55.0.1/32 dev lo")
 }
@@ -43,7 +47,8 @@ fn shell(mut sh: Command, script: &str) -> Result<()> {
     Ok(())
 }
 
-/// The bytes of all packets that the nodes of the cluster have sent to each other, with their headers.
+/// The bytes of all packets that the nodes of the cluster have sent to each other, with their
+/// headers.
 pub fn bytes_sent() -> Result<u64> {
     let devices = std::fs::read_to_string("/proc/self/net/dev")?;
     let bytes = devices
@@ -60,21 +65,32 @@ impl Far {
         let mut holder = Command::new("unshare");
         let far = Self(holder.args(["--net", "cat"]).stdin(Stdio::piped()).spawn()?);
         let pid = far.0.id();
-        while std::fs::read_link(format!("/proc/{pid}/ns/net"))? == std::fs::read_link("/proc/self/ns/net")? {
+        while std::fs::read_link(format!("/proc/{pid}/ns/net"))?
+            == std::fs::read_link("/proc/self/ns/net")?
+        {
             std::thread::sleep(Duration::from_millis(1));
         }
         let open = |name| {
-            DeviceBuilder::new().name(name).build_sync().map(Arc::new).context("cannot use /dev/net/tun")
+            DeviceBuilder::new()
+                .name(name)
+                .build_sync()
+                .map(Arc::new)
+                .context("cannot use /dev/net/tun")
         };
         let (near_end, far_end) = (open("near")?, open("far")?);
         let up = "up mtu 1500 txqueuelen 10000";
         shell(
             Command::new("sh"),
-            &format!("ip link set far netns {pid} && ip link set near {up} && ip route add {FAR} dev near"),
+            &format!(
+                "ip link set far netns {pid} && ip link set near {up} && ip route add {FAR} dev \
+                 near"
+            ),
         )?;
         shell(
             far.command("sh"),
-            &format!("ip addr add {FAR} dev far && ip link set far {up} && ip route add default dev far"),
+            &format!(
+                "ip addr add {FAR} dev far && ip link set far {up} && ip route add default dev far"
+            ),
         )?;
         shell(far.command("sh"), FORGET_FRAGMENTS)?;
         forward(near_end.clone(), far_end.clone(), Rng(1));

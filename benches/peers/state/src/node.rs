@@ -1,4 +1,5 @@
-//! One process under test. It reads commands on standard input, and writes lines of words on standard output.
+//! One process under test. It reads commands on standard input, and writes lines of words on
+//! standard output.
 //!
 //! | command | effect |
 //! | --- | --- |
@@ -8,7 +9,8 @@
 //! | `health` | writes `health SUSPICIONS LEASES_LOST LEAST_MILLISECONDS_LEFT TRANSFERS_FAILED`, since the last such command |
 //! | `leave` | leaves, if the library can, and ends |
 //!
-//! Once it holds `--expect` keys, it writes `full MICROSECONDS KILOBYTES`: the time and the growth of its peak memory since its start.
+//! Once it holds `--expect` keys, it writes `full MICROSECONDS KILOBYTES`: the time and the growth
+//! of its peak memory since its start.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -68,8 +70,9 @@ pub fn on_stamp(key: &str, value: &str) {
 
 fn memory(field: &str) -> Result<u64> {
     let status = std::fs::read_to_string("/proc/self/status")?;
-    let value =
-        status.lines().find_map(|line| line.strip_prefix(field)?.split_whitespace().next()?.parse().ok());
+    let value = status
+        .lines()
+        .find_map(|line| line.strip_prefix(field)?.split_whitespace().next()?.parse().ok());
     value.with_context(|| format!("/proc/self/status has no {field}"))
 }
 

@@ -6,7 +6,8 @@ use crate::figures::{Figure, Figures, Value};
 /// A lease of one second is endangered if less than this is left of it.
 const LEASE_LEFT_MIN_MS: u64 = 500;
 
-/// What was measured, and whether it meets the requirement. `None` if the workloads for it were not run.
+/// What was measured, and whether it meets the requirement. `None` if the workloads for it were not
+/// run.
 type Outcome = Option<(String, bool)>;
 
 /// The table in Markdown, and whether any requirement is missed.
@@ -14,22 +15,39 @@ pub fn table(figures: &Figures) -> (String, bool) {
     use Figure::*;
     let rows = [
         (Join.title(), "2 s", at_most(figures, Join, 2.0)),
-        ("… against chitchat at its best".into(), "3 times as fast", faster_than_best(figures, 3.0)),
+        (
+            "… against chitchat at its best".into(),
+            "3 times as fast",
+            faster_than_best(figures, 3.0),
+        ),
         (FarJoin.title(), "15 s", at_most(figures, FarJoin, 15.0)),
         (Spread.title(), "0.5 s", at_most(figures, Spread, 0.5)),
         ("… against chitchat at equal traffic".into(), "sooner", sooner_at_equal_traffic(figures)),
-        (BurstTraffic.title(), "no more than chitchat at equal delay", at_equal_delay(figures, BurstTraffic)),
-        (BurstCpu.title(), "no more than chitchat at equal delay", at_equal_delay(figures, BurstCpu)),
+        (
+            BurstTraffic.title(),
+            "no more than chitchat at equal delay",
+            at_equal_delay(figures, BurstTraffic),
+        ),
+        (
+            BurstCpu.title(),
+            "no more than chitchat at equal delay",
+            at_equal_delay(figures, BurstCpu),
+        ),
         ("memory for 10 MB of state".into(), "30 MB", at_most(figures, Memory, 30.0)),
         ("time at ten times the state".into(), "12 times", growth(figures, Join, LargeJoin, 12.0)),
-        ("memory at ten times the state".into(), "12 times", growth(figures, Memory, LargeMemory, 12.0)),
+        (
+            "memory at ten times the state".into(),
+            "12 times",
+            growth(figures, Memory, LargeMemory, 12.0),
+        ),
         (
             "during all of these".into(),
             "no false suspicion, and half of a lease of 1 s left",
             health(figures),
         ),
     ];
-    let mut table = String::from("| workload | required | measured | result |\n| --- | --- | --- | --- |\n");
+    let mut table =
+        String::from("| workload | required | measured | result |\n| --- | --- | --- | --- |\n");
     for (title, required, outcome) in &rows {
         let (measured, result) = match outcome {
             Some((measured, true)) => (measured.as_str(), "met"),
@@ -59,21 +77,27 @@ fn faster_than_best(figures: &Figures, bound: f64) -> Outcome {
     Some((format!("{times} times ({}: {theirs} s)", best.name), times.number() >= bound))
 }
 
-/// Compares with the quickest run of chitchat, whatever its traffic. Some run must have sent at least as much as gossip.
+/// Compares with the quickest run of chitchat, whatever its traffic. Some run must have sent at
+/// least as much as gossip.
 fn sooner_at_equal_traffic(figures: &Figures) -> Outcome {
-    let (ours, traffic) = (figures.get(Figure::Spread, GOSSIP)?, figures.get(Figure::SpreadTraffic, GOSSIP)?);
-    figures.of_chitchat(Figure::SpreadTraffic).find(|(_, theirs)| theirs.number() >= traffic.number())?;
+    let (ours, traffic) =
+        (figures.get(Figure::Spread, GOSSIP)?, figures.get(Figure::SpreadTraffic, GOSSIP)?);
+    figures
+        .of_chitchat(Figure::SpreadTraffic)
+        .find(|(_, theirs)| theirs.number() >= traffic.number())?;
     let (best, theirs) = least(figures.of_chitchat(Figure::Spread))?;
     let their_traffic = figures.get(Figure::SpreadTraffic, best)?;
-    let measured = format!("{ours} s at {traffic} kB/s ({}: {theirs} s at {their_traffic} kB/s)", best.name);
+    let measured =
+        format!("{ours} s at {traffic} kB/s ({}: {theirs} s at {their_traffic} kB/s)", best.name);
     Some((measured, ours.is_exact() && ours.number() < theirs.number()))
 }
 
-/// Compares with the quickest run of chitchat that is no quicker than gossip. To be as quick, it would need a shorter interval, which
-/// costs more.
+/// Compares with the quickest run of chitchat that is no quicker than gossip. To be as quick, it
+/// would need a shorter interval, which costs more.
 fn at_equal_delay(figures: &Figures, cost: Figure) -> Outcome {
     let (ours, delay) = (figures.get(cost, GOSSIP)?, figures.get(Figure::Burst, GOSSIP)?);
-    let slower = figures.of_chitchat(Figure::Burst).filter(|(_, theirs)| delay.is_at_most(theirs.number()));
+    let slower =
+        figures.of_chitchat(Figure::Burst).filter(|(_, theirs)| delay.is_at_most(theirs.number()));
     let (nearest, their_delay) = least(slower)?;
     let theirs = figures.get(cost, nearest)?;
     let (shown, theirs_shown, name) = (cost.show(ours), cost.show(theirs), nearest.name);
@@ -83,8 +107,12 @@ fn at_equal_delay(figures: &Figures, cost: Figure) -> Outcome {
 
 fn health(figures: &Figures) -> Outcome {
     let health = figures.health(|_| true)?;
-    let measured = format!("{} suspicions, at least {} ms left", health.suspicions, health.least_left_ms);
-    Some((measured, health.suspicions + health.leases_lost == 0 && health.least_left_ms >= LEASE_LEFT_MIN_MS))
+    let measured =
+        format!("{} suspicions, at least {} ms left", health.suspicions, health.least_left_ms);
+    Some((
+        measured,
+        health.suspicions + health.leases_lost == 0 && health.least_left_ms >= LEASE_LEFT_MIN_MS,
+    ))
 }
 
 fn least(runs: impl Iterator<Item = (System, Value)>) -> Option<(System, Value)> {

@@ -1,5 +1,5 @@
-//! A node of chitchat at its best: with the protocol version that compresses, without copies for a watcher, and with the same socket
-//! buffers as gossip's.
+//! A node of chitchat at its best: with the protocol version that compresses, without copies for a
+//! watcher, and with the same socket buffers as gossip's.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -32,9 +32,11 @@ pub async fn start(args: &Args, interval_ms: u64) -> Result<Chitchat> {
         seed_nodes: (0..3).map(|seed| addr(seed).to_string()).collect(),
         failure_detector_config: FailureDetectorConfig::default(),
         marked_for_deletion_grace_period: Duration::from_secs(3_600),
-        // Chitchat calls it only after missed deletions, of which there are none, and leaves the transfer to the application.
+        // Chitchat calls it only after missed deletions, of which there are none, and leaves the
+        // transfer to the application.
         catchup_callback: None,
-        // This affects only the watcher of live nodes, for which chitchat would otherwise clone all state after each change.
+        // This affects only the watcher of live nodes, for which chitchat would otherwise clone all
+        // state after each change.
         extra_liveness_predicate: Some(Box::new(|_| false)),
         protocol_version: ProtocolVersion::V1,
     };
@@ -68,10 +70,13 @@ impl Library for Chitchat {
     }
 
     async fn keys(&self) -> usize {
-        self.0.with_chitchat(|all| all.node_states().values().map(NodeState::num_key_values).sum()).await
+        self.0
+            .with_chitchat(|all| all.node_states().values().map(NodeState::num_key_values).sum())
+            .await
     }
 
-    /// Counting visits each key, so it waits until each writer's stamp has arrived, which has that writer's highest version.
+    /// Counting visits each key, so it waits until each writer's stamp has arrived, which has that
+    /// writer's highest version.
     async fn has_keys(&self, count: usize) -> bool {
         let is_likely = |all: &mut chitchat::Chitchat| {
             let states = || all.node_states().values();
@@ -90,11 +95,13 @@ impl Library for Chitchat {
     }
 }
 
-/// Chitchat has no setting for the buffers of its socket, so this finds the socket among the process's files.
+/// Chitchat has no setting for the buffers of its socket, so this finds the socket among the
+/// process's files.
 fn set_buffers(bind: SocketAddr, bytes: usize) -> Result<()> {
     let process = pidfd_open(getpid(), PidfdFlags::empty())?;
     let files = (0..64).filter_map(|fd| pidfd_getfd(&process, fd, PidfdGetfdFlags::empty()).ok());
-    let is_bound = |socket: &Socket| socket.local_addr().is_ok_and(|addr| addr.as_socket() == Some(bind));
+    let is_bound =
+        |socket: &Socket| socket.local_addr().is_ok_and(|addr| addr.as_socket() == Some(bind));
     let socket = files
         .map(Socket::from)
         .find(is_bound)

@@ -50,7 +50,11 @@ pub async fn start(args: &Args) -> Result<Gossip> {
     Ok(Gossip { node, counted: Cell::default(), least_left })
 }
 
-async fn hold(node: Node, mut lease: gossip::lease::Lease, least_left: Arc<AtomicU64>) -> Result<()> {
+async fn hold(
+    node: Node,
+    mut lease: gossip::lease::Lease,
+    least_left: Arc<AtomicU64>,
+) -> Result<()> {
     loop {
         let left = lease.check().ok().and(node.quorum_left());
         least_left.fetch_min(left.unwrap_or_default().as_millis() as u64, Ordering::Relaxed);
@@ -66,7 +70,9 @@ impl Library for Gossip {
     async fn write(&self, entries: Vec<(String, String)>) -> Result<()> {
         self.node
             .state()
-            .write(entries.into_iter().fold(Batch::new(), |batch, (key, value)| batch.set(key, value)))
+            .write(
+                entries.into_iter().fold(Batch::new(), |batch, (key, value)| batch.set(key, value)),
+            )
             .await?;
         Ok(())
     }
@@ -76,9 +82,11 @@ impl Library for Gossip {
     }
 
     async fn health(&self) -> Result<String> {
-        let (now, failed) = (self.node.counters().await?, self.node.state().stats().await?.transfers_failed);
+        let (now, failed) =
+            (self.node.counters().await?, self.node.state().stats().await?.transfers_failed);
         let (before, failed_before) = self.counted.replace((now, failed));
-        let (suspicions, lost) = (now.suspicions - before.suspicions, now.leases_lost - before.leases_lost);
+        let (suspicions, lost) =
+            (now.suspicions - before.suspicions, now.leases_lost - before.leases_lost);
         let left = self.least_left.swap(u64::MAX, Ordering::Relaxed);
         Ok(format!("{suspicions} {lost} {left} {}", failed - failed_before))
     }

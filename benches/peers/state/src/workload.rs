@@ -1,4 +1,5 @@
-//! Keys and values in the shape of Quickwit's: five for each shard, with its prefixes, and random ULIDs that do not compress.
+//! Keys and values in the shape of Quickwit's: five for each shard, with its prefixes, and random
+//! ULIDs that do not compress.
 
 /// The key that a writer sets last, to the wall-clock time of its write.
 pub const STAMP: &str = "stamp";
@@ -19,26 +20,32 @@ impl Rng {
 
     /// Six characters of a common time, and twenty random ones.
     fn ulid(&mut self) -> String {
-        let random =
-            (0..20).map(|_| char::from(b"0123456789ABCDEFGHJKMNPQRSTVWXYZ"[self.word() as usize % 32]));
+        let random = (0..20)
+            .map(|_| char::from(b"0123456789ABCDEFGHJKMNPQRSTVWXYZ"[self.word() as usize % 32]));
         "01JF3K".chars().chain(random).collect()
     }
 }
 
-/// The five keys of one shard of a node, as they are after `round` bursts. The keys are the same in each round.
+/// The five keys of one shard of a node, as they are after `round` bursts. The keys are the same in
+/// each round.
 fn shard(node: usize, number: usize, round: u64) -> [(String, String); 5] {
     let seed = (number as u64) << 20 ^ (node as u64) << 44;
     let (mut names, mut values) = (Rng(!seed), Rng(seed ^ round));
     let index = format!("logs-{node:02}-{number:04}:{}", names.ulid());
     let (shard, pipeline) = (names.ulid(), names.ulid());
-    let load = format!(r#"["{shard}:open:{}:{}"]"#, 10 + values.word() % 90, 10 + values.word() % 90);
-    let score = format!(r#"{{"capacity_score":{},"open_shard_count":1}}"#, 10 + (node as u64 + round) % 90);
+    let load =
+        format!(r#"["{shard}:open:{}:{}"]"#, 10 + values.word() % 90, 10 + values.word() % 90);
+    let score =
+        format!(r#"{{"capacity_score":{},"open_shard_count":1}}"#, 10 + (node as u64 + round) % 90);
     // Positions and metrics change less often: in one burst of four, between them.
     let slow = |every: u64| Rng(((round + Rng(seed).word() % every) / every) ^ seed).word();
     [
         (format!("ingester.primary_shards:{index}:_ingest-source"), load),
         (format!("ingester.capacity_score:{index}:_ingest-source"), score),
-        (format!("indexer.task:{pipeline}"), format!("{index}:_ingest-source:{:020}:{shard}", names.word())),
+        (
+            format!("indexer.task:{pipeline}"),
+            format!("{index}:_ingest-source:{:020}:{shard}", names.word()),
+        ),
         (
             format!("pipeline_metrics:{index}:_ingest-source"),
             format!("{}m,{}MB/s", 1000 + slow(6) % 3000, 10 + slow(6) % 89),
@@ -53,10 +60,13 @@ fn shard(node: usize, number: usize, round: u64) -> [(String, String); 5] {
 /// The `count` keys with which a node starts. The last is [`STAMP`].
 pub fn entries(node: usize, count: usize) -> Vec<(String, String)> {
     let all = (0..).flat_map(|number| shard(node, number, 0));
-    all.take(count.saturating_sub(1)).chain((count > 0).then(|| (STAMP.to_owned(), String::new()))).collect()
+    all.take(count.saturating_sub(1))
+        .chain((count > 0).then(|| (STAMP.to_owned(), String::new())))
+        .collect()
 }
 
-/// What burst number `round` changes of a node's `count` keys: about 2.25 keys of each of `busy` shards, which are spread evenly.
+/// What burst number `round` changes of a node's `count` keys: about 2.25 keys of each of `busy`
+/// shards, which are spread evenly.
 pub fn burst(node: usize, count: usize, busy: usize, round: u64) -> Vec<(String, String)> {
     // The last shard may be incomplete.
     let shards = count.saturating_sub(1) / 5;

@@ -32,8 +32,14 @@ pub(super) fn peer(mut deployment: Deployment, rounds: usize, ttl: Duration) -> 
     Ok(vec![Row::times(CASE, times, None)])
 }
 
-/// The rounds spread the failure evenly over the first `ttl` after the grant, so that they meet every phase of the renewals.
-fn once(deployment: &mut Deployment, ttl: Duration, round: usize, rounds: usize) -> Result<Duration> {
+/// The rounds spread the failure evenly over the first `ttl` after the grant, so that they meet
+/// every phase of the renewals.
+fn once(
+    deployment: &mut Deployment,
+    ttl: Duration,
+    round: usize,
+    rounds: usize,
+) -> Result<Duration> {
     deployment.holder()?;
     sleep(ttl.mul_f64((round as f64 + 0.5) / rounds as f64));
     let holder = deployment.holder()?;

@@ -56,7 +56,8 @@ pub(crate) fn run(options: &Options) -> Result<()> {
     let groups = if options.groups.is_empty() { Group::value_variants() } else { &options.groups };
     let plane = ControlPlane::start(SERVERS[0])?;
     // The outage must not affect the other rows.
-    let second = groups.contains(&Group::Outage).then(|| ControlPlane::start(SERVERS[1])).transpose()?;
+    let second =
+        groups.contains(&Group::Outage).then(|| ControlPlane::start(SERVERS[1])).transpose()?;
     // All is applied before anything is measured, since kubectl takes much CPU time.
     let mut measurements = Vec::new();
     for &group in groups {
@@ -110,17 +111,26 @@ fn run_all<'a>(measurements: Vec<Measurement<'a>>) -> Vec<Result<Vec<Row>>> {
     })
 }
 
-fn prepare<'a>(group: Group, plane: &'a ControlPlane, options: &Options) -> Result<Vec<Measurement<'a>>> {
+fn prepare<'a>(
+    group: Group,
+    plane: &'a ControlPlane,
+    options: &Options,
+) -> Result<Vec<Measurement<'a>>> {
     let (rounds, updates) = (usize::from(options.rounds), usize::from(options.updates));
     let mut all: Vec<Measurement<'a>> = Vec::new();
-    let mut add = |subject: Subject, measure: Box<dyn FnOnce(Deployment) -> Result<Vec<Row>> + Send + 'a>| {
-        let (deployment, label) = (subject.apply(plane)?, subject.to_string());
-        all.push(Box::new(move || {
-            let rows = measure(deployment).map_err(|error| error.context(format!("{group:?}, {label}")))?;
-            Ok(rows.into_iter().map(|row| Row { case: format!("{label}: {}", row.case), ..row }).collect())
-        }));
-        anyhow::Ok(())
-    };
+    let mut add =
+        |subject: Subject, measure: Box<dyn FnOnce(Deployment) -> Result<Vec<Row>> + Send + 'a>| {
+            let (deployment, label) = (subject.apply(plane)?, subject.to_string());
+            all.push(Box::new(move || {
+                let rows = measure(deployment)
+                    .map_err(|error| error.context(format!("{group:?}, {label}")))?;
+                Ok(rows
+                    .into_iter()
+                    .map(|row| Row { case: format!("{label}: {}", row.case), ..row })
+                    .collect())
+            }));
+            anyhow::Ok(())
+        };
     let lease_manager = |duration, renew_before| {
         let program = options.kube_lease_agent.clone()?;
         Some(Subject::LeaseManager { program, duration, renew_before })
@@ -132,7 +142,8 @@ fn prepare<'a>(group: Group, plane: &'a ControlPlane, options: &Options) -> Resu
             }
         }
         Group::Peers => {
-            // Each with its defaults and with its shortest times, and the Lease also with the 15 s of client-go.
+            // Each with its defaults and with its shortest times, and the Lease also with the 15 s
+            // of client-go.
             let locks = [10, 2].map(|ttl| Subject::EtcdLock { ttl });
             let leases = [lease_manager(30, 5), lease_manager(15, 5), lease_manager(2, 1)];
             for subject in locks.into_iter().chain(leases.into_iter().flatten()) {
@@ -142,7 +153,10 @@ fn prepare<'a>(group: Group, plane: &'a ControlPlane, options: &Options) -> Resu
         }
         Group::Idle => {
             for replicas in [5, 15] {
-                add(Subject::Kubernetes, Box::new(move |pods| steady::idle(pods, plane, replicas)))?;
+                add(
+                    Subject::Kubernetes,
+                    Box::new(move |pods| steady::idle(pods, plane, replicas)),
+                )?;
             }
         }
         Group::Outage => {
@@ -150,7 +164,10 @@ fn prepare<'a>(group: Group, plane: &'a ControlPlane, options: &Options) -> Resu
             all.push({
                 let on_kubernetes = Subject::Kubernetes.apply(plane)?;
                 Box::new(move || {
-                    steady::outage([(Subject::Kubernetes, on_kubernetes), (Subject::Etcd, on_etcd)], plane)
+                    steady::outage(
+                        [(Subject::Kubernetes, on_kubernetes), (Subject::Etcd, on_etcd)],
+                        plane,
+                    )
                 })
             });
         }
@@ -159,7 +176,10 @@ fn prepare<'a>(group: Group, plane: &'a ControlPlane, options: &Options) -> Resu
             add(Subject::Kubernetes, Box::new(recovery::all_pods))?;
             add(Subject::Etcd, Box::new(recovery::all_pods))?;
             for (replicas, grace) in [(1, None), (2, None), (1, Some(15)), (2, Some(15))] {
-                add(Subject::Kubernetes, Box::new(move |pods| recovery::only_voter(pods, replicas, grace)))?;
+                add(
+                    Subject::Kubernetes,
+                    Box::new(move |pods| recovery::only_voter(pods, replicas, grace)),
+                )?;
             }
         }
         Group::Start => {
@@ -167,7 +187,9 @@ fn prepare<'a>(group: Group, plane: &'a ControlPlane, options: &Options) -> Resu
                 add(subject, Box::new(move |pods| recovery::start(pods, rounds)))?;
             }
         }
-        Group::Updates => add(Subject::Kubernetes, Box::new(move |pods| steady::updates(pods, updates)))?,
+        Group::Updates => {
+            add(Subject::Kubernetes, Box::new(move |pods| steady::updates(pods, updates)))?;
+        }
     }
     Ok(all)
 }

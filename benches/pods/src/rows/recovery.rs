@@ -1,4 +1,5 @@
-//! The time until a lease is granted when there are no voters to begin with. The gate checks that tokens grow.
+//! The time until a lease is granted when there are no voters to begin with. The gate checks that
+//! tokens grow.
 
 use std::time::{Duration, Instant};
 
@@ -60,7 +61,8 @@ pub(super) fn start(mut deployment: Deployment, rounds: usize) -> Result<Vec<Row
     ])
 }
 
-/// Crashes the hosts of these pods, and starts as many new pods. Returns the time until the first write of a new term.
+/// Crashes the hosts of these pods, and starts as many new pods. Returns the time until the first
+/// write of a new term.
 fn crash(deployment: &mut Deployment, names: &[String]) -> Result<Duration> {
     let (before, replicas) = (deployment.holder()?, deployment.pods.len());
     let start = Instant::now();
@@ -73,5 +75,8 @@ fn crash(deployment: &mut Deployment, names: &[String]) -> Result<Duration> {
 }
 
 fn healed(case: &str, time: Duration) -> Row {
-    Row { target: Some(("heals, and tokens grow".to_owned(), true)), ..Row::times(case, vec![time], None) }
+    Row {
+        target: Some(("heals, and tokens grow".to_owned(), true)),
+        ..Row::times(case, vec![time], None)
+    }
 }

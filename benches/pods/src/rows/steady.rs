@@ -1,4 +1,5 @@
-//! What a running cluster does while nothing happens, while its store is away, and during rolling updates.
+//! What a running cluster does while nothing happens, while its store is away, and during rolling
+//! updates.
 
 use std::fs;
 use std::thread::sleep;
@@ -19,7 +20,11 @@ const IDLE_READS_MAX: usize = 5 * 11;
 const OUTAGE: Duration = Duration::from_secs(45);
 
 /// Counts requests in the API server's audit log.
-pub(super) fn idle(mut deployment: Deployment, plane: &ControlPlane, replicas: usize) -> Result<Vec<Row>> {
+pub(super) fn idle(
+    mut deployment: Deployment,
+    plane: &ControlPlane,
+    replicas: usize,
+) -> Result<Vec<Row>> {
     deployment.scale_up(replicas)?;
     deployment.voters()?;
     deployment.holder()?;
@@ -44,12 +49,19 @@ pub(super) fn idle(mut deployment: Deployment, plane: &ControlPlane, replicas: u
     Ok(vec![Row {
         case: format!("nothing happens for {} s, {replicas} pods", IDLE.as_secs()),
         measured: format!("{writes} writes, {reads} reads"),
-        target: Some(("no write, and only voters read".to_owned(), writes == 0 && reads <= IDLE_READS_MAX)),
+        target: Some((
+            "no write, and only voters read".to_owned(),
+            writes == 0 && reads <= IDLE_READS_MAX,
+        )),
     }])
 }
 
-/// Pauses the API server and etcd. Halfway through, the host of a pod that is not the holder goes silent.
-pub(super) fn outage(mut deployments: [(Subject, Deployment); 2], plane: &ControlPlane) -> Result<Vec<Row>> {
+/// Pauses the API server and etcd. Halfway through, the host of a pod that is not the holder goes
+/// silent.
+pub(super) fn outage(
+    mut deployments: [(Subject, Deployment); 2],
+    plane: &ControlPlane,
+) -> Result<Vec<Row>> {
     let mut holders = Vec::new();
     for (_, deployment) in &mut deployments {
         deployment.scale_up(3)?;
@@ -58,15 +70,21 @@ pub(super) fn outage(mut deployments: [(Subject, Deployment); 2], plane: &Contro
         deployment.voters()?;
         holders.push(deployment.holder()?);
     }
-    // The worst moment is just before the voters' next read, which comes 6 s after their last write.
+    // The worst moment is just before the voters' next read, which comes 6 s after their last
+    // write.
     sleep(Duration::from_millis(5500));
     plane.pause()?;
     let end = Instant::now() + OUTAGE;
     sleep(OUTAGE / 2);
     let mut detections = Vec::new();
     for ((_, deployment), holder) in deployments.iter_mut().zip(&holders) {
-        let victim =
-            deployment.pods.iter().find(|pod| pod.name != holder.pod).context("one pod only")?.name.clone();
+        let victim = deployment
+            .pods
+            .iter()
+            .find(|pod| pod.name != holder.pod)
+            .context("one pod only")?
+            .name
+            .clone();
         let start = Instant::now();
         let _silent = deployment.cut_off(|pod| pod.name == victim)?;
         let dropped = || {
@@ -85,7 +103,9 @@ pub(super) fn outage(mut deployments: [(Subject, Deployment); 2], plane: &Contro
     plane.resume()?;
 
     let mut rows = Vec::new();
-    for (((subject, deployment), holder), detection) in deployments.iter_mut().zip(holders).zip(detections) {
+    for (((subject, deployment), holder), detection) in
+        deployments.iter_mut().zip(holders).zip(detections)
+    {
         // New voters show that the store is in use again.
         deployment.scale_up(3)?;
         deployment.voters()?;
@@ -107,7 +127,10 @@ pub(super) fn updates(mut deployment: Deployment, updates: usize) -> Result<Vec<
     deployment.scale_up(3)?;
     deployment.voters()?;
     for update in 1..=updates {
-        deployment.roll().and_then(|()| deployment.holder()).with_context(|| format!("update {update}"))?;
+        deployment
+            .roll()
+            .and_then(|()| deployment.holder())
+            .with_context(|| format!("update {update}"))?;
     }
     deployment.voters()?;
     deployment.holder()?;

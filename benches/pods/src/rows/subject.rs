@@ -27,7 +27,8 @@ impl Subject {
         deployment.use_writer()?;
         // The targets are for the default lease length. The manifest has a longer one.
         deployment.set_option("--lease-length", "1s");
-        let (endpoints, namespace) = (plane.etcd.endpoints().join(","), deployment.namespace.clone());
+        let (endpoints, namespace) =
+            (plane.etcd.endpoints().join(","), deployment.namespace.clone());
         let command: Vec<String> = match self {
             Self::Kubernetes => return Ok(deployment),
             Self::Etcd => {
@@ -37,21 +38,24 @@ impl Subject {
                 return Ok(deployment);
             }
             Self::EtcdLock { ttl } => {
-                let command = format!("etcdctl --endpoints {endpoints} lock --ttl {ttl} {namespace} --");
+                let command =
+                    format!("etcdctl --endpoints {endpoints} lock --ttl {ttl} {namespace} --");
                 command.split(' ').map(str::to_owned).collect()
             }
             Self::LeaseManager { program, duration, renew_before } => {
                 let role = "create role peer --verb get,create,patch,update --resource leases";
-                let binding =
-                    format!("create rolebinding peer --role peer --serviceaccount {namespace}:orders");
+                let binding = format!(
+                    "create rolebinding peer --role peer --serviceaccount {namespace}:orders"
+                );
                 for command in [role, &binding] {
                     plane.api.kubectl(
                         &command.split(' ').chain(["--namespace", &namespace]).collect::<Vec<_>>(),
                         "",
                     )?;
                 }
-                let program =
-                    program.canonicalize().with_context(|| format!("cannot find {}", program.display()))?;
+                let program = program
+                    .canonicalize()
+                    .with_context(|| format!("cannot find {}", program.display()))?;
                 vec![
                     program.display().to_string(),
                     "peer".to_owned(),
@@ -82,7 +86,11 @@ impl fmt::Display for Subject {
             Self::Etcd => f.write_str("etcd"),
             Self::EtcdLock { ttl } => write!(f, "`etcdctl lock --ttl {ttl}`"),
             Self::LeaseManager { duration, renew_before, .. } => {
-                write!(f, "`kube-lease-manager`, {duration} s, renewed every {} s", duration - renew_before)
+                write!(
+                    f,
+                    "`kube-lease-manager`, {duration} s, renewed every {} s",
+                    duration - renew_before
+                )
             }
         }
     }
@@ -98,9 +106,14 @@ pub(super) struct Row {
 
 impl Row {
     /// A row of times, all of which must be within `limit`.
-    pub(super) fn times(case: impl Into<String>, times: Vec<Duration>, limit: Option<Duration>) -> Self {
-        let target = limit
-            .map(|limit| (format!("{} s", limit.as_secs_f64()), times.iter().all(|time| *time <= limit)));
+    pub(super) fn times(
+        case: impl Into<String>,
+        times: Vec<Duration>,
+        limit: Option<Duration>,
+    ) -> Self {
+        let target = limit.map(|limit| {
+            (format!("{} s", limit.as_secs_f64()), times.iter().all(|time| *time <= limit))
+        });
         Self { case: case.into(), measured: summary(times), target }
     }
 }

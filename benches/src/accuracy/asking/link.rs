@@ -20,12 +20,14 @@ impl<'a> Link<'a> {
     /// When the reply to a probe sent at `at_ns` arrives, if the peer crashes at `dead_ns`.
     pub(super) fn answer(&self, at_ns: u64, dead_ns: u64) -> Option<u64> {
         let there_ns = self.carried(at_ns)?;
-        // A paused peer sends no heartbeats. It replies when it resumes, at the earliest an interval before its next heartbeat.
+        // A paused peer sends no heartbeats. It replies when it resumes, at the earliest an
+        // interval before its next heartbeat.
         let awake_ns = there_ns.max(self.next(there_ns)?.sent_ns.saturating_sub(self.interval_ns));
         if awake_ns < dead_ns { self.carried(awake_ns) } else { None }
     }
 
-    /// When a datagram sent at this time arrives. It has the loss and delay of the next recorded heartbeat.
+    /// When a datagram sent at this time arrives. It has the loss and delay of the next recorded
+    /// heartbeat.
     fn carried(&self, at_ns: u64) -> Option<u64> {
         let next = self.next(at_ns)?;
         Some(at_ns + (next.received_ns? - next.sent_ns))
@@ -70,13 +72,22 @@ mod tests {
             row(4, 80, Some(83)),
             row(5, 90, Some(91)),
         ];
-        let trace = Trace { name: "t".into(), nature: Nature::Recorded, rows, nominal_ns: Some(10) };
+        let trace =
+            Trace { name: "t".into(), nature: Nature::Recorded, rows, nominal_ns: Some(10) };
         let link = Link::new(&trace);
         assert_eq!(link.answer(3, u64::MAX), Some(7), "two there and two back");
         assert_eq!(link.answer(15, u64::MAX), None, "lost on the way there");
         assert_eq!(link.answer(10, u64::MAX), None, "lost on the way back");
-        assert_eq!(link.answer(32, u64::MAX), Some(73), "once it goes on, three there and three back");
-        assert_eq!((link.answer(3, 5), link.answer(3, 6)), (None, Some(7)), "the dead do not answer");
+        assert_eq!(
+            link.answer(32, u64::MAX),
+            Some(73),
+            "once it goes on, three there and three back"
+        );
+        assert_eq!(
+            (link.answer(3, 5), link.answer(3, 6)),
+            (None, Some(7)),
+            "the dead do not answer"
+        );
         assert_eq!(link.answer(91, u64::MAX), None, "after the end of the recording");
     }
 }

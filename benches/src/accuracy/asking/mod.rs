@@ -1,7 +1,9 @@
-//! Measures the benefit of probing a peer whose heartbeat is late, instead of waiting for the next one.
+//! Measures the benefit of probing a peer whose heartbeat is late, instead of waiting for the next
+//! one.
 //!
-//! Each trace is replayed with every heartbeat, and with only every second, fourth or eighth, so that monitoring strategies can
-//! be compared at equal traffic. All strategies are allowed the same number of mistakes per unit of time.
+//! Each trace is replayed with every heartbeat, and with only every second, fourth or eighth, so
+//! that monitoring strategies can be compared at equal traffic. All strategies are allowed the same
+//! number of mistakes per unit of time.
 
 mod link;
 mod observer;
@@ -36,11 +38,11 @@ const PREDICTED_MIN: f64 = 10.0;
 pub struct Watched {
     /// Datagrams per interval of the recording: heartbeats, probes and replies.
     pub datagrams: f64,
-    /// For each of the [`BUDGETS`], the mean time from a crash to the suspicion, in intervals of the recording. `None` if no threshold
-    /// keeps the budget.
+    /// For each of the [`BUDGETS`], the mean time from a crash to the suspicion, in intervals of
+    /// the recording. `None` if no threshold keeps the budget.
     pub detection: [Option<f64>; BUDGETS.len()],
-    /// The ratio of observed to predicted exceedances, for the worst level. `None` if the detector makes no such claim, or it is
-    /// unknown.
+    /// The ratio of observed to predicted exceedances, for the worst level. `None` if the detector
+    /// makes no such claim, or it is unknown.
     pub overconfident: Option<f64>,
 }
 
@@ -62,7 +64,12 @@ pub struct Way {
 /// # Errors
 ///
 /// [`TooFewFresh`] if hardly any heartbeats of a trace arrive in their order.
-pub fn compare(specs: &[Spec], traces: &[Trace], crashes: usize, seed: u64) -> Result<Vec<Way>, TooFewFresh> {
+pub fn compare(
+    specs: &[Spec],
+    traces: &[Trace],
+    crashes: usize,
+    seed: u64,
+) -> Result<Vec<Way>, TooFewFresh> {
     let mut ways = Vec::new();
     for every in EVERY {
         let replay = |trace| {
@@ -74,8 +81,11 @@ pub fn compare(specs: &[Spec], traces: &[Trace], crashes: usize, seed: u64) -> R
             let links = replays.par_iter().map(|replay| listen(spec, replay, every)).collect();
             ways.push(Way { label: spec.label.into(), asks: false, every, links });
         }
-        let links =
-            traces.par_iter().zip(&replays).map(|(trace, replay)| ask(trace, replay, every)).collect();
+        let links = traces
+            .par_iter()
+            .zip(&replays)
+            .map(|(trace, replay)| ask(trace, replay, every))
+            .collect();
         ways.push(Way { label: "phi-detector (ours)".into(), asks: true, every, links });
     }
     Ok(ways)
@@ -109,18 +119,25 @@ fn ask(trace: &Trace, replay: &Replay, every: u64) -> Watched {
     let mut scores = run.levels;
     let overconfident = overconfidence(&scores, replay.gaps().len());
     scores.sort_unstable_by(|a, b| b.total_cmp(a));
-    // Slightly above the score of the first mistake over budget, so that rounding cannot bring that mistake back.
-    let thresholds = BUDGETS.map(|budget| scores.get((budget * gaps) as usize).map(|level| level + 1e-6));
+    // Slightly above the score of the first mistake over budget, so that rounding cannot bring that
+    // mistake back.
+    let thresholds =
+        BUDGETS.map(|budget| scores.get((budget * gaps) as usize).map(|level| level + 1e-6));
     let noticed = Observer::new(&link, replay).die(&thresholds);
     let detection = std::array::from_fn(|which| {
         thresholds[which]?;
         let times: Vec<f32> = noticed.iter().map(|times| times[which] as f32).collect();
         Some(Detection::of(&times).mean * every as f64)
     });
-    Watched { datagrams: 1.0 / every as f64 + run.datagrams as f64 / gaps, detection, overconfident }
+    Watched {
+        datagrams: 1.0 / every as f64 + run.datagrams as f64 / gaps,
+        detection,
+        overconfident,
+    }
 }
 
-/// The worst ratio of observed to predicted exceedances among the levels 1 to 6, for this many heartbeats.
+/// The worst ratio of observed to predicted exceedances among the levels 1 to 6, for this many
+/// heartbeats.
 fn overconfidence(levels: &[f64], heartbeats: usize) -> Option<f64> {
     let promised = |level: i32| heartbeats as f64 * 10_f64.powi(-level);
     let exceeded = |level: i32| levels.iter().filter(|phi| **phi > f64::from(level)).count() as f64;
@@ -135,10 +152,12 @@ mod tests {
 
     #[test]
     fn on_a_lossy_link_probing_saves_most_of_the_detection_time_at_equal_traffic() {
-        let ours: Vec<Spec> = DETECTORS.iter().filter(|spec| spec.name == "ours").copied().collect();
+        let ours: Vec<Spec> =
+            DETECTORS.iter().filter(|spec| spec.name == "ours").copied().collect();
         let ways = compare(&ours, &[local(0.01, 40_000, 1)], 500, 1).unwrap();
-        let of =
-            |asks, every| ways.iter().find(|way| way.asks == asks && way.every == every).unwrap().links[0];
+        let of = |asks, every| {
+            ways.iter().find(|way| way.asks == asks && way.every == every).unwrap().links[0]
+        };
         let (listens, asks) = (of(false, 4), of(true, 4));
         assert!(asks.datagrams < 1.1 * listens.datagrams, "{asks:?}");
         let time = |watched: Watched| watched.detection[1].unwrap();

@@ -28,14 +28,20 @@ pub(super) struct LiveRun {
 
 impl<'a> Observer<'a> {
     pub(super) fn new(link: &'a Link<'a>, replay: &'a Replay) -> Self {
-        let interval = Duration::from_nanos(replay.link.interval_ns as u64).max(Duration::from_micros(1));
+        let interval =
+            Duration::from_nanos(replay.link.interval_ns as u64).max(Duration::from_micros(1));
         let first_answer = Duration::from_nanos(link.interval_ns / 2).max(Duration::from_micros(1));
-        #[allow(clippy::expect_used, reason = "a trace's interval, at most hours long, is within the range")]
-        let detector = ProbingDetector::new(Config::new(interval), first_answer).expect("valid intervals");
+        #[allow(
+            clippy::expect_used,
+            reason = "a trace's interval, at most hours long, is within the range"
+        )]
+        let detector =
+            ProbingDetector::new(Config::new(interval), first_answer).expect("valid intervals");
         Self { detector, link, replay }
     }
 
-    /// Observes until the trace ends. Arrivals during the warm-up are learnt from, but not evaluated.
+    /// Observes until the trace ends. Arrivals during the warm-up are learnt from, but not
+    /// evaluated.
     pub(super) fn live(mut self) -> LiveRun {
         let mut run = LiveRun::default();
         for (index, pair) in self.replay.arrivals.windows(2).enumerate() {
@@ -51,20 +57,34 @@ impl<'a> Observer<'a> {
     }
 
     /// For each crash, how long after it each threshold is reached, in intervals.
-    pub(super) fn die(mut self, thresholds: &[Option<f64>; BUDGETS.len()]) -> Vec<[f64; BUDGETS.len()]> {
+    pub(super) fn die(
+        mut self,
+        thresholds: &[Option<f64>; BUDGETS.len()],
+    ) -> Vec<[f64; BUDGETS.len()]> {
         let mut noticed = Vec::with_capacity(self.replay.crashes.len());
         let mut crashes = self.replay.crashes.iter().peekable();
         for (index, pair) in self.replay.arrivals.windows(2).enumerate() {
             self.hear(index);
             while let Some(crash) = crashes.next_if(|crash| crash.last_arrival == index) {
                 let mut detector = self.detector.clone();
-                silence(&mut detector, self.link, (u64::MAX, crash.at_ns as u64), &mut LiveRun::default());
+                silence(
+                    &mut detector,
+                    self.link,
+                    (u64::MAX, crash.at_ns as u64),
+                    &mut LiveRun::default(),
+                );
                 noticed.push(thresholds.map(|threshold| {
-                    let at = threshold.map_or(Duration::MAX, |threshold| detector.deadline(threshold));
+                    let at =
+                        threshold.map_or(Duration::MAX, |threshold| detector.deadline(threshold));
                     (at.as_secs_f64() * 1e9 - crash.at_ns).max(0.0) / self.replay.link.interval_ns
                 }));
             }
-            silence(&mut self.detector, self.link, (pair[1].received_ns, u64::MAX), &mut LiveRun::default());
+            silence(
+                &mut self.detector,
+                self.link,
+                (pair[1].received_ns, u64::MAX),
+                &mut LiveRun::default(),
+            );
         }
         noticed
     }
@@ -85,7 +105,9 @@ fn silence(
     let mut from_ns = 0;
     loop {
         let late = detector.deadline(PROBE_LEVEL).max(Duration::from_nanos(from_ns));
-        let Some(late_ns) = u64::try_from(late.as_nanos()).ok().filter(|late_ns| *late_ns < until_ns) else {
+        let Some(late_ns) =
+            u64::try_from(late.as_nanos()).ok().filter(|late_ns| *late_ns < until_ns)
+        else {
             return;
         };
         detector.asked(late);

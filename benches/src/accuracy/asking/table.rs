@@ -8,13 +8,13 @@ use crate::accuracy::qos::geometric_mean;
 /// One row for each monitoring strategy, with means over these links.
 pub fn table(title: &str, ways: &[Way], links: &[usize]) -> String {
     let mut text = format!(
-        "### {title}\n\n\
-         | detector | one heartbeat in | datagrams | 1 mistake in 100 | in 1,000 | in 10,000 | overconfident by, worst link |\n\
-         | --- | --- | --- | --- | --- | --- | --- |\n"
+        "### {title}\n\n| detector | one heartbeat in | datagrams | 1 mistake in 100 | in 1,000 | \
+         in 10,000 | overconfident by, worst link |\n| --- | --- | --- | --- | --- | --- | --- |\n"
     );
     for way in ways {
         let asks = if way.asks { ", asking when late" } else { "" };
-        let datagrams = links.iter().map(|link| way.links[*link].datagrams).sum::<f64>() / links.len() as f64;
+        let datagrams =
+            links.iter().map(|link| way.links[*link].datagrams).sum::<f64>() / links.len() as f64;
         let _ = write!(text, "| {}{asks} | {} | {datagrams:.3} |", way.label, way.every);
         for which in 0..BUDGETS.len() {
             let times: Option<Vec<f64>> =
@@ -24,8 +24,10 @@ pub fn table(title: &str, ways: &[Way], links: &[usize]) -> String {
                 None => write!(text, " |"),
             };
         }
-        let worst = links.iter().filter_map(|link| way.links[*link].overconfident).max_by(f64::total_cmp);
-        let _ = writeln!(text, " {} |", worst.map_or(String::new(), |worst| format!("{worst:.2} ×")));
+        let worst =
+            links.iter().filter_map(|link| way.links[*link].overconfident).max_by(f64::total_cmp);
+        let _ =
+            writeln!(text, " {} |", worst.map_or(String::new(), |worst| format!("{worst:.2} ×")));
     }
     text
 }

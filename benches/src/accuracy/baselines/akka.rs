@@ -1,12 +1,15 @@
-//! φ as Akka computes it: a logistic approximation to the normal tail, with a minimum deviation and an acceptable pause.
+//! φ as Akka computes it: a logistic approximation to the normal tail, with a minimum deviation and
+//! an acceptable pause.
 //!
-//! Follows `PhiAccrualFailureDetector.scala` with the defaults of `akka.cluster.failure-detector`, scaled from its heartbeat
-//! interval of 1 s to the link's: window 1,000, minimum standard deviation 100 ms, acceptable heartbeat pause 3 s, first estimate
-//! 1 s ± 250 ms. An interval that ends a suspicion is not recorded.
+//! Follows `PhiAccrualFailureDetector.scala` with the defaults of `akka.cluster.failure-detector`,
+//! scaled from its heartbeat interval of 1 s to the link's: window 1,000, minimum standard
+//! deviation 100 ms, acceptable heartbeat pause 3 s, first estimate 1 s ± 250 ms. An interval that
+//! ends a suspicion is not recorded.
 //!
-//! The exponential of the logistic form underflows beyond some 21.6 deviations, where φ becomes infinite. No threshold gives a
-//! longer timeout than that, which is too short for some links. A third entry computes the same φ in logarithms, where nothing
-//! underflows, so that Akka's method is not penalised for its arithmetic alone. Akka counts whole milliseconds, but time is
+//! The exponential of the logistic form underflows beyond some 21.6 deviations, where φ becomes
+//! infinite. No threshold gives a longer timeout than that, which is too short for some links. A
+//! third entry computes the same φ in logarithms, where nothing underflows, so that Akka's method
+//! is not penalised for its arithmetic alone. Akka counts whole milliseconds, but time is
 //! continuous here, so that fast links can be compared.
 
 use super::window::Window;
@@ -27,7 +30,8 @@ pub(super) const UNDERFLOW: f64 = 745.133_219_101_941_2;
 pub const SPEC: Spec = Spec {
     name: "akka",
     label: "φ as Akka",
-    source: "Akka, PhiAccrualFailureDetector.scala; defaults scaled to the interval, pause 3 intervals",
+    source: "Akka, PhiAccrualFailureDetector.scala; defaults scaled to the interval, pause 3 \
+             intervals",
     build: |link, threshold| Box::new(Akka::new(link, threshold, PAUSE, UNDERFLOW)),
     ..WITHOUT_PAUSE
 };
@@ -47,7 +51,13 @@ pub const WITHOUT_PAUSE: Spec = Spec {
     name: "akka-0",
     label: "φ as Akka, no pause",
     source: "Akka, PhiAccrualFailureDetector.scala; defaults scaled to the interval, pause 0",
-    knob: Knob { unit: "φ", min: 0.3, max: 320.0, default: 8.0, level: |phi| deviations_at(phi, UNDERFLOW) },
+    knob: Knob {
+        unit: "φ",
+        min: 0.3,
+        max: 320.0,
+        default: 8.0,
+        level: |phi| deviations_at(phi, UNDERFLOW),
+    },
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: true,
     ours: false,
@@ -118,7 +128,8 @@ impl Detector for Akka {
     }
 }
 
-/// Akka's φ, −log10(e / (1 + e)) with e = exp(−exponent), written so that no precision is lost before `exponent_max`.
+/// Akka's φ, −log10(e / (1 + e)) with e = exp(−exponent), written so that no precision is lost
+/// before `exponent_max`.
 fn phi_at(deviations: f64, exponent_max: f64) -> f64 {
     let x = exponent(deviations);
     if x > exponent_max {
@@ -181,7 +192,10 @@ mod tests {
         let received: Vec<u64> = (0..100).map(|i| i * 100).collect();
         let mut steady = (WITHOUT_PAUSE.build)(&Link { interval_ns: 100.0 }, 8.0);
         show(&mut *steady, 100, &received);
-        assert!((steady.deadline(1.0) - (9_900.0 + 110.0)).abs() < 1e-6, "the least deviation holds");
+        assert!(
+            (steady.deadline(1.0) - (9_900.0 + 110.0)).abs() < 1e-6,
+            "the least deviation holds"
+        );
     }
 
     #[test]

@@ -1,8 +1,10 @@
-//! Chen's expected arrival time, plus a margin that follows the prediction error as Jacobson's round-trip estimator does.
+//! Chen's expected arrival time, plus a margin that follows the prediction error as Jacobson's
+//! round-trip estimator does.
 //!
-//! Bertier, Marin and Sens, *Implementation and Performance Evaluation of an Adaptable Failure Detector*, DSN 2002, section 4,
-//! the basic layer with γ = 0.1 and β = 1. The knob is the weight of the error's variation (their φ, 4 by default). For a sender
-//! that is exactly on time, the margin shrinks to zero, and then no weight prevents a mistake at its first late heartbeat.
+//! Bertier, Marin and Sens, *Implementation and Performance Evaluation of an Adaptable Failure
+//! Detector*, DSN 2002, section 4, the basic layer with γ = 0.1 and β = 1. The knob is the weight
+//! of the error's variation (their φ, 4 by default). For a sender that is exactly on time, the
+//! margin shrinks to zero, and then no weight prevents a mistake at its first late heartbeat.
 
 use super::expectation::Expectation;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};

@@ -1,8 +1,9 @@
 //! The largest tail that any distribution with the observed mean and variance can have.
 //!
-//! Cantelli's one-sided inequality, which Chen, Toueg and Aguilera (IEEE Transactions on Computers 51(5), 2002, section
-//! 5.2, "one-sided inequality") use when nothing but mean and variance of the delay is known: P(X > t) ≤ σ² / (σ² + (t −
-//! μ)²). Mean and deviation are those of [`normal`](super::normal), window and floor included.
+//! Cantelli's one-sided inequality, which Chen, Toueg and Aguilera (IEEE Transactions on Computers
+//! 51(5), 2002, section 5.2, "one-sided inequality") use when nothing but mean and variance of the
+//! delay is known: P(X > t) ≤ σ² / (σ² + (t − μ)²). Mean and deviation are those of
+//! [`normal`](super::normal), window and floor included.
 
 use super::normal::Arrivals;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};

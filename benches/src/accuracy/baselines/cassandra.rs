@@ -1,9 +1,10 @@
 //! φ as Apache Cassandra computes it: elapsed time over mean inter-arrival time.
 //!
-//! Follows `FailureDetector.java` and its `ArrivalWindow` (from 2.0 on): a window of 1,000 that begins with one value of 2 s;
-//! intervals above 2 s are not recorded; φ = elapsed / mean / ln 10; a peer is convicted when φ exceeds `phi_convict_threshold`
-//! (8). The two lengths are twice its gossip interval of 1 s, and are scaled to the link's. Its guards against pauses of the
-//! local process and its polling once per interval are left out: they could only make it slower.
+//! Follows `FailureDetector.java` and its `ArrivalWindow` (from 2.0 on): a window of 1,000 that
+//! begins with one value of 2 s; intervals above 2 s are not recorded; φ = elapsed / mean / ln 10;
+//! a peer is convicted when φ exceeds `phi_convict_threshold` (8). The two lengths are twice its
+//! gossip interval of 1 s, and are scaled to the link's. Its guards against pauses of the local
+//! process and its polling once per interval are left out: they could only make it slower.
 
 use super::window::Window;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
@@ -17,7 +18,13 @@ pub const SPEC: Spec = Spec {
     name: "cassandra",
     label: "φ as Cassandra",
     source: "Apache Cassandra, gms/FailureDetector.java; 2 s scaled to 2 intervals",
-    knob: Knob { unit: "φ", min: 0.2, max: 2e4, default: 8.0, level: |phi| phi * std::f64::consts::LN_10 },
+    knob: Knob {
+        unit: "φ",
+        min: 0.2,
+        max: 2e4,
+        default: 8.0,
+        level: |phi| phi * std::f64::consts::LN_10,
+    },
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: false,
     ours: false,
@@ -79,7 +86,10 @@ mod tests {
         // 200 to begin with, then 100 and 90; 210 is too long to be recorded: the mean is 130.
         show(&mut *detector, 100, &[0, 100, 190, 400]);
         let level = (SPEC.knob.level)(8.0);
-        assert!((detector.deadline(level) - (400.0 + 8.0 * 130.0 * std::f64::consts::LN_10)).abs() < 1e-9);
+        assert!(
+            (detector.deadline(level) - (400.0 + 8.0 * 130.0 * std::f64::consts::LN_10)).abs()
+                < 1e-9
+        );
         assert!((detector.score(400.0 + 130.0) - 1.0 / std::f64::consts::LN_10).abs() < 1e-12);
         assert_score_meets_deadline(&*detector, &SPEC.knob, &[0.2, 8.0, 1e4]);
     }

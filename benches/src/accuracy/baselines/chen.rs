@@ -1,11 +1,12 @@
 //! NFD-E: the expected arrival time, from a sliding window, plus a constant margin.
 //!
-//! Chen, Toueg and Aguilera, *On the Quality of Service of Failure Detectors*, IEEE Transactions on Computers 51(5), 2002,
-//! section 6.3. The length of the window is free. Of 32 and 1,000 heartbeats, the first serves this detector far better on the
-//! recorded links, at every budget of mistakes, and is used.
+//! Chen, Toueg and Aguilera, *On the Quality of Service of Failure Detectors*, IEEE Transactions on
+//! Computers 51(5), 2002, section 6.3. The length of the window is free. Of 32 and 1,000
+//! heartbeats, the first serves this detector far better on the recorded links, at every budget of
+//! mistakes, and is used.
 //!
-//! The detector assumes a sender that keeps its schedule. If heartbeats wait for answers or for a paused process, the estimate lags
-//! behind by half a window.
+//! The detector assumes a sender that keeps its schedule. If heartbeats wait for answers or for a
+//! paused process, the estimate lags behind by half a window.
 
 use super::expectation::Expectation;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};
@@ -22,7 +23,10 @@ pub const SPEC: Spec = Spec {
     feedback: false,
     ours: false,
     build: |link, _| {
-        Box::new(Chen { expectation: Expectation::new(link, WINDOW), interval_ns: link.interval_ns })
+        Box::new(Chen {
+            expectation: Expectation::new(link, WINDOW),
+            interval_ns: link.interval_ns,
+        })
     },
 };
 

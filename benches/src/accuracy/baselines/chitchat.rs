@@ -1,11 +1,13 @@
 //! φ as chitchat (Quickwit) computes it: elapsed time over a smoothed mean.
 //!
-//! Follows `failure_detector.rs` of chitchat 0.13: a window of 1,000, whose mean includes five extra intervals of 5 s; intervals
-//! above 10 s are not recorded; φ = elapsed / mean. A peer whose φ has exceeded the threshold (8) loses its whole window, and
-//! stays dead until an interval is recorded again. The two lengths are scaled from its gossip interval of 1 s. Its polling is
-//! left out: here a peer is judged at every instant.
+//! Follows `failure_detector.rs` of chitchat 0.13: a window of 1,000, whose mean includes five
+//! extra intervals of 5 s; intervals above 10 s are not recorded; φ = elapsed / mean. A peer whose
+//! φ has exceeded the threshold (8) loses its whole window, and stays dead until an interval is
+//! recorded again. The two lengths are scaled from its gossip interval of 1 s. Its polling is left
+//! out: here a peer is judged at every instant.
 //!
-//! The crate itself cannot be replayed: its detector is private and reads the clock of the async runtime.
+//! The crate itself cannot be replayed: its detector is private and reads the clock of the async
+//! runtime.
 
 use super::window::Window;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
@@ -39,7 +41,12 @@ struct Chitchat {
 
 impl Chitchat {
     fn new(link: &Link, threshold: f64) -> Self {
-        Self { window: Window::new(WINDOW), threshold, interval_ns: link.interval_ns, last_ns: None }
+        Self {
+            window: Window::new(WINDOW),
+            threshold,
+            interval_ns: link.interval_ns,
+            last_ns: None,
+        }
     }
 
     /// The mean interval. `None` while no interval is recorded: the peer then counts as dead.
@@ -95,7 +102,8 @@ mod tests {
         // 700 > 2 · 300: the peer is suspected, and only the 700 remains: (700 + 2,500) / 6.
         detector.arrive(&beat(6, 100, 1_200));
         assert!((detector.deadline(3.0) - (1_200.0 + 1_600.0)).abs() < 1e-9);
-        // 1,100 > 2 · 533: the peer is suspected again. 1,100 is too long to be recorded, so it is dead until the next heartbeat.
+        // 1,100 > 2 · 533: the peer is suspected again. 1,100 is too long to be recorded, so it is
+        // dead until the next heartbeat.
         detector.arrive(&beat(7, 100, 2_300));
         assert_eq!((detector.deadline(3.0), detector.score(2_301.0)), (2_300.0, f64::INFINITY));
     }

@@ -1,10 +1,12 @@
 //! The empirical distribution of the last thousand inter-arrival times.
 //!
-//! Satzger, Pietzowski, Trumler and Ungerer, *A New Adaptive Accrual Failure Detector for Dependable Distributed Systems*, SAC
-//! 2007, section 3: suspicion is the share of the sampled inter-arrival times that are shorter than the silence. As φ, this is
-//! −log10 of the share that is not shorter, which ends at log10 of the window's size. Beyond the longest sample, the paper's
-//! detector is certain. So that its knob can be swept further, φ here grows by one for every tenfold of the longest sample, which
-//! is equivalent to the scaling factor that its authors give to users.
+//! Satzger, Pietzowski, Trumler and Ungerer, *A New Adaptive Accrual Failure Detector for
+//! Dependable Distributed Systems*, SAC 2007, section 3: suspicion is the share of the sampled
+//! inter-arrival times that are shorter than the silence. As φ, this is −log10 of the share that is
+//! not shorter, which ends at log10 of the window's size. Beyond the longest sample, the paper's
+//! detector is certain. So that its knob can be swept further, φ here grows by one for every
+//! tenfold of the longest sample, which is equivalent to the scaling factor that its authors give
+//! to users.
 
 use super::window::Window;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
@@ -64,7 +66,8 @@ impl Detector for Empirical {
 
     fn deadline(&self, share_left: f64) -> f64 {
         let n = self.ascending.len();
-        // Slightly more, so that rounding of a whole number of samples cannot select the next longer sample.
+        // Slightly more, so that rounding of a whole number of samples cannot select the next
+        // longer sample.
         let outlasting = n as f64 * share_left * (1.0 + 1e-12);
         if outlasting < 1.0 {
             return self.last_ns() + self.longest_ns() / outlasting.max(f64::MIN_POSITIVE);
@@ -111,7 +114,11 @@ mod tests {
         let detector = tenths();
         let last = 550.0;
         assert_eq!(detector.score(last + 49.0), -0.6f64.log10());
-        assert_eq!(detector.score(last + 50.0), -0.6f64.log10(), "as long as a sample has not outlasted it");
+        assert_eq!(
+            detector.score(last + 50.0),
+            -0.6f64.log10(),
+            "as long as a sample has not outlasted it"
+        );
         assert_eq!(detector.score(last + 51.0), 2f64.log10());
         assert_eq!(detector.score(last + 100.0), 1.0);
         assert_eq!(detector.deadline(level(2f64.log10() - 1e-9)), last + 50.0);

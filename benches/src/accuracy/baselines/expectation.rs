@@ -5,8 +5,9 @@ use crate::accuracy::detector::{Heartbeat, Link};
 
 /// Chen's estimate: the schedule η·s moved by the mean delay of the last n heartbeats.
 ///
-/// Chen, Toueg and Aguilera, IEEE Transactions on Computers 51(5), 2002, section 6.3, equation for EA. Lost heartbeats need no
-/// special treatment: each sample is relative to its own sequence number.
+/// Chen, Toueg and Aguilera, IEEE Transactions on Computers 51(5), 2002, section 6.3, equation for
+/// EA. Lost heartbeats need no special treatment: each sample is relative to its own sequence
+/// number.
 #[derive(Debug)]
 pub(super) struct Expectation {
     offsets: Window,

@@ -1,8 +1,9 @@
 //! Failure detectors designed by others, one file each, after their papers or programs.
 //!
-//! Each implements [`Detector`](crate::accuracy::detector::Detector): it takes heartbeats, and returns deadlines and scores. A baseline is
-//! never improved here. Where its paper leaves a case open, the file says what was chosen. Parameters that are lengths of time
-//! are scaled from the interval that their authors assume to the interval of the trace.
+//! Each implements [`Detector`](crate::accuracy::detector::Detector): it takes heartbeats, and
+//! returns deadlines and scores. A baseline is never improved here. Where its paper leaves a case
+//! open, the file says what was chosen. Parameters that are lengths of time are scaled from the
+//! interval that their authors assume to the interval of the trace.
 
 pub mod akka;
 pub mod bertier;
@@ -38,11 +39,18 @@ mod testing {
     }
 
     /// Checks that the score reaches each knob value exactly at that knob's deadline.
-    pub(super) fn assert_score_meets_deadline(detector: &dyn Detector, knob: &Knob, values: &[f64]) {
+    pub(super) fn assert_score_meets_deadline(
+        detector: &dyn Detector,
+        knob: &Knob,
+        values: &[f64],
+    ) {
         for value in values {
             let deadline = detector.deadline((knob.level)(*value));
             let score = detector.score(deadline);
-            assert!((score - value).abs() <= 1e-6 * value.abs().max(1.0), "{value}: {score} at {deadline}");
+            assert!(
+                (score - value).abs() <= 1e-6 * value.abs().max(1.0),
+                "{value}: {score} at {deadline}"
+            );
             assert!(detector.score(deadline + 1e-3 * deadline.abs()) > *value);
         }
     }

@@ -1,9 +1,11 @@
 //! The φ accrual failure detector with the exact tail of a normal distribution.
 //!
-//! Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004, section 4: the inter-arrival times in a
-//! window of 1,000 are assumed to be normally distributed. The paper does not say what to do when the window has no variance, as
-//! with a sender that is exactly on time; [`DEVIATION_MIN`] keeps φ finite there. On links with such phases, this minimum decides
-//! the result. Of 10^-4, 10^-3 and 10^-2 intervals, the last serves this detector best, and is used.
+//! Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004, section 4:
+//! the inter-arrival times in a window of 1,000 are assumed to be normally distributed. The paper
+//! does not say what to do when the window has no variance, as with a sender that is exactly on
+//! time; [`DEVIATION_MIN`] keeps φ finite there. On links with such phases, this minimum decides
+//! the result. Of 10^-4, 10^-3 and 10^-2 intervals, the last serves this detector best, and is
+//! used.
 
 use std::f64::consts::{LN_10, PI, SQRT_2};
 
@@ -48,7 +50,8 @@ impl Detector for Normal {
     }
 }
 
-/// Mean and deviation of the inter-arrival times in a window, for this detector and the Cantelli bound.
+/// Mean and deviation of the inter-arrival times in a window, for this detector and the Cantelli
+/// bound.
 #[derive(Debug)]
 pub(super) struct Arrivals {
     window: Window,
@@ -121,7 +124,11 @@ mod tests {
         let oracle = Oracle::new(0.0, 1.0).unwrap();
         for z in [-3.0, 0.0, 1.0, 2.5, 4.9, 5.1, 8.0] {
             let wanted = -oracle.sf(z).log10();
-            assert!((phi_at(z) - wanted).abs() < 1e-9 * wanted.max(1.0), "{z}: {} {wanted}", phi_at(z));
+            assert!(
+                (phi_at(z) - wanted).abs() < 1e-9 * wanted.max(1.0),
+                "{z}: {} {wanted}",
+                phi_at(z)
+            );
         }
         // mpmath, 60 digits: -log10(erfc(z/sqrt(2))/2)
         let reference = [

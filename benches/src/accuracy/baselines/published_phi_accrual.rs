@@ -1,15 +1,18 @@
 //! The published crate `phi-accrual-failure-detector` 0.1, unchanged, driven by the replay's clock.
 //!
-//! It is a port of Akka's detector, with a window of 100 by default and whole milliseconds. Its defaults are scaled to the
-//! interval like Akka's, to at least 1 ms. It divides its sums by the number of samples ever seen instead of the number kept. So
-//! its mean and deviation shrink towards zero, and in the end the acceptable pause and the minimum deviation decide. Deadlines
-//! are found by search, to the millisecond.
+//! It is a port of Akka's detector, with a window of 100 by default and whole milliseconds. Its
+//! defaults are scaled to the interval like Akka's, to at least 1 ms. It divides its sums by the
+//! number of samples ever seen instead of the number kept. So its mean and deviation shrink towards
+//! zero, and in the end the acceptable pause and the minimum deviation decide. Deadlines are found
+//! by search, to the millisecond.
 
 use std::cell::Cell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use phi_accrual_failure_detector::{Clock, Detector as _, FailureDetector, UnsyncDetector, UnsyncState};
+use phi_accrual_failure_detector::{
+    Clock, Detector as _, FailureDetector, UnsyncDetector, UnsyncState,
+};
 
 use super::search::first_ms;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
@@ -25,7 +28,8 @@ const FIRST_ESTIMATE: f64 = 1.0;
 pub const SPEC: Spec = Spec {
     name: "crate-phi-accrual",
     label: "phi-accrual-failure-detector 0.1 (crate)",
-    source: "crates.io phi-accrual-failure-detector 0.1.0 under a replayed clock; defaults scaled to the interval",
+    source: "crates.io phi-accrual-failure-detector 0.1.0 under a replayed clock; defaults scaled \
+             to the interval",
     knob: Knob { unit: "φ", min: 0.3, max: 320.0, default: 8.0, level: |phi| phi },
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: true,
@@ -60,7 +64,8 @@ struct Published {
 impl Published {
     fn new(link: &Link, threshold: f64) -> Self {
         let scaled = |intervals: f64| {
-            Duration::from_nanos((intervals * link.interval_ns) as u64).max(Duration::from_millis(1))
+            Duration::from_nanos((intervals * link.interval_ns) as u64)
+                .max(Duration::from_millis(1))
         };
         let now = Now::default();
         let inner = UnsyncDetector::builder()
@@ -70,8 +75,12 @@ impl Published {
             .first_heartbeat_estimate(scaled(FIRST_ESTIMATE))
             .clock(now.clone())
             .build();
-        // Every setting is at least 1 ms, and the thresholds of a sweep are positive, so the builder has nothing to refuse.
-        #[allow(clippy::expect_used, reason = "the settings just above are what the builder checks")]
+        // Every setting is at least 1 ms, and the thresholds of a sweep are positive, so the
+        // builder has nothing to refuse.
+        #[allow(
+            clippy::expect_used,
+            reason = "the settings just above are what the builder checks"
+        )]
         let inner = inner.expect("settings are positive");
         let timeout_ms = Cell::new((PAUSE * link.interval_ns / 1e6) as u64);
         Self { inner, now, last_ns: 0, timeout_ms }
@@ -128,6 +137,9 @@ mod tests {
         let received: Vec<u64> = (0..10_000).map(|i| i * 100 * MS).collect();
         show(&mut *detector, 100 * MS, &received);
         let silence_ms = detector.deadline(2f64.log10() + 1e-9) / 1e6 - 999_900.0;
-        assert!((301.0..=303.0).contains(&silence_ms), "100 of 10,000 samples kept: mean 1 ms; {silence_ms}");
+        assert!(
+            (301.0..=303.0).contains(&silence_ms),
+            "100 of 10,000 samples kept: mean 1 ms; {silence_ms}"
+        );
     }
 }

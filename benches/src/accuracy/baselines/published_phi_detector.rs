@@ -1,7 +1,7 @@
 //! The published crate `phi-detector` 0.4 (not this project's), unchanged.
 //!
-//! It counts whole milliseconds, forgets after some 10,000 samples, and has no clock. φ is the logistic form, and becomes
-//! infinite far out. Deadlines are found by search, to the millisecond.
+//! It counts whole milliseconds, forgets after some 10,000 samples, and has no clock. φ is the
+//! logistic form, and becomes infinite far out. Deadlines are found by search, to the millisecond.
 
 use std::cell::{Cell, RefCell};
 use std::time::Duration;
@@ -31,14 +31,14 @@ struct Published {
     window: PingWindow,
     current: NormalDist,
     last_ns: Option<u64>,
-    /// How far the last search ended from its first guess, in milliseconds per (1 + deviations). The crate reports mean and
-    /// deviation truncated to whole milliseconds, so the guess is off.
+    /// How far the last search ended from its first guess, in milliseconds per (1 + deviations).
+    /// The crate reports mean and deviation truncated to whole milliseconds, so the guess is off.
     correction: Cell<f64>,
     deviations: RefCell<Deviations>,
 }
 
-/// The deviations at each φ that was asked for. A sweep asks for the same ones in the same order after every heartbeat, and they
-/// cost more than all else.
+/// The deviations at each φ that was asked for. A sweep asks for the same ones in the same order
+/// after every heartbeat, and they cost more than all else.
 #[derive(Default)]
 struct Deviations {
     known: Vec<(f64, f64)>,
@@ -65,7 +65,13 @@ impl Published {
     fn new(link: &Link) -> Self {
         let window = PingWindow::new(Duration::from_nanos(link.interval_ns as u64));
         let current = window.normal_dist();
-        Self { window, current, last_ns: None, correction: Cell::new(0.5), deviations: RefCell::default() }
+        Self {
+            window,
+            current,
+            last_ns: None,
+            correction: Cell::new(0.5),
+            deviations: RefCell::default(),
+        }
     }
 }
 

@@ -1,8 +1,10 @@
 //! Searches the deadline of detectors that only answer φ, and only for whole milliseconds.
 
-/// The first whole millisecond at which `reached` holds, searched from `guess_ms`. Once `reached` is true, it must stay true.
+/// The first whole millisecond at which `reached` holds, searched from `guess_ms`. Once `reached`
+/// is true, it must stay true.
 ///
-/// Steps away from the guess double, so a good guess needs few calls. Returns `end_ms` if nothing is found before it.
+/// Steps away from the guess double, so a good guess needs few calls. Returns `end_ms` if nothing
+/// is found before it.
 pub(super) fn first_ms(guess_ms: u64, end_ms: u64, reached: impl Fn(u64) -> bool) -> u64 {
     let guess = guess_ms.min(end_ms);
     let mut step = 1;

@@ -1,7 +1,8 @@
-//! 2W-FD: Chen's expected arrival time from a short and a long window, the later of the two, plus a constant margin.
+//! 2W-FD: Chen's expected arrival time from a short and a long window, the later of the two, plus a
+//! constant margin.
 //!
-//! Tomsic, Sens, Garcia, Arantes and Sopena, *2W-FD: A Failure Detector Algorithm with QoS*, IPDPS 2015, section III,
-//! with the windows of 1 and 1,000 that the authors recommend.
+//! Tomsic, Sens, Garcia, Arantes and Sopena, *2W-FD: A Failure Detector Algorithm with QoS*, IPDPS
+//! 2015, section III, with the windows of 1 and 1,000 that the authors recommend.
 
 use super::expectation::Expectation;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};

@@ -1,6 +1,7 @@
 //! The last n inter-arrival times, with exact sums.
 
-/// A sliding window of whole nanoseconds. The sums are integers, so they do not drift, however long the window slides.
+/// A sliding window of whole nanoseconds. The sums are integers, so they do not drift, however long
+/// the window slides.
 #[derive(Debug, Clone)]
 pub(super) struct Window {
     samples: Vec<i64>,

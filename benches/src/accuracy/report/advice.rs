@@ -1,5 +1,5 @@
-//! Advice for an accepted rate of false suspicions: which threshold to set, what it costs, and what a fixed timeout would cost
-//! instead.
+//! Advice for an accepted rate of false suspicions: which threshold to set, what it costs, and what
+//! a fixed timeout would cost instead.
 
 use std::fmt::Write as _;
 
@@ -9,12 +9,14 @@ use crate::accuracy::study::{Origin, Outcome, Point, Study};
 use crate::accuracy::trace::Nature;
 use crate::number::{grouped, rate, seconds, short};
 
-/// The detector that the advice is for: this project's own, or if it was not run, the one that detects soonest at the accepted
-/// rate.
+/// The detector that the advice is for: this project's own, or if it was not run, the one that
+/// detects soonest at the accepted rate.
 pub(super) fn adviser(study: &Study) -> Option<&Outcome> {
     let cost = |outcome: &Outcome| {
         let one = outcome.one_for_all.iter().find(|one| one.budget == study.effort.budget);
-        one.map_or(f64::INFINITY, |one| if one.detection.is_nan() { f64::INFINITY } else { one.detection })
+        one.map_or(f64::INFINITY, |one| {
+            if one.detection.is_nan() { f64::INFINITY } else { one.detection }
+        })
     };
     let ours = study.outcomes.iter().find(|outcome| outcome.spec.name == "ours");
     ours.or_else(|| study.outcomes.iter().min_by(|a, b| cost(a).total_cmp(&cost(b))))
@@ -33,9 +35,9 @@ pub(super) fn section(study: &Study, text: &mut String) {
     let (label, unit) = (adviser.spec.label, adviser.spec.knob.unit);
     let _ = writeln!(
         text,
-        "\nIf each link may have a setting of its own ({label}; times from crash to suspicion):\n\n\
-         | link | one mistake in | {label}: {unit} | mean | p99 | fixed timeout needed | mean | p99 |\n\
-         | --- | --- | --- | --- | --- | --- | --- | --- |"
+        "\nIf each link may have a setting of its own ({label}; times from crash to \
+         suspicion):\n\n| link | one mistake in | {label}: {unit} | mean | p99 | fixed timeout \
+         needed | mean | p99 |\n| --- | --- | --- | --- | --- | --- | --- | --- |"
     );
     for (trace, replay) in study.replays.iter().enumerate() {
         let gaps = replay.gaps().len() as f64;
@@ -43,7 +45,8 @@ pub(super) fn section(study: &Study, text: &mut String) {
             let needed = (1.0 / budget).ceil();
             let _ = writeln!(
                 text,
-                "| {} | | too short: {needed} heartbeats are needed after {} of warm-up, it has {gaps} ||||||",
+                "| {} | | too short: {needed} heartbeats are needed after {} of warm-up, it has \
+                 {gaps} ||||||",
                 replay.name,
                 grouped(WARM_UP)
             );
@@ -71,8 +74,9 @@ pub(super) fn section(study: &Study, text: &mut String) {
         }
     }
     text.push_str(
-        "\nA fixed timeout chosen with the whole recording at hand is as good as any on a link that does not change; \
-         what an adaptive detector spares is the choosing, link by link and day by day.\n",
+        "\nA fixed timeout chosen with the whole recording at hand is as good as any on a link \
+         that does not change; what an adaptive detector spares is the choosing, link by link and \
+         day by day.\n",
     );
 }
 
@@ -99,8 +103,8 @@ fn pooled(study: &Study, adviser: &Outcome, fixed: Option<&Outcome>, text: &mut 
     };
     let _ = write!(
         text,
-        "One setting for all recorded links: **{label} at {} {}**, which detects a crash after {} intervals \
-         (geometric mean over links).",
+        "One setting for all recorded links: **{label} at {} {}**, which detects a crash after {} \
+         intervals (geometric mean over links).",
         short(knob),
         adviser.spec.knob.unit,
         short(one.detection),
@@ -108,7 +112,8 @@ fn pooled(study: &Study, adviser: &Outcome, fixed: Option<&Outcome>, text: &mut 
     if let Some((fixed, knob)) = fixed.and_then(find).and_then(|fixed| Some((fixed, fixed.knob?))) {
         let _ = write!(
             text,
-            " A fixed timeout would have to be {} intervals, and detects after {}: {} times as long.",
+            " A fixed timeout would have to be {} intervals, and detects after {}: {} times as \
+             long.",
             short(knob),
             short(fixed.detection),
             short(fixed.detection / one.detection),
@@ -120,7 +125,9 @@ fn pooled(study: &Study, adviser: &Outcome, fixed: Option<&Outcome>, text: &mut 
 /// What a detector did on a trace with the knob that keeps it within `budget` there.
 pub(super) fn tuned(outcome: &Outcome, trace: usize, budget: f64) -> Option<&Point> {
     let mut points = outcome.points.iter();
-    points.find(|p| p.trace == trace && p.origin == Origin::Tuned(budget) && p.segment == Segment::All)
+    points.find(|p| {
+        p.trace == trace && p.origin == Origin::Tuned(budget) && p.segment == Segment::All
+    })
 }
 
 fn mark(nature: Nature) -> &'static str {

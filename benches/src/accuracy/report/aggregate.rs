@@ -20,8 +20,11 @@ pub(super) struct Shared {
 /// The sweep of one detector over all long traces of `nature`, in order of the knob.
 pub(super) fn shared(study: &Study, outcome: &Outcome, nature: Nature) -> Vec<Shared> {
     let traces: Vec<usize> = study.long(nature).collect();
-    let mut grid: Vec<&Point> =
-        outcome.points.iter().filter(|p| p.origin == Origin::Grid && traces.contains(&p.trace)).collect();
+    let mut grid: Vec<&Point> = outcome
+        .points
+        .iter()
+        .filter(|p| p.origin == Origin::Grid && traces.contains(&p.trace))
+        .collect();
     grid.sort_by(|a, b| a.knob.total_cmp(&b.knob));
     grid.chunk_by(|a, b| a.knob == b.knob).filter_map(one_setting).collect()
 }
@@ -38,7 +41,8 @@ fn one_setting(points: &[&Point]) -> Option<Shared> {
     })
 }
 
-/// What settings that met a budget on the first halves of the long recorded traces did on the second halves.
+/// What settings that met a budget on the first halves of the long recorded traces did on the
+/// second halves.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Judged {
     pub(super) budget: f64,
@@ -53,8 +57,9 @@ pub(super) struct Judged {
     pub(super) detection: f64,
 }
 
-/// The results for each budget that at least half of the long recorded traces can be tuned for. A budget that no knob of the
-/// detector meets on one of these traces is left out: leaving out only the hardest trace would flatter the detector.
+/// The results for each budget that at least half of the long recorded traces can be tuned for. A
+/// budget that no knob of the detector meets on one of these traces is left out: leaving out only
+/// the hardest trace would flatter the detector.
 pub(super) fn judged(study: &Study, outcome: &Outcome) -> Vec<Judged> {
     HALF_BUDGETS.iter().filter_map(|budget| judged_at(study, outcome, *budget)).collect()
 }

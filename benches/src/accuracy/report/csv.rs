@@ -88,7 +88,12 @@ fn cells_of_point(study: &Study, outcome: &Outcome, point: &Point) -> [String; P
     ]
 }
 
-fn cells_of_level(study: &Study, outcome: &Outcome, trace: usize, level: &Level) -> [String; POINT.len()] {
+fn cells_of_level(
+    study: &Study,
+    outcome: &Outcome,
+    trace: usize,
+    level: &Level,
+) -> [String; POINT.len()] {
     let [detector, trace, nature, interval] = head(study, outcome, trace);
     let none = String::new;
     [
@@ -169,8 +174,8 @@ pub(super) fn one_threshold(study: &Study) -> Vec<u8> {
     table(names, rows)
 }
 
-/// Results of knobs tuned on the first half and judged on the second, over all recorded traces. `everything` has those of each
-/// trace.
+/// Results of knobs tuned on the first half and judged on the second, over all recorded traces.
+/// `everything` has those of each trace.
 pub(super) fn halves(study: &Study) -> Vec<u8> {
     let names = [
         "detector",
@@ -249,7 +254,12 @@ fn levels<'a>(
 fn head(study: &Study, outcome: &Outcome, trace: usize) -> [String; 4] {
     let replay = &study.replays[trace];
     let interval_s = replay.link.interval_ns * 1e-9;
-    [outcome.spec.name.into(), replay.name.clone(), replay.nature.word().into(), interval_s.to_string()]
+    [
+        outcome.spec.name.into(),
+        replay.name.clone(),
+        replay.nature.word().into(),
+        interval_s.to_string(),
+    ]
 }
 
 fn origin(origin: Origin) -> (&'static str, Option<f64>) {
@@ -268,8 +278,11 @@ fn number(value: f64) -> String {
     }
     let magnitude = value.abs();
     if magnitude == 0.0 || value.is_infinite() || (1e-3..1e7).contains(&magnitude) {
-        let digits =
-            if magnitude == 0.0 { 0 } else { (6 - magnitude.log10().floor() as i32).clamp(0, 12) as usize };
+        let digits = if magnitude == 0.0 {
+            0
+        } else {
+            (6 - magnitude.log10().floor() as i32).clamp(0, 12) as usize
+        };
         return format!("{value:.digits$}");
     }
     format!("{value:.6e}")

@@ -15,8 +15,8 @@ pub(super) fn summary(study: &Study, context: &Context) -> String {
     if let Some(rows) = context.quick_rows {
         let _ = writeln!(
             text,
-            "\n**Quick run**: only the first {rows} heartbeats of each trace were used; rare mistakes are beyond it, \
-             and the numbers differ from those of a full run."
+            "\n**Quick run**: only the first {rows} heartbeats of each trace were used; rare \
+             mistakes are beyond it, and the numbers differ from those of a full run."
         );
     }
     for nature in [Nature::Recorded, Nature::Synthetic] {
@@ -40,10 +40,10 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
     let count = study.long(nature).count();
     let _ = writeln!(
         text,
-        "\n## One setting for all {count} {} links\n\n\
-         For each budget of mistakes per heartbeat gap, the one knob at which the *worst* link stays within it. In each \
-         cell: **mean timeout** / mean detection time, in heartbeat intervals, geometric mean over links; then the knob. \
-         Smaller is better; the best of each column is bold.\n",
+        "\n## One setting for all {count} {} links\n\nFor each budget of mistakes per heartbeat \
+         gap, the one knob at which the *worst* link stays within it. In each cell: **mean \
+         timeout** / mean detection time, in heartbeat intervals, geometric mean over links; then \
+         the knob. Smaller is better; the best of each column is bold.\n",
         nature.word()
     );
     let budgets = study.budgets();
@@ -55,7 +55,8 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
     for outcome in &study.outcomes {
         let _ = write!(text, "| {} |", outcome.spec.label);
         for budget in &budgets {
-            let cell = one_for_all(outcome, nature, *budget).map(|one| one_cell(study, outcome, one));
+            let cell =
+                one_for_all(outcome, nature, *budget).map(|one| one_cell(study, outcome, one));
             let _ = write!(text, " {} |", cell.as_deref().unwrap_or("too short"));
         }
         text.push('\n');
@@ -76,7 +77,8 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
     if !short.is_empty() {
         let _ = writeln!(
             text,
-            "\nLinks too short for a budget to allow them one mistake have no say in its knob ({}).",
+            "\nLinks too short for a budget to allow them one mistake have no say in its knob \
+             ({}).",
             short.join("; ")
         );
     }
@@ -101,10 +103,10 @@ fn one_cell(study: &Study, outcome: &Outcome, one: &OneForAll) -> String {
 
 fn calibration(study: &Study, text: &mut String) {
     text.push_str(
-        "\n## Calibration\n\n\
-         φ promises at most 10^-φ mistakes per gap. Observed over promised, for φ = 0.5, 1.0, … as far as 20 events are \
-         promised (above 1 is overconfident; 95 % block-bootstrap interval in brackets).\n\n\
-         | detector | worst pooled over recorded links | worst link |\n| --- | --- | --- |\n",
+        "\n## Calibration\n\nφ promises at most 10^-φ mistakes per gap. Observed over promised, \
+         for φ = 0.5, 1.0, … as far as 20 events are promised (above 1 is overconfident; 95 % \
+         block-bootstrap interval in brackets).\n\n| detector | worst pooled over recorded links \
+         | worst link |\n| --- | --- | --- |\n",
     );
     for outcome in &study.outcomes {
         let Some(calibration) = &outcome.calibration else { continue };
@@ -115,8 +117,8 @@ fn calibration(study: &Study, text: &mut String) {
             .enumerate()
             .filter(|(trace, _)| study.replays[*trace].nature == Nature::Recorded)
             .flat_map(|(trace, levels)| levels.iter().map(move |level| (trace, level)));
-        let link =
-            worst(recorded).map(|(trace, level)| format!("{}, {}", ratio(level), study.replays[trace].name));
+        let link = worst(recorded)
+            .map(|(trace, level)| format!("{}, {}", ratio(level), study.replays[trace].name));
         let _ = writeln!(
             text,
             "| {} | {} | {} |",
@@ -139,10 +141,11 @@ fn ratio(level: &Level) -> String {
 
 fn halves(study: &Study, text: &mut String) {
     text.push_str(
-        "\n## Tuned on the first half, judged on the second\n\n\
-         Each recorded link gets the knob that kept its first half within the budget. Mistakes per gap on the second \
-         half (mean over links; worst link in brackets) / mean detection time in intervals. —: most links are too short to \
-         be tuned for it, or no setting of the detector meets it on one of them.\n\n",
+        "\n## Tuned on the first half, judged on the second\n\nEach recorded link gets the knob \
+         that kept its first half within the budget. Mistakes per gap on the second half (mean \
+         over links; worst link in brackets) / mean detection time in intervals. —: most links \
+         are too short to be tuned for it, or no setting of the detector meets it on one of \
+         them.\n\n",
     );
     let budgets = [1e-2, 1e-3, 1e-4];
     text.push_str("| detector |");
@@ -156,7 +159,13 @@ fn halves(study: &Study, text: &mut String) {
         for budget in budgets {
             let _ = match judged.iter().find(|judged| judged.budget == budget) {
                 Some(j) => {
-                    write!(text, " {} ({}) / {} |", rate(j.mean_rate), rate(j.worst_rate), short(j.detection))
+                    write!(
+                        text,
+                        " {} ({}) / {} |",
+                        rate(j.mean_rate),
+                        rate(j.worst_rate),
+                        short(j.detection)
+                    )
                 }
                 None => write!(text, " — |"),
             };
@@ -169,26 +178,31 @@ fn caveats(study: &Study, text: &mut String) {
     text.push_str("\n## Caveats\n\n");
     let _ = writeln!(
         text,
-        "- Recorded means read from a file. Some such files hold recorded pauses, or a recorded link, under a modelled \
-         sender: the README beside the traces says which.\n\
-         - The first {WARM_UP} heartbeats of each trace teach the detectors and are not judged.\n\
-         - Synthetic links are drawn from a random generator. They show one property each and prove nothing about \
-         networks; they are never mixed with recorded ones in a number.\n\
-         - On one stationary link a fixed timeout tuned with the recording at hand ties with everything; picture 1 \
-         shows it. The differences are in picture 2, where one setting serves all links, and in picture 3.\n\
-         - Lengths of time in the detectors' published defaults are scaled to each link's interval, so that fast links \
-         can be compared at all.\n\
-         - A detector that presumes a strict sending schedule (Chen, Bertier, 2W-FD) is at a disadvantage on senders \
-         that wait for answers or pause. That is what it presumes, not an error.\n\
-         - Normal tail and Cantelli bound set the same deadlines at different knobs, so their lines coincide; they \
-         differ in what their φ promises."
+        "- Recorded means read from a file. Some such files hold recorded pauses, or a recorded \
+         link, under a modelled sender: the README beside the traces says which.\n- The first \
+         {WARM_UP} heartbeats of each trace teach the detectors and are not judged.\n- Synthetic \
+         links are drawn from a random generator. They show one property each and prove nothing \
+         about networks; they are never mixed with recorded ones in a number.\n- On one \
+         stationary link a fixed timeout tuned with the recording at hand ties with everything; \
+         picture 1 shows it. The differences are in picture 2, where one setting serves all \
+         links, and in picture 3.\n- Lengths of time in the detectors' published defaults are \
+         scaled to each link's interval, so that fast links can be compared at all.\n- A detector \
+         that presumes a strict sending schedule (Chen, Bertier, 2W-FD) is at a disadvantage on \
+         senders that wait for answers or pause. That is what it presumes, not an error.\n- \
+         Normal tail and Cantelli bound set the same deadlines at different knobs, so their lines \
+         coincide; they differ in what their φ promises."
     );
-    let short: Vec<&str> =
-        study.replays.iter().filter(|replay| !replay.is_long()).map(|replay| replay.name.as_str()).collect();
+    let short: Vec<&str> = study
+        .replays
+        .iter()
+        .filter(|replay| !replay.is_long())
+        .map(|replay| replay.name.as_str())
+        .collect();
     if !short.is_empty() {
         let _ = writeln!(
             text,
-            "- Fewer than {ROWS_FOR_TABLE_MIN} heartbeats, so judged for calibration and by themselves only: {}.",
+            "- Fewer than {ROWS_FOR_TABLE_MIN} heartbeats, so judged for calibration and by \
+             themselves only: {}.",
             short.join(", ")
         );
     }
@@ -196,7 +210,8 @@ fn caveats(study: &Study, text: &mut String) {
 
 fn traces(study: &Study, text: &mut String) {
     text.push_str(
-        "\n## Links\n\n| link | | heartbeats | lost | interval |\n| --- | --- | --- | --- | --- |\n",
+        "\n## Links\n\n| link | | heartbeats | lost | interval |\n| --- | --- | --- | --- | --- \
+         |\n",
     );
     for replay in &study.replays {
         let lost = 100.0 * replay.lost as f64 / replay.rows as f64;
@@ -207,9 +222,14 @@ fn traces(study: &Study, text: &mut String) {
 }
 
 fn detectors(study: &Study, text: &mut String) {
-    text.push_str("\n## Detectors\n\n| detector | name for `--detectors` | from |\n| --- | --- | --- |\n");
+    text.push_str(
+        "\n## Detectors\n\n| detector | name for `--detectors` | from |\n| --- | --- | --- |\n",
+    );
     for outcome in &study.outcomes {
-        let _ =
-            writeln!(text, "| {} | `{}` | {} |", outcome.spec.label, outcome.spec.name, outcome.spec.source);
+        let _ = writeln!(
+            text,
+            "| {} | `{}` | {} |",
+            outcome.spec.label, outcome.spec.name, outcome.spec.source
+        );
     }
 }

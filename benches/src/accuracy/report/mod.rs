@@ -1,7 +1,7 @@
 //! Writes the report: CSV files with every figure, four charts, and a summary with advice.
 //!
-//! The input is a finished [`Study`], the output is files in one directory. Nothing is measured here, and no file contains a path
-//! of this machine.
+//! The input is a finished [`Study`], the output is files in one directory. Nothing is measured
+//! here, and no file contains a path of this machine.
 
 mod advice;
 mod aggregate;
@@ -23,7 +23,8 @@ pub struct Context {
     pub seed: u64,
     /// How many heartbeats of each trace were used, if not all.
     pub quick_rows: Option<usize>,
-    /// Whether the links are the user's own recordings, so that the advice includes settings for `gossip`.
+    /// Whether the links are the user's own recordings, so that the advice includes settings for
+    /// `gossip`.
     pub for_gossip: bool,
 }
 
@@ -54,7 +55,11 @@ pub enum ReportError {
 /// # Errors
 ///
 /// [`ReportError`] names the file that could not be written.
-pub fn write(study: &Study, context: &Context, out: &Path) -> Result<Vec<&'static str>, ReportError> {
+pub fn write(
+    study: &Study,
+    context: &Context,
+    out: &Path,
+) -> Result<Vec<&'static str>, ReportError> {
     let files = [
         ("summary.md", markdown::summary(study, context).into_bytes()),
         ("everything.csv", csv::everything(study)),
@@ -80,5 +85,6 @@ fn drawn<E: std::fmt::Display>(
     picture: &'static str,
     svg: Result<String, E>,
 ) -> Result<Vec<u8>, ReportError> {
-    svg.map(String::into_bytes).map_err(|error| ReportError::Drawing { picture, reason: error.to_string() })
+    svg.map(String::into_bytes)
+        .map_err(|error| ReportError::Drawing { picture, reason: error.to_string() })
 }

@@ -1,4 +1,5 @@
-//! The advice as settings of `gossip`: what to set for each link, and whether the recording is long enough to support that.
+//! The advice as settings of `gossip`: what to set for each link, and whether the recording is long
+//! enough to support that.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -10,7 +11,8 @@ use crate::accuracy::replay::{Replay, WARM_UP};
 use crate::accuracy::study::{Outcome, Study};
 use crate::number::{grouped, rate, seconds};
 
-/// The number of mistakes at the target rate from which a measured threshold is statistically meaningful.
+/// The number of mistakes at the target rate from which a measured threshold is statistically
+/// meaningful.
 const MISTAKES_ENOUGH: f64 = 10.0;
 
 /// Writes the section of the summary.
@@ -18,8 +20,8 @@ pub(super) fn section(study: &Study, text: &mut String) {
     let budget = study.effort.budget;
     let _ = writeln!(
         text,
-        "\n## Settings for `gossip`\n\n\
-         | link | set | recorded | needed for {} |\n| --- | --- | --- | --- |",
+        "\n## Settings for `gossip`\n\n| link | set | recorded | needed for {} |\n| --- | --- | \
+         --- | --- |",
         rate(budget)
     );
     let ours = study.outcomes.iter().find(|outcome| outcome.spec.name == "ours");
@@ -29,13 +31,15 @@ pub(super) fn section(study: &Study, text: &mut String) {
         let _ = writeln!(text, "| {} | {set} | {recorded} | {needed} |", replay.name);
     }
     text.push_str(
-        "\nAs flags of the `node` program; in Rust, `.configure(|c| c.interval(…).threshold(…))`. Add 2 to `threshold` where processes are often kept from running. For another `interval`, record again. \
-         φ is the same for the detector alone: `deadline(threshold)`.\n",
+        "\nAs flags of the `node` program; in Rust, `.configure(|c| c.interval(…).threshold(…))`. \
+         Add 2 to `threshold` where processes are often kept from running. For another \
+         `interval`, record again. φ is the same for the detector alone: `deadline(threshold)`.\n",
     );
 }
 
-/// The interval of the link, and the threshold measured on the recording. If the recording is too short, or more regular than the
-/// link is likely to stay, this is the nominal threshold for the target rate instead.
+/// The interval of the link, and the threshold measured on the recording. If the recording is too
+/// short, or more regular than the link is likely to stay, this is the nominal threshold for the
+/// target rate instead.
 fn settings(ours: Option<&Outcome>, trace: usize, replay: &Replay, budget: f64) -> String {
     let recorded = ours.filter(|_| replay.gaps().len() as f64 * budget >= 1.0);
     let promised = -budget.log10();
@@ -62,5 +66,9 @@ fn needed(replay: &Replay, budget: f64) -> String {
 
 /// A number of heartbeats, and how long they take on this link.
 fn length(replay: &Replay, heartbeats: usize) -> String {
-    format!("{} ({})", grouped(heartbeats), seconds(heartbeats as f64 * replay.link.interval_ns / 1e9))
+    format!(
+        "{} ({})",
+        grouped(heartbeats),
+        seconds(heartbeats as f64 * replay.link.interval_ns / 1e9)
+    )
 }

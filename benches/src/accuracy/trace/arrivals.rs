@@ -6,10 +6,12 @@ use super::{Fault, ParseError};
 /// How much a sender's real interval may differ from the given one because of clock drift.
 const DRIFT: f64 = 1e-3;
 
-/// Sets the send times of the heartbeats, and their sequence numbers unless they are already `numbered`.
+/// Sets the send times of the heartbeats, and their sequence numbers unless they are already
+/// `numbered`.
 ///
-/// Each was sent no later than it arrived, and at least an interval before the next. After a silence, heartbeats that arrive
-/// together were therefore late, and those that never arrive were lost.
+/// Each was sent no later than it arrived, and at least an interval before the next. After a
+/// silence, heartbeats that arrive together were therefore late, and those that never arrive were
+/// lost.
 pub(super) fn reconstruct(
     samples: &mut Vec<Sample>,
     numbered: bool,
@@ -37,11 +39,13 @@ pub(super) fn reconstruct(
     Ok(())
 }
 
-/// Rejects an interval that contradicts the arrivals: most gaps are longer, or the overall rate is higher.
+/// Rejects an interval that contradicts the arrivals: most gaps are longer, or the overall rate is
+/// higher.
 fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError> {
     let [first, .., last] = samples else { return Ok(()) };
-    let gap_ns =
-        |a: &Sample, b: &Sample| (b.received_ns - a.received_ns) as f64 / (b.seq - a.seq).max(1) as f64;
+    let gap_ns = |a: &Sample, b: &Sample| {
+        (b.received_ns - a.received_ns) as f64 / (b.seq - a.seq).max(1) as f64
+    };
     let gaps = samples.windows(2).map(|pair| gap_ns(&pair[0], &pair[1]) as i64).collect();
     let (mean_ns, median_ns) = (gap_ns(first, last), median(gaps).unwrap_or(interval_ns));
     let found_ns = match interval_ns as f64 {
@@ -49,5 +53,8 @@ fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError
         given if median_ns as f64 > 1.5 * given => median_ns,
         _ => return Ok(()),
     };
-    Err(ParseError::Malformed(last.line.into(), Fault::IntervalWrong { found_ns, given_ns: interval_ns }))
+    Err(ParseError::Malformed(
+        last.line.into(),
+        Fault::IntervalWrong { found_ns, given_ns: interval_ns },
+    ))
 }

@@ -31,11 +31,18 @@ enum Role {
     Received,
 }
 
-/// The words that name each role, most specific first. If several columns match, the most specific word wins.
+/// The words that name each role, most specific first. If several columns match, the most specific
+/// word wins.
 const WORDS: [(Role, &[&str]); 3] = [
-    (Role::Seq, &["seq", "sequence", "seqno", "number", "nr", "no", "n", "index", "counter", "count", "id"]),
+    (
+        Role::Seq,
+        &["seq", "sequence", "seqno", "number", "nr", "no", "n", "index", "counter", "count", "id"],
+    ),
     (Role::Sent, &["send", "sent", "sending", "tx", "transmit", "transmitted"]),
-    (Role::Received, &["recv", "received", "receive", "rcvd", "rcv", "rx", "arrival", "arrived", "arrive"]),
+    (
+        Role::Received,
+        &["recv", "received", "receive", "rcvd", "rcv", "rx", "arrival", "arrived", "arrive"],
+    ),
 ];
 /// The names in this project's own recordings, which take precedence over all others.
 const OWN: [&str; 3] = ["seq", "send_ns", "recv_ns"];
@@ -57,14 +64,16 @@ const FILLERS: [&str; 13] = [
 ];
 
 impl Columns {
-    /// Assigns roles to these names. `None` unless one is the arrival time. Next to only a sequence number, any time column is.
+    /// Assigns roles to these names. `None` unless one is the arrival time. Next to only a sequence
+    /// number, any time column is.
     pub(super) fn named<'a>(names: impl Iterator<Item = &'a str>) -> Option<Self> {
         let mut best: [Option<(usize, Column)>; 3] = [None, None, None];
         let mut width = 0;
         let mut time = None;
         for (place, name) in names.enumerate() {
             width = place + 1;
-            time = time.or_else(|| just_time(name).map(|unit| Column { place, name: name.into(), unit }));
+            time = time
+                .or_else(|| just_time(name).map(|unit| Column { place, name: name.into(), unit }));
             if let Some((role, rank, unit)) = meaning(name)
                 && best[role as usize].as_ref().is_none_or(|(found, _)| rank < *found)
             {
@@ -83,14 +92,16 @@ impl Columns {
         Self { seq: None, sent: None, received, width: 1 }
     }
 
-    /// Applies a row of units below the header, such as `-;ms;ms`. Returns whether `cells` is such a row.
+    /// Applies a row of units below the header, such as `-;ms;ms`. Returns whether `cells` is such
+    /// a row.
     pub(super) fn take_units(&mut self, cells: &[&str]) -> bool {
         let bare = |cell: &str| cell.trim_matches(['(', ')', '[', ']']).to_owned();
         let is_unit = |cell: &&str| matches!(*cell, "" | "-" | "#") || unit(&bare(cell)).is_some();
         let is_row = cells.iter().all(is_unit) && cells.iter().any(|cell| !cell.is_empty());
         if is_row {
             for column in self.sent.iter_mut().chain([&mut self.received]) {
-                column.unit = column.unit.or(cells.get(column.place).and_then(|cell| unit(&bare(cell))));
+                column.unit =
+                    column.unit.or(cells.get(column.place).and_then(|cell| unit(&bare(cell))));
             }
         }
         is_row
@@ -101,11 +112,13 @@ fn unit(word: &str) -> Option<Unit> {
     word.to_lowercase().parse().ok()
 }
 
-/// The unit of a column whose name says only that it holds times. The inner value is `None` if the name has no unit.
+/// The unit of a column whose name says only that it holds times. The inner value is `None` if the
+/// name has no unit.
 fn just_time(name: &str) -> Option<Option<Unit>> {
     let words = words(name);
     let is_time = words.iter().any(|word| matches!(word.as_str(), "time" | "timestamp" | "ts"));
-    let all_known = words.iter().all(|word| FILLERS.contains(&word.as_str()) || unit(word).is_some());
+    let all_known =
+        words.iter().all(|word| FILLERS.contains(&word.as_str()) || unit(word).is_some());
     (is_time && all_known).then(|| words.iter().find_map(|word| unit(word)))
 }
 
@@ -115,9 +128,9 @@ fn meaning(name: &str) -> Option<(Role, usize, Option<Unit>)> {
     let mut found = None;
     let mut in_unit = None;
     for word in words(name) {
-        let role = WORDS
-            .iter()
-            .find_map(|(role, words)| Some((*role, words.iter().position(|known| *known == word)?)));
+        let role = WORDS.iter().find_map(|(role, words)| {
+            Some((*role, words.iter().position(|known| *known == word)?))
+        });
         match role {
             Some((role, rank)) if found.is_none_or(|(found, _)| found == role) => {
                 found = Some((role, found.map_or(rank, |(_, found)| rank.min(found))));
@@ -130,7 +143,8 @@ fn meaning(name: &str) -> Option<(Role, usize, Option<Unit>)> {
     Some((role, if own.is_some() { 0 } else { rank + 1 }, in_unit))
 }
 
-/// The words of a name in lower case: `sendTime_ns`, `Send Time (ns)` and `sendtimens` have the same three.
+/// The words of a name in lower case: `sendTime_ns`, `Send Time (ns)` and `sendtimens` have the
+/// same three.
 fn words(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut after_small = false;
@@ -150,8 +164,9 @@ fn words(name: &str) -> Vec<String> {
 fn parts(word: &str) -> Vec<String> {
     let is_rest = |rest: &str| FILLERS.contains(&rest) || unit(rest).is_some();
     let known = WORDS.iter().filter(|(role, _)| *role != Role::Seq).flat_map(|(_, words)| *words);
-    let split =
-        known.filter_map(|known| Some((*known, word.strip_prefix(known)?))).find(|(_, rest)| is_rest(rest));
+    let split = known
+        .filter_map(|known| Some((*known, word.strip_prefix(known)?)))
+        .find(|(_, rest)| is_rest(rest));
     split.map_or_else(|| vec![word.into()], |(known, rest)| vec![known.into(), rest.into()])
 }
 
@@ -179,7 +194,10 @@ mod tests {
             let wanted = if names.starts_with("packet") { None } else { Some(0) };
             assert_eq!(places(names), Some((wanted, Some(1), 2)), "{names}");
         }
-        assert_eq!(places("host,recv_ns,id,seq,send_ns,sent_wall,received"), Some((Some(3), Some(4), 1)));
+        assert_eq!(
+            places("host,recv_ns,id,seq,send_ns,sent_wall,received"),
+            Some((Some(3), Some(4), 1))
+        );
         assert_eq!(places("arrival"), Some((None, None, 0)));
         assert_eq!(places("seq,timestamp_ms"), Some((Some(0), None, 1)));
         for names in ["time,rtt", "sender,receiver", "receive errors,send errors", "1,2,3", ""] {

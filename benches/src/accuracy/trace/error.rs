@@ -17,7 +17,9 @@ pub enum TraceError {
         source: std::io::Error,
     },
     /// The unpacked file is larger than the program accepts.
-    #[error("{}: more than {limit_mib} MiB unpacked; cut it into shorter recordings", path.display())]
+    #[error(
+        "{}: more than {limit_mib} MiB unpacked; cut it into shorter recordings", path.display()
+    )]
     TooLarge {
         /// The path as it was given.
         path: PathBuf,
@@ -25,7 +27,8 @@ pub enum TraceError {
         limit_mib: u64,
     },
     /// The directory contains no traces.
-    #[error("{}: no *.csv or *.csv.gz trace in it; give a directory that holds some, or one file with --trace", path.display())]
+    #[error("{}: no *.csv or *.csv.gz trace in it; give a directory that holds some, or one file \
+        with --trace", path.display())]
     EmptyDirectory {
         /// The path as it was given.
         path: PathBuf,
@@ -60,8 +63,8 @@ pub enum Fault {
     },
     /// No line names the columns.
     #[error(
-        "no line names the columns, and the first is `{found}`; write a line such as seq,send_ns,recv_ns above the numbers, or give \
-         the output of `ping -D`"
+        "no line names the columns, and the first is `{found}`; write a line such as \
+         seq,send_ns,recv_ns above the numbers, or give the output of `ping -D`"
     )]
     Header {
         /// The first line, shortened.
@@ -69,7 +72,8 @@ pub enum Fault {
     },
     /// A table that begins with numbers.
     #[error(
-        "the table begins with `{found}`; write the names of its columns above it, such as seq,send_ns,recv_ns"
+        "the table begins with `{found}`; write the names of its columns above it, such as \
+         seq,send_ns,recv_ns"
     )]
     NoNames {
         /// The first line, shortened.
@@ -77,7 +81,8 @@ pub enum Fault {
     },
     /// More or fewer columns than the header names.
     #[error(
-        "{found} columns; each row must have {needed}, as many as the header, with the arrival left empty for a lost heartbeat"
+        "{found} columns; each row must have {needed}, as many as the header, with the arrival \
+         left empty for a lost heartbeat"
     )]
     Columns {
         /// The number of columns found.
@@ -97,8 +102,9 @@ pub enum Fault {
     },
     /// Times that a spreadsheet has rounded.
     #[error(
-        "{column} is `{found}`: a spreadsheet has rounded the times; format its columns as numbers without an exponent before you \
-         save them, or give the file that it was opened from"
+        "{column} is `{found}`: a spreadsheet has rounded the times; format its columns as \
+         numbers without an exponent before you save them, or give the file that it was opened \
+         from"
     )]
     Shortened {
         /// The name of the column in the file.
@@ -116,7 +122,8 @@ pub enum Fault {
     },
     /// Dates whose order of month and day is ambiguous, or that have no day.
     #[error(
-        "{column} is `{found}`, which is no date, or could be two; write dates such as 2026-03-01T12:00:00.25Z"
+        "{column} is `{found}`, which is no date, or could be two; write dates such as \
+         2026-03-01T12:00:00.25Z"
     )]
     DateUnclear {
         /// The name of the column in the file.
@@ -126,7 +133,8 @@ pub enum Fault {
     },
     /// Only arrival times, and no interval was given.
     #[error(
-        "the only times are those of arrival, in `{column}`; say how far apart heartbeats were sent, such as --interval 100ms"
+        "the only times are those of arrival, in `{column}`; say how far apart heartbeats were \
+         sent, such as --interval 100ms"
     )]
     IntervalNeeded {
         /// The name of the column in the file.
@@ -134,7 +142,8 @@ pub enum Fault {
     },
     /// Arrivals that contradict the interval that was given.
     #[error(
-        "up to here, heartbeats arrive every {}, and not every {}; give --interval as they were sent",
+        "up to here, heartbeats arrive every {}, and not every {}; give --interval as they were \
+            sent",
         seconds(*found_ns as f64 / 1e9), seconds(*given_ns as f64 / 1e9)
     )]
     IntervalWrong {
@@ -145,7 +154,8 @@ pub enum Fault {
     },
     /// Two heartbeats have the same sequence number.
     #[error(
-        "number {seq} is there twice, sent at different times; if the sender was restarted, give one recording for each start"
+        "number {seq} is there twice, sent at different times; if the sender was restarted, give \
+         one recording for each start"
     )]
     SeqRepeated {
         /// The number.
@@ -153,8 +163,11 @@ pub enum Fault {
     },
     /// Send times that do not increase with the numbers.
     #[error(
-        "heartbeat {seq} was sent {} heartbeat {before}; give times that go up with the numbers, and are fine enough to differ",
-        if *early_ns == 0 { "at the same time as".into() } else { format!("{} before", seconds(*early_ns as f64 / 1e9)) }
+        "heartbeat {seq} was sent {} heartbeat {before}; give times that go up with the numbers, \
+            and are fine enough to differ",
+        if *early_ns == 0 { "at the same time as".into() } else {
+            format!("{} before", seconds(*early_ns as f64 / 1e9))
+        }
     )]
     SendUnsorted {
         /// The number of the heartbeat.
@@ -165,7 +178,8 @@ pub enum Fault {
         early_ns: i64,
     },
     /// One arrival that the others contradict.
-    #[error("heartbeat {seq} arrived {} before it was sent, unlike others; correct the row, or remove it", seconds(*early_ns as f64 / 1e9))]
+    #[error("heartbeat {seq} arrived {} before it was sent, unlike others; correct the row, or \
+        remove it", seconds(*early_ns as f64 / 1e9))]
     ArrivedEarly {
         /// The number of the heartbeat.
         seq: u64,
@@ -174,7 +188,8 @@ pub enum Fault {
     },
     /// Sequence numbers that cannot come from one sender.
     #[error(
-        "number {found} follows {before} too soon for all between to be lost; give one recording for each start of the sender"
+        "number {found} follows {before} too soon for all between to be lost; give one recording \
+         for each start of the sender"
     )]
     Jump {
         /// The number before.
@@ -190,8 +205,8 @@ pub enum Fault {
     },
     /// Not enough arrivals to judge anything after the warm-up.
     #[error(
-        "ends after {received} received heartbeats; {needed} are needed ({warm_up} of warm-up and some to judge): \
-         record for longer"
+        "ends after {received} received heartbeats; {needed} are needed ({warm_up} of warm-up and \
+         some to judge): record for longer"
     )]
     TooShort {
         /// How many arrived.
@@ -216,7 +231,9 @@ pub enum Fault {
         found: String,
     },
     /// Pings of two programs in one capture.
-    #[error("here begins another ping, with the id {id}; keep one, for example with `grep 'id {id},'`")]
+    #[error(
+        "here begins another ping, with the id {id}; keep one, for example with `grep 'id {id},'`"
+    )]
     OtherPing {
         /// The identifier that distinguishes them.
         id: u64,

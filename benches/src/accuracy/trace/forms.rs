@@ -1,5 +1,6 @@
-//! One small recording, in all the formats in which users, programs and spreadsheets save such files. Each format must give the
-//! same trace, or be rejected with the line and what to do. Randomly corrupted files must never cause a panic.
+//! One small recording, in all the formats in which users, programs and spreadsheets save such
+//! files. Each format must give the same trace, or be rejected with the line and what to do.
+//! Randomly corrupted files must never cause a panic.
 
 use std::io::{Cursor, Write};
 use std::time::Duration;
@@ -60,16 +61,19 @@ fn read(bytes: &[u8], hints: &Hints) -> Result<(Vec<Row>, String), (u64, String)
 #[test]
 fn every_ordinary_form_of_a_table_reads_the_same() {
     let text = original();
-    let each_line =
-        |change: &dyn Fn(&str) -> String| text.lines().map(|line| change(line) + "\n").collect::<String>();
+    let each_line = |change: &dyn Fn(&str) -> String| {
+        text.lines().map(|line| change(line) + "\n").collect::<String>()
+    };
     let above = |title: &str| format!("{title}\n{text}");
     let header = |names: &str| text.replacen("seq,send_ns,recv_ns", names, 1);
-    let semicolons =
-        |time: &dyn Fn(u64) -> String, names| table(names, time).replace(',', ";").replace('~', ",");
+    let semicolons = |time: &dyn Fn(u64) -> String, names| {
+        table(names, time).replace(',', ";").replace('~', ",")
+    };
     let reversed = |line: &str| line.split(',').rev().collect::<Vec<_>>().join(",");
     let since_1970 = |us: u64| EPOCH_S * 1_000_000 + us;
-    let of_day =
-        |us: u64| format!("12:{:02}:{:02}.{:06}", us / 60_000_000, us / 1_000_000 % 60, us % 1_000_000);
+    let of_day = |us: u64| {
+        format!("12:{:02}:{:02}.{:06}", us / 60_000_000, us / 1_000_000 % 60, us % 1_000_000)
+    };
     let quoted = |line: &str| format!("\"{}\"", line.replace(',', "\",\""));
     let forms: Vec<(&str, String)> = vec![
         ("as it is", text.clone()),
@@ -103,25 +107,39 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
         ("spaces", text.replace(',', " ")),
         ("lost as NaN", text.replace(",\n", ",NaN\n")),
         ("no numbers", each_line(&|line| line.split_once(',').unwrap().1.into())),
-        ("a point and nothing behind it", table("seq,send_ns,recv_ns", |us| format!("{}.0", us * 1_000))),
+        (
+            "a point and nothing behind it",
+            table("seq,send_ns,recv_ns", |us| format!("{}.0", us * 1_000)),
+        ),
         ("exponents", table("seq,send_us,recv_us", |us| format!("{:E}", us as f64))),
         ("points in thousands", semicolons(&|us| grouped(us, "."), "seq,send_us,recv_us")),
         ("spaces in thousands", semicolons(&|us| grouped(us, "\u{a0}"), "seq,send_us,recv_us")),
-        ("commas in thousands", table("seq,send_us,recv_us", |us| format!("\"{}\"", grouped(us, ",")))),
+        (
+            "commas in thousands",
+            table("seq,send_us,recv_us", |us| format!("\"{}\"", grouped(us, ","))),
+        ),
         (
             "milliseconds",
             table("seq,Sent (ms),Received (ms)", |us| format!("{}.{:03}", us / 1_000, us % 1_000)),
         ),
         (
             "decimal commas",
-            semicolons(&|us| format!("{}~{:06}", us / 1_000_000, us % 1_000_000), "no,tx [s],rx [s]"),
+            semicolons(
+                &|us| format!("{}~{:06}", us / 1_000_000, us % 1_000_000),
+                "no,tx [s],rx [s]",
+            ),
         ),
         (
             "seconds since 1970",
-            table("seq,sent,received", |us| format!("{}.{:06}", since_1970(us) / 1_000_000, us % 1_000_000)),
+            table("seq,sent,received", |us| {
+                format!("{}.{:06}", since_1970(us) / 1_000_000, us % 1_000_000)
+            }),
         ),
         ("microseconds since 1970", table("seq,sent,received", |us| since_1970(us).to_string())),
-        ("nanoseconds since 1970", table("seq,sent,received", |us| format!("{}000", since_1970(us)))),
+        (
+            "nanoseconds since 1970",
+            table("seq,sent,received", |us| format!("{}000", since_1970(us))),
+        ),
         ("dates", table("seq,sent,received", |us| format!("2026-03-01T{}Z", of_day(us)))),
         (
             "dates with a space",
@@ -130,14 +148,21 @@ fn every_ordinary_form_of_a_table_reads_the_same() {
         ("a spreadsheet's numbers", {
             let row = |(seq, sent, received): (u64, u64, Option<u64>)| {
                 let date = |us| format!("1.3.2026 {}", of_day(us));
-                format!("{};{};{}\n", grouped(seq, "."), date(sent), received.map(date).unwrap_or_default())
+                format!(
+                    "{};{};{}\n",
+                    grouped(seq, "."),
+                    date(sent),
+                    received.map(date).unwrap_or_default()
+                )
             };
             format!("Nr;Sent;Received\n{}", recording().map(row).collect::<String>())
         }),
     ];
     for (form, text) in forms {
         match read(text.as_bytes(), &Hints::default()) {
-            Ok((found, how)) => assert!(found == rows(), "{form}, read as {how}: {:?}", &found[..3]),
+            Ok((found, how)) => {
+                assert!(found == rows(), "{form}, read as {how}: {:?}", &found[..3]);
+            }
             Err((line, message)) => panic!("{form}: line {line}: {message}"),
         }
     }
@@ -170,7 +195,12 @@ fn a_listeners_log_is_put_in_order() {
         let text: String = rows()
             .iter()
             .map(|row| {
-                format!("{},{},{}\n", row.seq, row.sent_ns, row.received_ns.map(time).unwrap_or_default())
+                format!(
+                    "{},{},{}\n",
+                    row.seq,
+                    row.sent_ns,
+                    row.received_ns.map(time).unwrap_or_default()
+                )
             })
             .collect();
         let (found, how) =
@@ -179,7 +209,10 @@ fn a_listeners_log_is_put_in_order() {
             rows.iter().filter_map(|r| Some(r.received_ns? - r.sent_ns)).collect()
         };
         let least = delays(&rows()).into_iter().min().unwrap();
-        assert!(delays(&found).into_iter().zip(delays(&rows())).all(|(a, b)| a + least == b), "{apart_s}");
+        assert!(
+            delays(&found).into_iter().zip(delays(&rows())).all(|(a, b)| a + least == b),
+            "{apart_s}"
+        );
         assert!(
             how.contains(&format!("clocks {apart_s}.0"))
                 || how.contains(&format!("clocks {}.99", apart_s + 1)),
@@ -205,16 +238,19 @@ fn logs_of_ping_and_tcpdump_read_the_same() {
     let mut packets: Vec<(u64, String)> = Vec::new();
     for (seq, sent, received) in recording() {
         let mut add = |us, what| {
-            packets
-                .push((us, format!("{} IP a > b: ICMP echo {what}, id 9, seq {seq}, length 64\n", at(us))));
+            packets.push((
+                us,
+                format!("{} IP a > b: ICMP echo {what}, id 9, seq {seq}, length 64\n", at(us)),
+            ));
         };
         add(sent, "request");
         received.into_iter().for_each(|received| add(received, "reply"));
     }
     packets.sort();
     let capture: String = packets.into_iter().map(|(_, line)| line).collect();
-    let arrived =
-        |rows: &[Row]| -> Vec<Row> { rows.iter().filter(|row| row.received_ns.is_some()).copied().collect() };
+    let arrived = |rows: &[Row]| -> Vec<Row> {
+        rows.iter().filter(|row| row.received_ns.is_some()).copied().collect()
+    };
     for (log, wanted) in [
         (format!("PING db (10.0.0.2) 56(84) bytes of data.\n{ping}"), "log of ping"),
         (capture, "ping in a capture of tcpdump"),
@@ -241,14 +277,19 @@ fn arrivals_alone_need_an_interval() {
         };
         assert_eq!(lost(&found), lost(&rows()), "{how}");
     }
-    let arrivals = recording().filter_map(|(seq, _, received)| Some(format!("{seq};{}\n", received?)));
+    let arrivals =
+        recording().filter_map(|(seq, _, received)| Some(format!("{seq};{}\n", received?)));
     let numbered = format!("Nr;Time (µs)\n{}", arrivals.collect::<String>());
     assert_eq!(read(numbered.as_bytes(), &hints).unwrap().0.len(), rows().len());
     let refused = |hints: Hints| read(lines("arrival\n").as_bytes(), &hints).unwrap_err();
     assert!(refused(Hints { interval: None, ..hints }).1.contains("such as --interval 100ms"));
     assert!(refused(Hints { unit: None, ..hints }).1.contains("give --unit ns, us, ms or s"));
     let wrong = Hints { interval: Some(Duration::from_secs(1)), ..hints };
-    assert!(refused(wrong).1.contains("every 101 ms, and not every 1.00 s"), "{}", refused(wrong).1);
+    assert!(
+        refused(wrong).1.contains("every 101 ms, and not every 1.00 s"),
+        "{}",
+        refused(wrong).1
+    );
 }
 
 #[test]
@@ -267,7 +308,11 @@ fn ambiguous_input_is_rejected_with_its_line() {
         (third("1,100000000,inf"), 3, "recv_ns is `inf`; write a whole number of nanoseconds"),
         (third("#DIV/0!,100000000,5"), 3, "seq is `#DIV/0!`; write a whole number"),
         (third("1,,110000000"), 3, "send_ns is ``; write a whole number of nanoseconds"),
-        (third("1,１00000000,5"), 3, "send_ns is `１00000000`; write a whole number of nanoseconds"),
+        (
+            third("1,１00000000,5"),
+            3,
+            "send_ns is `１00000000`; write a whole number of nanoseconds",
+        ),
         (third("0,100000000,110000000"), 3, "number 0 is there twice, sent at different times"),
         (third("1,0,110000000"), 3, "heartbeat 1 was sent at the same time as heartbeat 0"),
         (third("1,300000000,310000000"), 4, "heartbeat 2 was sent 100.0 ms before heartbeat 1"),
@@ -291,7 +336,11 @@ fn ambiguous_input_is_rejected_with_its_line() {
             1,
             "no line names the columns, and the first is `time,rtt`; write a line such as seq,",
         ),
-        ("seq,send_ns\n0,5\n1,10\n".into(), 1, "no line names the columns, and the first is `seq,send_ns`"),
+        (
+            "seq,send_ns\n0,5\n1,10\n".into(),
+            1,
+            "no line names the columns, and the first is `seq,send_ns`",
+        ),
         ("0,5\n1,10\n".into(), 1, "the table begins with `0,5`"),
         (
             "seq,sent,received\n0,01/02/2026 12:00:00,\n".into(),
@@ -328,14 +377,21 @@ fn ambiguous_input_is_rejected_with_its_line() {
 fn corrupt_files_give_a_valid_trace_or_an_error() {
     let mut random = Xoshiro256PlusPlus::seed_from_u64(1);
     let ping = |seq: u64| {
-        format!("[{}.5] 64 bytes from db: icmp_seq={} ttl=64 time=10 ms\n", EPOCH_S + seq, seq % 65_536)
+        format!(
+            "[{}.5] 64 bytes from db: icmp_seq={} ttl=64 time=10 ms\n",
+            EPOCH_S + seq,
+            seq % 65_536
+        )
     };
-    let dump =
-        |seq: u64| format!("{}.5 IP a > b: ICMP echo request, id 9, seq {seq}, length 64\n", EPOCH_S + seq);
+    let dump = |seq: u64| {
+        format!("{}.5 IP a > b: ICMP echo request, id 9, seq {seq}, length 64\n", EPOCH_S + seq)
+    };
     let seeds = [
         original(),
         original().replace(',', ";"),
-        table("seq,sent,received", |us| format!("{}.{:06}", EPOCH_S + us / 1_000_000, us % 1_000_000)),
+        table("seq,sent,received", |us| {
+            format!("{}.{:06}", EPOCH_S + us / 1_000_000, us % 1_000_000)
+        }),
         (0..HEARTBEATS).map(ping).collect(),
         (0..HEARTBEATS).map(dump).collect(),
         (0..HEARTBEATS).map(|seq| format!("{}\n", EPOCH_S + seq)).collect(),
@@ -374,14 +430,18 @@ fn corrupt_files_give_a_valid_trace_or_an_error() {
                 }
             }
         }
-        let hints = Hints { interval: Some(Duration::from_secs(1)).filter(|_| round % 2 == 0), unit: None };
+        let hints =
+            Hints { interval: Some(Duration::from_secs(1)).filter(|_| round % 2 == 0), unit: None };
         if let Ok((rows, _)) = read(&bytes, &hints) {
             read_well += 1;
             assert!(
-                rows.windows(2).all(|pair| pair[0].seq < pair[1].seq && pair[0].sent_ns < pair[1].sent_ns)
+                rows.windows(2)
+                    .all(|pair| pair[0].seq < pair[1].seq && pair[0].sent_ns < pair[1].sent_ns)
             );
             assert!(
-                rows.iter().all(|row| row.received_ns.is_none_or(|received_ns| received_ns >= row.sent_ns))
+                rows.iter().all(|row| row
+                    .received_ns
+                    .is_none_or(|received_ns| received_ns >= row.sent_ns))
             );
         }
     }

@@ -8,7 +8,8 @@ use super::parse::{Hints, ParseError, Parsed, parse};
 use super::text::FILE_MIB_MAX;
 use super::{Nature, Trace, TraceError};
 
-/// Reads one recording of any kind that is recognised, compressed with gzip or not. Also says how it was read, in one line.
+/// Reads one recording of any kind that is recognised, compressed with gzip or not. Also says how
+/// it was read, in one line.
 ///
 /// # Errors
 ///
@@ -24,7 +25,9 @@ pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
     named(name_of(path), file, hints).map_err(|error| match error {
         ParseError::Unreadable(source) if source.kind() == ErrorKind::FileTooLarge => too_large(),
         ParseError::Unreadable(source) => unreadable(source),
-        ParseError::Malformed(line, fault) => TraceError::Malformed { path: path.into(), line, fault },
+        ParseError::Malformed(line, fault) => {
+            TraceError::Malformed { path: path.into(), line, fault }
+        }
     })
 }
 
@@ -46,8 +49,8 @@ pub(super) fn named(
     Ok((Trace { name, nature: Nature::Recorded, rows, nominal_ns }, how))
 }
 
-/// Reads every `*.csv` and `*.csv.gz` file of a directory in order of name, except the `*.sessions.csv` files, which describe
-/// splices.
+/// Reads every `*.csv` and `*.csv.gz` file of a directory in order of name, except the
+/// `*.sessions.csv` files, which describe splices.
 ///
 /// # Errors
 ///
@@ -78,9 +81,13 @@ fn name_of(path: &Path) -> String {
     let name = path.file_name().map(|name| name.to_string_lossy()).unwrap_or_default();
     [".gz", ".csv", ".tsv", ".txt", ".log"]
         .iter()
-        .fold(&*name, |name, ending| match name.split_at_checked(name.len().saturating_sub(ending.len())) {
-            Some((start, end)) if end.eq_ignore_ascii_case(ending) && !start.is_empty() => start,
-            _ => name,
+        .fold(&*name, |name, ending| {
+            match name.split_at_checked(name.len().saturating_sub(ending.len())) {
+                Some((start, end)) if end.eq_ignore_ascii_case(ending) && !start.is_empty() => {
+                    start
+                }
+                _ => name,
+            }
         })
         .to_owned()
 }
@@ -141,7 +148,10 @@ mod tests {
     fn an_empty_directory_says_what_to_give() {
         let dir = scratch("empty");
         let message = directory(&dir).unwrap_err().to_string();
-        assert!(message.contains("no *.csv or *.csv.gz trace in it; give a directory"), "{message}");
+        assert!(
+            message.contains("no *.csv or *.csv.gz trace in it; give a directory"),
+            "{message}"
+        );
         std::fs::remove_dir_all(dir).unwrap();
     }
 
@@ -151,7 +161,10 @@ mod tests {
         let path = dir.join("bad.csv");
         std::fs::write(&path, b"seq,send_ns,recv_ns\n0,0,\xff\n").unwrap();
         let message = file(&path).unwrap_err().to_string();
-        assert!(message.contains("bad.csv: line 2: recv_ns is `ÿ`; write a whole number"), "{message}");
+        assert!(
+            message.contains("bad.csv: line 2: recv_ns is `ÿ`; write a whole number"),
+            "{message}"
+        );
         std::fs::remove_dir_all(dir).unwrap();
     }
 }

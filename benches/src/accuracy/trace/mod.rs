@@ -1,10 +1,12 @@
 //! Heartbeat traces: when each heartbeat was sent, and when it arrived, if it did.
 //!
-//! [`read`], [`file()`] and [`directory`] read and check traces; nothing else in this crate reads input from disk. Outside this
-//! module, a trace is always well formed: sequence numbers and send times increase, and nothing arrives before it was sent.
+//! [`read`], [`file()`] and [`directory`] read and check traces; nothing else in this crate reads
+//! input from disk. Outside this module, a trace is always well formed: sequence numbers and send
+//! times increase, and nothing arrives before it was sent.
 //!
-//! Each step from a file to a trace has a module. `text` turns bytes into lines. These are parsed as a `table`, with its `shape`,
-//! `columns` and `number`s, or as a log of `ping` or `tcpdump`. Finally, `series` sorts and checks the heartbeats.
+//! Each step from a file to a trace has a module. `text` turns bytes into lines. These are parsed
+//! as a `table`, with its `shape`, `columns` and `number`s, or as a log of `ping` or `tcpdump`.
+//! Finally, `series` sorts and checks the heartbeats.
 
 mod arrivals;
 mod columns;
@@ -75,14 +77,16 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// The nominal heartbeat interval in nanoseconds. If it is not known, the median time between sends.
+    /// The nominal heartbeat interval in nanoseconds. If it is not known, the median time between
+    /// sends.
     ///
     /// At least 1, as callers divide by it.
     pub fn interval_ns(&self) -> u64 {
         if let Some(nominal) = self.nominal_ns {
             return nominal.max(1);
         }
-        let mut gaps: Vec<u64> = self.rows.windows(2).map(|pair| pair[1].sent_ns - pair[0].sent_ns).collect();
+        let mut gaps: Vec<u64> =
+            self.rows.windows(2).map(|pair| pair[1].sent_ns - pair[0].sent_ns).collect();
         if gaps.is_empty() {
             return 1;
         }
@@ -124,7 +128,12 @@ mod tests {
 
     #[test]
     fn interval_is_the_median_and_not_the_mean() {
-        let rows = vec![row(0, 0, Some(1)), row(1, 10, None), row(2, 20, Some(21)), row(3, 500, Some(501))];
+        let rows = vec![
+            row(0, 0, Some(1)),
+            row(1, 10, None),
+            row(2, 20, Some(21)),
+            row(3, 500, Some(501)),
+        ];
         let trace = Trace { name: "t".into(), nature: Nature::Recorded, rows, nominal_ns: None };
         assert_eq!(trace.interval_ns(), 10);
         assert_eq!(trace.lost(), 1);

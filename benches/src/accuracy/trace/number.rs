@@ -17,7 +17,8 @@ pub enum Unit {
 
 impl Unit {
     const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
-    /// The years 2015 to 2040 in Unix seconds. Without a hint, only a value in this range is taken for a Unix timestamp.
+    /// The years 2015 to 2040 in Unix seconds. Without a hint, only a value in this range is taken
+    /// for a Unix timestamp.
     const NOW_S: std::ops::Range<i64> = 1_420_000_000..2_209_000_000;
 
     /// The unit's symbol.
@@ -55,17 +56,19 @@ impl FromStr for Unit {
     fn from_str(text: &str) -> Result<Self, String> {
         Ok(match text {
             "ns" | "nsec" | "nsecs" | "nano" | "nanos" | "nanosecond" | "nanoseconds" => Unit::Ns,
-            "us" | "usec" | "usecs" | "µs" | "μs" | "micro" | "micros" | "microsecond" | "microseconds" => {
-                Unit::Us
+            "us" | "usec" | "usecs" | "µs" | "μs" | "micro" | "micros" | "microsecond"
+            | "microseconds" => Unit::Us,
+            "ms" | "msec" | "msecs" | "milli" | "millis" | "millisecond" | "milliseconds" => {
+                Unit::Ms
             }
-            "ms" | "msec" | "msecs" | "milli" | "millis" | "millisecond" | "milliseconds" => Unit::Ms,
             "s" | "sec" | "secs" | "second" | "seconds" => Unit::S,
             _ => return Err("give ns, us, ms or s".into()),
         })
     }
 }
 
-/// The greatest value, so that the difference of two never overflows. As nanoseconds since 1970, it is the year 2116.
+/// The greatest value, so that the difference of two never overflows. As nanoseconds since 1970, it
+/// is the year 2116.
 const VALUE_MAX: i64 = i64::MAX / 2;
 
 /// A number format: the decimal separator and the thousands separator.
@@ -81,7 +84,8 @@ impl Style {
     pub(super) const GROUPED: Self = Self { decimal: '.', group: Some(',') };
     pub(super) const COMMA_GROUPED: Self = Self { decimal: ',', group: Some('.') };
 
-    /// `cell` times `scale`, truncated to an integer. `None` if it is not a number in this style, or is beyond [`VALUE_MAX`].
+    /// `cell` times `scale`, truncated to an integer. `None` if it is not a number in this style,
+    /// or is beyond [`VALUE_MAX`].
     pub(super) fn scaled(self, cell: &str, scale: i64) -> Option<i64> {
         let is_small = |value: &i64| (-VALUE_MAX..=VALUE_MAX).contains(value);
         if let Ok(value) = cell.parse::<i64>() {
@@ -111,8 +115,8 @@ impl Style {
     }
 }
 
-/// For a number with an exponent: how many digits it has, and whether it may have been rounded, as in `1.79E+18`. `None` for
-/// other cells.
+/// For a number with an exponent: how many digits it has, and whether it may have been rounded, as
+/// in `1.79E+18`. `None` for other cells.
 pub(super) fn exponent(cell: &str) -> Option<(u32, bool)> {
     let style = if cell.contains(',') { Style::COMMA } else { Style::PLAIN };
     let number = Decimal::parse(cell, style).filter(|number| number.with_exponent)?;
@@ -134,17 +138,24 @@ impl Decimal {
             None => (false, cell.strip_prefix('+').unwrap_or(cell)),
         };
         let (rest, exponent) = match rest.split_once(['e', 'E']) {
-            Some((rest, exponent)) => (rest, Some(exponent.parse::<i32>().ok().filter(|e| e.abs() <= 40)?)),
+            Some((rest, exponent)) => {
+                (rest, Some(exponent.parse::<i32>().ok().filter(|e| e.abs() <= 40)?))
+            }
             None => (rest, None),
         };
         let (whole, part) = rest.split_once(style.decimal).unwrap_or((rest, ""));
         if whole.is_empty() && part.is_empty() {
             return None;
         }
-        let mut number =
-            Self { negative, digits: 0, exponent: exponent.unwrap_or(0), with_exponent: exponent.is_some() };
-        let is_mark =
-            |c: char| Some(c) == style.group || matches!(c, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
+        let mut number = Self {
+            negative,
+            digits: 0,
+            exponent: exponent.unwrap_or(0),
+            with_exponent: exponent.is_some(),
+        };
+        let is_mark = |c: char| {
+            Some(c) == style.group || matches!(c, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’')
+        };
         for (place, group) in whole.split(is_mark).enumerate() {
             let grouped = whole.len() > group.len();
             let right = if place == 0 {
@@ -161,7 +172,8 @@ impl Decimal {
         Some(number)
     }
 
-    /// Appends a digit. Digits beyond what a `u64` holds are far below a nanosecond, unless there are too many before the point.
+    /// Appends a digit. Digits beyond what a `u64` holds are far below a nanosecond, unless there
+    /// are too many before the point.
     fn push(&mut self, c: char, exponent: i32) -> Option<()> {
         let digit = u64::from(c.to_digit(10)?);
         match self.digits.checked_mul(10).and_then(|digits| digits.checked_add(digit)) {
@@ -175,8 +187,9 @@ impl Decimal {
     }
 }
 
-/// The Unix time in nanoseconds of a date and time such as `2026-03-01T12:00:00.25Z`, with or without a zone. In a date with
-/// points, the day comes first. `01/03/2026` could be in March or in January, so it gives `None`.
+/// The Unix time in nanoseconds of a date and time such as `2026-03-01T12:00:00.25Z`, with or
+/// without a zone. In a date with points, the day comes first. `01/03/2026` could be in March or in
+/// January, so it gives `None`.
 pub(super) fn date_and_time(text: &str) -> Option<i64> {
     let (date, time) = text.split_once(['T', 't', ' '])?;
     let mut parts = date.split(['-', '/', '.']).map(|part| part.parse::<i64>().ok());
@@ -191,7 +204,9 @@ pub(super) fn date_and_time(text: &str) -> Option<i64> {
     }
     let (time, zone_s) = zone(time.trim())?;
     let second = Unit::S.ns();
-    (days_since_1970(year, month, day) * 86_400 - zone_s).checked_mul(second)?.checked_add(time_of_day(time)?)
+    (days_since_1970(year, month, day) * 86_400 - zone_s)
+        .checked_mul(second)?
+        .checked_add(time_of_day(time)?)
 }
 
 /// Nanoseconds since midnight of a time such as `12:00:00.25`.
@@ -202,7 +217,8 @@ pub(super) fn time_of_day(text: &str) -> Option<i64> {
         text.parse::<i64>().ok().filter(|n| text.len() == 2 && (0..=most).contains(n))
     };
     let style = if seconds.contains(',') { Style::COMMA } else { Style::PLAIN };
-    let seconds_ns = style.scaled(seconds, Unit::S.ns()).filter(|ns| (0..61 * Unit::S.ns()).contains(ns))?;
+    let seconds_ns =
+        style.scaled(seconds, Unit::S.ns()).filter(|ns| (0..61 * Unit::S.ns()).contains(ns))?;
     Some((two(hours, 23)? * 3_600 + two(minutes, 59)? * 60) * Unit::S.ns() + seconds_ns)
 }
 
@@ -219,8 +235,8 @@ fn zone(time: &str) -> Option<(&str, i64)> {
     Some((time.trim_end(), if zone.starts_with('-') { -seconds } else { seconds }))
 }
 
-/// After Howard Hinnant, *chrono-compatible low-level date algorithms*, `days_from_civil`: years begin in March, so that the leap
-/// day is the last.
+/// After Howard Hinnant, *chrono-compatible low-level date algorithms*, `days_from_civil`: years
+/// begin in March, so that the leap day is the last.
 fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let (era, of_era) = (year / 400, year % 400);

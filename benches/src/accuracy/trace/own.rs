@@ -5,7 +5,13 @@ use super::{Hints, Trace};
 
 macro_rules! recordings {
     ($($name:literal),* $(,)?) => {
-        &[$(($name, include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/traces/", $name, ".csv.gz")))),*]
+        &[
+            $((
+                $name,
+                include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/traces/", $name, ".csv.gz"))
+            )),
+            *
+        ]
     };
 }
 
@@ -40,7 +46,8 @@ mod tests {
     fn all_recordings_of_the_folder_are_built_in() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces");
         let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name());
-        let names = files.filter_map(|name| Some(name.to_str()?.strip_suffix(".csv.gz")?.to_owned()));
+        let names =
+            files.filter_map(|name| Some(name.to_str()?.strip_suffix(".csv.gz")?.to_owned()));
         let mut names: Vec<String> = names.collect();
         names.sort();
         assert_eq!(RECORDINGS.iter().map(|(name, _)| *name).collect::<Vec<_>>(), names);

@@ -63,9 +63,11 @@ pub(super) fn parse(file: impl Read + 'static, hints: &Hints) -> Result<Parsed, 
         }
         (read.samples, read.how)
     };
-    let doubles = series::sort(&mut samples, |later, kept| of_ping || later.sent_ns == kept.sent_ns);
+    let doubles =
+        series::sort(&mut samples, |later, kept| of_ping || later.sent_ns == kept.sent_ns);
     series::check(&samples)?;
-    // In a log of arrivals only, a missing number is a lost heartbeat. Otherwise it is one that was not recorded.
+    // In a log of arrivals only, a missing number is a lost heartbeat. Otherwise it is one that was
+    // not recorded.
     let samples = if of_ping || nominal_ns.is_some() { series::fill(samples)? } else { samples };
     let (rows, apart_ns) = series::rows(samples, lines.number())?;
     how += &series::notes(doubles, apart_ns);

@@ -1,4 +1,5 @@
-//! Parses the output of `ping -D`. The time in brackets is the arrival of the reply, and the request was sent `time=` earlier.
+//! Parses the output of `ping -D`. The time in brackets is the arrival of the reply, and the
+//! request was sent `time=` earlier.
 
 use super::number::{Style, Unit};
 use super::series::Sample;
@@ -28,7 +29,8 @@ impl Answer {
         if line.contains("(DUP!)") {
             return Ok(None);
         }
-        let Some(at) = before.trim_start().strip_prefix('[').and_then(|rest| rest.split_once(']')) else {
+        let Some(at) = before.trim_start().strip_prefix('[').and_then(|rest| rest.split_once(']'))
+        else {
             return Err(Fault::PingWithoutTimes {
                 found: quoted(line),
                 advice: "the time of day: record with `ping -D`",
@@ -49,11 +51,16 @@ impl Answer {
         let answer = || {
             Some(Self {
                 at_ns: ns(at.0, Unit::S)?,
-                number: value([" icmp_seq=", " seq="])?.parse().ok().filter(|number| *number < NUMBERS)?,
+                number: value([" icmp_seq=", " seq="])?
+                    .parse()
+                    .ok()
+                    .filter(|number| *number < NUMBERS)?,
                 took_ns: ns(value([" time=", " time<"])?, Unit::Ms)?,
             })
         };
-        answer().map(Some).ok_or_else(|| Fault::Unclear { what: "answer to ping", found: quoted(line) })
+        answer()
+            .map(Some)
+            .ok_or_else(|| Fault::Unclear { what: "answer to ping", found: quoted(line) })
     }
 }
 
@@ -91,7 +98,8 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
     }
 }
 
-/// Extends a 16-bit sequence number to its full value, which is either after the newest one or that of a late reply.
+/// Extends a 16-bit sequence number to its full value, which is either after the newest one or that
+/// of a late reply.
 fn follow(newest: Sample, number: u64, sent_ns: i64) -> u64 {
     let ahead = number.wrapping_sub(newest.seq) % NUMBERS;
     if sent_ns > newest.sent_ns || ahead == 0 {
@@ -110,7 +118,9 @@ mod tests {
 
     fn samples(log: &str) -> Result<Vec<Ping>, (u64, String)> {
         let mut lines = Lines::new(std::io::Cursor::new(log.as_bytes().to_vec())).unwrap();
-        let ms = |sample: Sample| (sample.seq, sample.sent_ns / 1_000_000, sample.received_ns / 1_000_000);
+        let ms = |sample: Sample| {
+            (sample.seq, sample.sent_ns / 1_000_000, sample.received_ns / 1_000_000)
+        };
         match read(&mut lines) {
             Ok(samples) => Ok(samples.into_iter().map(ms).collect()),
             Err(ParseError::Malformed(line, fault)) => Err((line, fault.to_string())),
@@ -120,18 +130,21 @@ mod tests {
 
     #[test]
     fn the_forms_of_ping_are_read() {
-        let log = "PING db (10.0.0.2) 56(84) bytes of data.\n\
-            [1.200000] 64 bytes from db (10.0.0.2): icmp_seq=65535 ttl=64 time=100 ms\n\
-            [2.1] no answer yet for icmp_seq=0\n\
-            [3.250000] 64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=150 ms\n\
-            [3.260000] 64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=160 ms (DUP!)\n\
-            [3.300000] 64 bytes from 10.0.0.2: icmp_seq=0 ttl=64 time=1200 ms\n\
-            [4.000000] From 10.0.0.1 icmp_seq=2 Destination Host Unreachable\n\
-            [5.100500] 64 bytes from 10.0.0.2: seq=3 ttl=64 time=0.500 ms\n\
-            \n--- db ping statistics ---\n5 packets transmitted, 4 received, +1 duplicates, 20% packet loss, time 4001ms\n\
-            [6.1005] 64 bytes from 10";
-        let wanted =
-            [(65_535, 1_100, 1_200), (65_537, 3_100, 3_250), (65_536, 2_100, 3_300), (65_539, 5_100, 5_100)];
+        let log = "PING db (10.0.0.2) 56(84) bytes of data.\n[1.200000] 64 bytes from db \
+                   (10.0.0.2): icmp_seq=65535 ttl=64 time=100 ms\n[2.1] no answer yet for \
+                   icmp_seq=0\n[3.250000] 64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=150 \
+                   ms\n[3.260000] 64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=160 ms \
+                   (DUP!)\n[3.300000] 64 bytes from 10.0.0.2: icmp_seq=0 ttl=64 time=1200 \
+                   ms\n[4.000000] From 10.0.0.1 icmp_seq=2 Destination Host \
+                   Unreachable\n[5.100500] 64 bytes from 10.0.0.2: seq=3 ttl=64 time=0.500 \
+                   ms\n\n--- db ping statistics ---\n5 packets transmitted, 4 received, +1 \
+                   duplicates, 20% packet loss, time 4001ms\n[6.1005] 64 bytes from 10";
+        let wanted = [
+            (65_535, 1_100, 1_200),
+            (65_537, 3_100, 3_250),
+            (65_536, 2_100, 3_300),
+            (65_539, 5_100, 5_100),
+        ];
         assert_eq!(samples(log), Ok(wanted.to_vec()));
     }
 
@@ -144,8 +157,16 @@ mod tests {
                 1,
                 "lacks the time of day: record with `ping -D`",
             ),
-            ("[1.2] 16 bytes from db: icmp_seq=1 ttl=64\n".repeat(2), 1, "let ping send at least 16 bytes"),
-            (format!("{answer}PING db (10.0.0.2) 56(84) bytes of data.\n"), 2, "a second ping begins"),
+            (
+                "[1.2] 16 bytes from db: icmp_seq=1 ttl=64\n".repeat(2),
+                1,
+                "let ping send at least 16 bytes",
+            ),
+            (
+                format!("{answer}PING db (10.0.0.2) 56(84) bytes of data.\n"),
+                2,
+                "a second ping begins",
+            ),
             (
                 format!("[x] 64 bytes from db: icmp_seq=1 ttl=64 time=1 ms\n{answer}"),
                 1,

@@ -1,4 +1,5 @@
-//! Turns the heartbeats of a file into a trace: in send order, without duplicates, and with the lost ones filled in.
+//! Turns the heartbeats of a file into a trace: in send order, without duplicates, and with the
+//! lost ones filled in.
 
 use super::{Fault, ParseError, Row};
 use crate::accuracy::replay::{RECEIVED_MIN, WARM_UP};
@@ -15,7 +16,8 @@ const APART_MIN_NS: i64 = 10_000_000;
 /// How many heartbeats may be missing in all before the numbers are taken to be wrong.
 const MISSING_MAX: u64 = 10_000_000;
 
-/// A heartbeat as read from a file. Times are nanoseconds since any origin, and their differences do not overflow.
+/// A heartbeat as read from a file. Times are nanoseconds since any origin, and their differences
+/// do not overflow.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Sample {
     pub(super) seq: u64,
@@ -31,7 +33,8 @@ impl Sample {
     }
 }
 
-/// Drops the last heartbeat if its arrival time was truncated, which makes it seem to arrive long before it was sent.
+/// Drops the last heartbeat if its arrival time was truncated, which makes it seem to arrive long
+/// before it was sent.
 pub(super) fn drop_cut(samples: &mut Vec<Sample>) {
     let Some((last, others)) = samples.split_last() else { return };
     if let (Some(last_ns), Some(before_ns)) =
@@ -44,7 +47,10 @@ pub(super) fn drop_cut(samples: &mut Vec<Sample>) {
 }
 
 /// Sorts heartbeats by sequence number and drops duplicates. Returns how many it dropped.
-pub(super) fn sort(samples: &mut Vec<Sample>, is_again: impl Fn(&Sample, &Sample) -> bool) -> usize {
+pub(super) fn sort(
+    samples: &mut Vec<Sample>,
+    is_again: impl Fn(&Sample, &Sample) -> bool,
+) -> usize {
     let before = samples.len();
     if !samples.is_sorted_by(|a, b| a.seq < b.seq) {
         // Of two copies, keep the earlier arrival, and prefer an arrival to a loss.
@@ -68,11 +74,13 @@ pub(super) fn check(samples: &[Sample]) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// Adds the heartbeats whose numbers are missing, as lost. They were sent evenly between those around them.
+/// Adds the heartbeats whose numbers are missing, as lost. They were sent evenly between those
+/// around them.
 pub(super) fn fill(samples: Vec<Sample>) -> Result<Vec<Sample>, ParseError> {
     let steps = |pair: &[Sample]| pair[1].seq - pair[0].seq;
     let neighbours = samples.windows(2).filter(|pair| steps(pair) == 1);
-    let usual_ns = median(neighbours.map(|pair| pair[1].sent_ns - pair[0].sent_ns).collect()).unwrap_or(0);
+    let usual_ns =
+        median(neighbours.map(|pair| pair[1].sent_ns - pair[0].sent_ns).collect()).unwrap_or(0);
     let mut missing = 0_u64;
     for pair in samples.windows(2).filter(|pair| steps(pair) > 1) {
         missing = missing.saturating_add(steps(pair) - 1);
@@ -90,8 +98,8 @@ pub(super) fn fill(samples: Vec<Sample>) -> Result<Vec<Sample>, ParseError> {
         if let Some(before) = filled.last().copied() {
             let steps = sample.seq - before.seq;
             let between = |step: u64| {
-                let passed_ns =
-                    i128::from(sample.sent_ns - before.sent_ns) * i128::from(step) / i128::from(steps);
+                let passed_ns = i128::from(sample.sent_ns - before.sent_ns) * i128::from(step)
+                    / i128::from(steps);
                 let sent_ns = before.sent_ns + passed_ns as i64;
                 Sample { seq: before.seq + step, sent_ns, received_ns: LOST, ..sample }
             };
@@ -107,8 +115,12 @@ pub(super) fn median(mut values: Vec<i64>) -> Option<i64> {
     (!values.is_empty()).then(|| *values.select_nth_unstable(middle).1)
 }
 
-/// The rows of a trace, and the offset between the clocks if one is evident. `last_line` is where the file ends.
-pub(super) fn rows(samples: Vec<Sample>, last_line: u64) -> Result<(Vec<Row>, Option<i64>), ParseError> {
+/// The rows of a trace, and the offset between the clocks if one is evident. `last_line` is where
+/// the file ends.
+pub(super) fn rows(
+    samples: Vec<Sample>,
+    last_line: u64,
+) -> Result<(Vec<Row>, Option<i64>), ParseError> {
     let received = samples.iter().filter(|sample| sample.received_ns != LOST).count();
     if received < RECEIVED_MIN {
         let fault = Fault::TooShort { received, needed: RECEIVED_MIN, warm_up: WARM_UP };
@@ -125,8 +137,9 @@ pub(super) fn rows(samples: Vec<Sample>, last_line: u64) -> Result<(Vec<Row>, Op
     let row = |sample: Sample| {
         let Sample { seq, sent_ns, received_ns, line } = sample;
         let too_long = || ParseError::Malformed(line.into(), Fault::TooLong { seq });
-        let arrival =
-            || since(received_ns, origin_ns.saturating_add(apart_ns.unwrap_or(0))).ok_or_else(too_long);
+        let arrival = || {
+            since(received_ns, origin_ns.saturating_add(apart_ns.unwrap_or(0))).ok_or_else(too_long)
+        };
         Ok(Row {
             seq,
             sent_ns: since(sent_ns, origin_ns).ok_or_else(too_long)?,
@@ -139,7 +152,9 @@ pub(super) fn rows(samples: Vec<Sample>, last_line: u64) -> Result<(Vec<Row>, Op
 /// How far the receiver's clock is ahead, if the shortest delay is impossible for a network.
 fn clocks_apart(samples: &[Sample], received: usize) -> Result<Option<i64>, ParseError> {
     let delays = || samples.iter().filter_map(|sample| Some((sample.delay_ns()?, sample)));
-    let Some((least_ns, least)) = delays().min_by_key(|(delay_ns, _)| *delay_ns) else { return Ok(None) };
+    let Some((least_ns, least)) = delays().min_by_key(|(delay_ns, _)| *delay_ns) else {
+        return Ok(None);
+    };
     let early = delays().filter(|(delay_ns, _)| *delay_ns < 0).count();
     // With a real clock offset, many heartbeats would seem to be early.
     if least_ns < -APART_MIN_NS && early < received / 100 {
@@ -156,7 +171,10 @@ pub(super) fn notes(doubles: usize, apart_ns: Option<i64>) -> String {
         text += &format!("; {} were there twice", grouped(doubles));
     }
     if let Some(apart_ns) = apart_ns {
-        text += &format!("; clocks {} s apart, so the shortest delay counts as none", apart_ns as f64 / 1e9);
+        text += &format!(
+            "; clocks {} s apart, so the shortest delay counts as none",
+            apart_ns as f64 / 1e9
+        );
     }
     text
 }

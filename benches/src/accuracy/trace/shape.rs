@@ -16,7 +16,8 @@ pub(super) enum Separator {
 }
 
 impl Separator {
-    const ALL: [Self; 5] = [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|'), Self::Space];
+    const ALL: [Self; 5] =
+        [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|'), Self::Space];
 
     /// The separator's name, for the line that reports how a file was read.
     pub(super) fn words(self) -> &'static str {
@@ -54,7 +55,8 @@ impl<'a> Iterator for Cells<'a> {
 
     fn next(&mut self) -> Option<&'a str> {
         let rest = self.rest.take()?;
-        let quoted = if self.separator == Separator::Space { rest } else { rest.trim_start_matches(' ') };
+        let quoted =
+            if self.separator == Separator::Space { rest } else { rest.trim_start_matches(' ') };
         if let Some(inner) = quoted.strip_prefix('"')
             && let Some((cell, after)) = inner.split_once('"')
             && let Some(rest) = self.after_quote(after)
@@ -77,8 +79,8 @@ impl<'a> Iterator for Cells<'a> {
 }
 
 impl<'a> Cells<'a> {
-    /// The rest of the line after a closing quote and its separator. `None` if other text follows the quote, which is then
-    /// literal.
+    /// The rest of the line after a closing quote and its separator. `None` if other text follows
+    /// the quote, which is then literal.
     fn after_quote(&self, after: &'a str) -> Option<Option<&'a str>> {
         let trimmed = after.trim_start_matches(' ');
         match self.separator {
@@ -101,14 +103,19 @@ pub(super) struct Header {
 impl Header {
     /// The first of `lines` that names the columns. Lines above it are a title.
     ///
-    /// A row that names both times takes precedence over one that names only arrivals, since a title may be `Received`.
+    /// A row that names both times takes precedence over one that names only arrivals, since a
+    /// title may be `Received`.
     pub(super) fn find(lines: &[(u64, &str)]) -> Option<Self> {
         let find = |complete: bool| {
             lines.iter().find_map(|&(line, text)| {
                 let names = text.trim_start_matches(['#', '%']);
                 Separator::ALL.into_iter().find_map(|separator| {
                     let columns = Columns::named(separator.cells(names))?;
-                    (columns.sent.is_some() || !complete).then_some(Self { separator, columns, line })
+                    (columns.sent.is_some() || !complete).then_some(Self {
+                        separator,
+                        columns,
+                        line,
+                    })
                 })
             })
         };
@@ -141,8 +148,14 @@ mod tests {
             let lines: Vec<_> = (1..).zip(lines.iter().copied()).collect();
             Header::find(&lines).map(|header| (header.line, header.separator))
         };
-        assert_eq!(found(&["sep=;", "My link;;", "seq;sent;received"]), Some((3, Separator::Mark(';'))));
-        assert_eq!(found(&["Received,,", "seq,sent,received", "1,2,3"]), Some((2, Separator::Mark(','))));
+        assert_eq!(
+            found(&["sep=;", "My link;;", "seq;sent;received"]),
+            Some((3, Separator::Mark(';')))
+        );
+        assert_eq!(
+            found(&["Received,,", "seq,sent,received", "1,2,3"]),
+            Some((2, Separator::Mark(',')))
+        );
         assert_eq!(found(&["# seq send_ns recv_ns", "1 2 3"]), Some((1, Separator::Space)));
         assert_eq!(found(&["time,rtt", "1,2"]), None);
     }

@@ -8,7 +8,8 @@ use super::text::Lines;
 use super::{Fault, Hints, ParseError, quoted};
 use crate::accuracy::replay::RECEIVED_MIN;
 
-/// How many rows are sampled to detect the number format. A thousands separator may first appear in the thousandth.
+/// How many rows are sampled to detect the number format. A thousands separator may first appear in
+/// the thousandth.
 const SAMPLE_ROWS: usize = RECEIVED_MIN;
 /// A spreadsheet shows fewer digits than this of a number that is too long for its column.
 const DIGITS_MIN: u32 = 7;
@@ -32,11 +33,9 @@ pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError>
     while lines.ahead(1)?.first().is_some_and(|&(line, _)| line <= header.line) {
         lines.next()?;
     }
-    if lines
-        .ahead(1)?
-        .first()
-        .is_some_and(|(_, text)| header.columns.take_units(&header.separator.cells(text).collect::<Vec<_>>()))
-    {
+    if lines.ahead(1)?.first().is_some_and(|(_, text)| {
+        header.columns.take_units(&header.separator.cells(text).collect::<Vec<_>>())
+    }) {
         lines.next()?;
     }
     if header.columns.sent.is_none() && hints.interval.is_none() {
@@ -48,7 +47,9 @@ pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError>
     while let Some((line, text)) = lines.next()? {
         let sample = table.sample(text, samples.len());
         match sample {
-            Ok(sample) => samples.extend(sample.map(|sample| Sample { line: line as u32, ..sample })),
+            Ok(sample) => {
+                samples.extend(sample.map(|sample| Sample { line: line as u32, ..sample }));
+            }
             Err(_) if lines.may_be_cut() && !samples.is_empty() => break,
             Err(fault) => return Err(ParseError::Malformed(line, fault)),
         }
@@ -60,23 +61,29 @@ pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError>
     Ok(Read { samples, with_sent: sent.is_some(), numbered: seq.is_some(), how: table.how() })
 }
 
-/// A file with a single column of times, with or without a title. A comma counts as a decimal separator only if a one-cell title
-/// shows that there are no other columns.
+/// A file with a single column of times, with or without a title. A comma counts as a decimal
+/// separator only if a one-cell title shows that there are no other columns.
 fn one_column(lines: &[(u64, &str)]) -> Option<Header> {
     let is_time = |text: &str| {
         let mut cells = Separator::None.cells(text);
         let styles = [Style::PLAIN, Style::COMMA, Style::GROUPED, Style::COMMA_GROUPED];
         cells.next().is_some_and(|cell| {
-            date_and_time(cell).is_some() || styles.iter().any(|style| style.scaled(cell, 1).is_some())
+            date_and_time(cell).is_some()
+                || styles.iter().any(|style| style.scaled(cell, 1).is_some())
         })
     };
     let first = lines.iter().position(|(_, text)| is_time(text))?;
     let above = first.checked_sub(1).map(|place| lines[place]);
     let columns = Columns::one(above.map(|(_, text)| text));
-    let is_alone = |text: &str| Separator::Mark(',').cells(text.trim_end_matches(',')).nth(1).is_none();
+    let is_alone =
+        |text: &str| Separator::Mark(',').cells(text.trim_end_matches(',')).nth(1).is_none();
     let titled = above.is_some_and(|(_, text)| is_alone(text));
     let all = lines[first..].iter().all(|(_, text)| is_time(text) && (titled || is_alone(text)));
-    all.then_some(Header { separator: Separator::None, columns, line: above.map_or(0, |(line, _)| line) })
+    all.then_some(Header {
+        separator: Separator::None,
+        columns,
+        line: above.map_or(0, |(line, _)| line),
+    })
 }
 
 fn no_header(lines: &[(u64, &str)]) -> ParseError {
@@ -113,19 +120,24 @@ impl Table {
     fn new(header: Header, rows: &[(u64, &str)], hints: &Hints) -> Result<Self, ParseError> {
         let Header { separator, columns, line } = header;
         let cells_of = |column: &Column| -> Vec<(u64, &str)> {
-            let cell = |&(line, text): &(u64, _)| Some((line, separator.cells(text).nth(column.place)?));
+            let cell =
+                |&(line, text): &(u64, _)| Some((line, separator.cells(text).nth(column.place)?));
             rows.iter().filter_map(cell).filter(|(_, cell)| !is_lost(cell)).collect()
         };
         let received = cells_of(&columns.received);
         let sent = columns.sent.as_ref().map(cells_of);
         let times = sent.as_ref().unwrap_or(&received);
         let numbers = columns.seq.as_ref().map(cells_of).unwrap_or_default();
-        let whole = |style: Style, cell: &str| style.whole(cell).and_then(|seq| i64::try_from(seq).ok());
+        let whole =
+            |style: Style, cell: &str| style.whole(cell).and_then(|seq| i64::try_from(seq).ok());
         let seq_style = style_of(separator, &numbers, &[], whole);
-        let number = |style: Style, cell: &str| style.scaled(cell, 1_000).or_else(|| style.scaled(cell, 1));
+        let number =
+            |style: Style, cell: &str| style.scaled(cell, 1_000).or_else(|| style.scaled(cell, 1));
         let time = |style, cell: &str| date_and_time(cell).or_else(|| number(style, cell));
         let style = style_of(separator, times, &received, time);
-        for (column, cells) in columns.sent.iter().zip(&sent).chain([(&columns.received, &received)]) {
+        for (column, cells) in
+            columns.sent.iter().zip(&sent).chain([(&columns.received, &received)])
+        {
             check_digits(column, cells, times.iter().chain(&received))?;
         }
         let clock = |column: &Column, cells: &[(u64, &str)]| {
@@ -135,7 +147,8 @@ impl Table {
             }
             let by_size = || Unit::of_time_since_1970(first?.1, style);
             // Where there is no time at all, its unit does not matter.
-            let unit = column.unit.or(hints.unit).or_else(by_size).or(first.is_none().then_some(Unit::Ns));
+            let unit =
+                column.unit.or(hints.unit).or_else(by_size).or(first.is_none().then_some(Unit::Ns));
             unit.map(Clock::In).ok_or_else(|| {
                 let (line, found) = first.unwrap_or((line, ""));
                 let (name, is_date) = (column.name.clone(), found.contains([':', '/']));
@@ -158,11 +171,17 @@ impl Table {
     /// The heartbeat of a row, if it has one.
     fn sample(&self, text: &str, before: usize) -> Result<Option<Sample>, Fault> {
         let place = |column: &Option<Column>| column.as_ref().map(|column| column.place);
-        let places = [place(&self.columns.seq), place(&self.columns.sent), Some(self.columns.received.place)];
+        let places = [
+            place(&self.columns.seq),
+            place(&self.columns.sent),
+            Some(self.columns.received.place),
+        ];
         let mut found = [""; 3];
         let (mut count, mut last) = (0, 0);
         for cell in self.separator.cells(text) {
-            for (found, _) in found.iter_mut().zip(places).filter(|(_, place)| *place == Some(count)) {
+            for (found, _) in
+                found.iter_mut().zip(places).filter(|(_, place)| *place == Some(count))
+            {
                 *found = cell;
             }
             count += 1;
@@ -171,18 +190,21 @@ impl Table {
         if last == 0 || (text.starts_with('#') && count != self.columns.width) {
             return Ok(None);
         }
-        // A space-separated row cannot have an empty cell, so that of a lost heartbeat is one cell short.
+        // A space-separated row cannot have an empty cell, so that of a lost heartbeat is one cell
+        // short.
         let needed = self.columns.width;
-        let unheard =
-            self.separator == Separator::Space && count + 1 == needed && self.columns.received.place == count;
+        let unheard = self.separator == Separator::Space
+            && count + 1 == needed
+            && self.columns.received.place == count;
         if last > needed || (count < needed && !unheard) {
             return Err(Fault::Columns { found: count, needed });
         }
         let [seq, sent, received] = found;
         let seq = match &self.columns.seq {
-            Some(column) => {
-                self.seq_style.whole(seq).ok_or_else(|| wrong(column, seq, "a whole number of heartbeats"))?
-            }
+            Some(column) => self
+                .seq_style
+                .whole(seq)
+                .ok_or_else(|| wrong(column, seq, "a whole number of heartbeats"))?,
             None => before as u64,
         };
         let received_ns = if is_lost(received) {
@@ -213,7 +235,11 @@ impl Table {
                 )
             }),
             Clock::Dates => date_and_time(cell).ok_or_else(|| {
-                wrong(column, cell, "a date and time as in the rows above, such as 2026-03-01T12:00:00.25Z")
+                wrong(
+                    column,
+                    cell,
+                    "a date and time as in the rows above, such as 2026-03-01T12:00:00.25Z",
+                )
             }),
         }
     }
@@ -229,8 +255,11 @@ impl Table {
             .as_ref()
             .map_or("rows in the order of sending".into(), |seq| format!("`{}`", seq.name));
         let sent = self.columns.sent.as_ref().map(|sent| in_unit(sent, self.sent));
-        let columns: Vec<String> =
-            [seq].into_iter().chain(sent).chain([in_unit(&self.columns.received, self.received)]).collect();
+        let columns: Vec<String> = [seq]
+            .into_iter()
+            .chain(sent)
+            .chain([in_unit(&self.columns.received, self.received)])
+            .collect();
         let commas = if self.style.decimal == ',' { ", decimal commas" } else { "" };
         format!("table ({}{commas}): {}", self.separator.words(), columns.join(", "))
     }
@@ -246,8 +275,8 @@ fn wrong(column: &Column, found: &str, wanted: &'static str) -> Fault {
     Fault::NotANumber { column: column.name.clone(), found: quoted(found), wanted }
 }
 
-/// The style in which most cells parse and the first column increases. With semicolons as separators, a decimal comma is
-/// preferred.
+/// The style in which most cells parse and the first column increases. With semicolons as
+/// separators, a decimal comma is preferred.
 fn style_of(
     separator: Separator,
     cells: &[(u64, &str)],
@@ -260,7 +289,8 @@ fn style_of(
     }
     let fit = |style: Style| {
         let values: Vec<i64> = cells.iter().filter_map(|(_, cell)| value(style, cell)).collect();
-        let read = values.len() + others.iter().filter(|(_, cell)| value(style, cell).is_some()).count();
+        let read =
+            values.len() + others.iter().filter(|(_, cell)| value(style, cell).is_some()).count();
         let quarter = values.len() / 4;
         let (early, late) = (&values[..quarter], &values[values.len() - quarter..]);
         (read, early.iter().max() < late.iter().min() || quarter == 0)
@@ -284,10 +314,12 @@ fn check_digits<'a>(
     cells: &[(u64, &str)],
     mut times: impl Iterator<Item = &'a (u64, &'a str)>,
 ) -> Result<(), ParseError> {
-    let shortened = cells.iter().find(|(_, cell)| exponent(cell).is_some_and(|(_, shortened)| shortened));
+    let shortened =
+        cells.iter().find(|(_, cell)| exponent(cell).is_some_and(|(_, shortened)| shortened));
     match shortened {
         Some((line, cell))
-            if times.all(|(_, cell)| exponent(cell).is_none_or(|(digits, _)| digits < DIGITS_MIN)) =>
+            if times
+                .all(|(_, cell)| exponent(cell).is_none_or(|(digits, _)| digits < DIGITS_MIN)) =>
         {
             let fault = Fault::Shortened { column: column.name.clone(), found: quoted(cell) };
             Err(ParseError::Malformed(*line, fault))

@@ -1,4 +1,5 @@
-//! Parses a ping as `tcpdump -tt` prints it: echo requests are heartbeats, and the replies are their arrivals.
+//! Parses a ping as `tcpdump -tt` prints it: echo requests are heartbeats, and the replies are
+//! their arrivals.
 
 use super::number::{Style, Unit, date_and_time, time_of_day};
 use super::series::{LOST, Sample};
@@ -35,7 +36,13 @@ impl Packet {
         let value = |name| line.split_once(name)?.1.split([',', ' ']).next()?.parse::<u64>().ok();
         let number = value(" seq ").filter(|number| *number < NUMBERS as u64)?;
         let id = value(" id ").unwrap_or(0);
-        Some(Self { at_ns, of_day: of_day.is_some(), is_answer: line.contains("echo reply"), id, number })
+        Some(Self {
+            at_ns,
+            of_day: of_day.is_some(),
+            is_answer: line.contains("echo reply"),
+            id,
+            number,
+        })
     }
 }
 
@@ -53,22 +60,27 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
             continue;
         }
         let Some(packet) = Packet::parse(text) else {
-            let fault = Fault::Unclear { what: "ping as tcpdump shows it with -tt", found: quoted(text) };
+            let fault =
+                Fault::Unclear { what: "ping as tcpdump shows it with -tt", found: quoted(text) };
             unclear = Some(ParseError::Malformed(line, fault));
             continue;
         };
         if *id.get_or_insert(packet.id) != packet.id {
             return Err(ParseError::Malformed(line, Fault::OtherPing { id: packet.id }));
         }
-        if packet.of_day && packet.at_ns.saturating_add(days_ns) < before_ns.saturating_sub(DAY_NS / 2) {
+        if packet.of_day
+            && packet.at_ns.saturating_add(days_ns) < before_ns.saturating_sub(DAY_NS / 2)
+        {
             days_ns += DAY_NS;
         }
         let at_ns = packet.at_ns.saturating_add(days_ns);
         before_ns = at_ns;
         let place = &mut asked[packet.number as usize];
         if packet.is_answer {
-            // Only the first reply counts, and replies to requests from before the capture are ignored.
-            if let Some(sample) = samples.get_mut(*place as usize).filter(|sample| sample.received_ns == LOST)
+            // Only the first reply counts, and replies to requests from before the capture are
+            // ignored.
+            if let Some(sample) =
+                samples.get_mut(*place as usize).filter(|sample| sample.received_ns == LOST)
             {
                 sample.received_ns = at_ns;
             }
@@ -103,7 +115,9 @@ mod tests {
     fn samples(log: &str) -> Result<Vec<Ping>, (u64, String)> {
         let mut lines = Lines::new(std::io::Cursor::new(log.as_bytes().to_vec())).unwrap();
         let ms = |ns: i64| ns / 1_000_000;
-        let in_ms = |s: Sample| (s.seq, ms(s.sent_ns), Some(s.received_ns).filter(|ns| *ns != LOST).map(ms));
+        let in_ms = |s: Sample| {
+            (s.seq, ms(s.sent_ns), Some(s.received_ns).filter(|ns| *ns != LOST).map(ms))
+        };
         match read(&mut lines) {
             Ok(samples) => Ok(samples.into_iter().map(in_ms).collect()),
             Err(ParseError::Malformed(line, fault)) => Err((line, fault.to_string())),
@@ -113,17 +127,19 @@ mod tests {
 
     #[test]
     fn replies_are_matched_to_requests() {
-        let log = "tcpdump: listening on eth0\n\
-            10.000000 IP a > b: ICMP echo request, id 7, seq 65535, length 64\n\
-            10.000100 IP a > b: ICMP echo request, id 7, seq 65535, length 64\n\
-            10.020000 IP b > a: ICMP echo reply, id 7, seq 65535, length 64\n\
-            10.100000 IP a > b: ICMP echo request, id 7, seq 0, length 64\n\
-            10.200000 IP a > b: ICMP echo request, id 7, seq 1, length 64\n\
-            10.230000 IP b > a: ICMP echo reply, id 7, seq 1, length 64\n\
-            10.240000 IP b > a: ICMP echo reply, id 7, seq 1, length 64\n\
-            10.250000 IP a.22 > b.4000: Flags [P.], seq 1:5, ack 1, length 4\n\
-            10.3000";
-        let wanted = [(65_535, 10_000, Some(10_020)), (65_536, 10_100, None), (65_537, 10_200, Some(10_230))];
+        let log = "tcpdump: listening on eth0\n10.000000 IP a > b: ICMP echo request, id 7, seq \
+                   65535, length 64\n10.000100 IP a > b: ICMP echo request, id 7, seq 65535, \
+                   length 64\n10.020000 IP b > a: ICMP echo reply, id 7, seq 65535, length \
+                   64\n10.100000 IP a > b: ICMP echo request, id 7, seq 0, length 64\n10.200000 \
+                   IP a > b: ICMP echo request, id 7, seq 1, length 64\n10.230000 IP b > a: ICMP \
+                   echo reply, id 7, seq 1, length 64\n10.240000 IP b > a: ICMP echo reply, id 7, \
+                   seq 1, length 64\n10.250000 IP a.22 > b.4000: Flags [P.], seq 1:5, ack 1, \
+                   length 4\n10.3000";
+        let wanted = [
+            (65_535, 10_000, Some(10_020)),
+            (65_536, 10_100, None),
+            (65_537, 10_200, Some(10_230)),
+        ];
         assert_eq!(samples(log), Ok(wanted.to_vec()));
     }
 
@@ -136,7 +152,8 @@ mod tests {
             ("23:59:59.900000", "00:00:00.000000", 100),
         ] {
             let log = format!(
-                "{first} IP6 a > b: ICMP6, echo request, id 1, seq 1, length 64\n{second} IP6 a > b: ICMP6, echo request, id 1, seq 2, length 64\n"
+                "{first} IP6 a > b: ICMP6, echo request, id 1, seq 1, length 64\n{second} IP6 a > \
+                 b: ICMP6, echo request, id 1, seq 2, length 64\n"
             );
             let found = samples(&log).unwrap();
             assert_eq!(found[1].1 - found[0].1, passed, "{first} of {day}");
@@ -145,7 +162,8 @@ mod tests {
 
     #[test]
     fn two_pings_are_not_mixed() {
-        let log = "1.0 IP a > b: ICMP echo request, id 7, seq 1, length 64\n1.1 IP a > c: ICMP echo request, id 8, seq 1, length 64\n";
+        let log = "1.0 IP a > b: ICMP echo request, id 7, seq 1, length 64\n1.1 IP a > c: ICMP \
+                   echo request, id 8, seq 1, length 64\n";
         let (line, message) = samples(log).unwrap_err();
         assert!(line == 2 && message.contains("grep 'id 8,'"), "{message}");
     }

@@ -1,4 +1,5 @@
-//! Turns bytes into lines: compressed or not, in UTF-8, UTF-16 or a code page, with any line endings.
+//! Turns bytes into lines: compressed or not, in UTF-8, UTF-16 or a code page, with any line
+//! endings.
 
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
@@ -28,7 +29,8 @@ const FOREIGN: &[(&[u8], &str)] = &[
     (b"\x4d\x3c\xb2\xa1", CAPTURE),
     (b"\x0a\x0d\x0d\x0a", CAPTURE),
 ];
-const CAPTURE: &str = "a capture of packets; print it with `tcpdump -tt -n -r FILE icmp`, and give that";
+const CAPTURE: &str =
+    "a capture of packets; print it with `tcpdump -tt -n -r FILE icmp`, and give that";
 
 /// The lines of a file that are not blank, each with its number, counted from one.
 pub(super) struct Lines {
@@ -99,12 +101,14 @@ impl Lines {
         self.number.max(1)
     }
 
-    /// Whether the file ended without a line end. Then its last line may be incomplete, as when a recorder is killed.
+    /// Whether the file ended without a line end. Then its last line may be incomplete, as when a
+    /// recorder is killed.
     pub(super) fn may_be_cut(&self) -> bool {
         self.cut
     }
 
-    /// Reads the next non-blank line into `text`. The fences of a Markdown code block count as blank.
+    /// Reads the next non-blank line into `text`. The fences of a Markdown code block count as
+    /// blank.
     fn read(&mut self) -> Result<Option<u64>, ParseError> {
         while self.read_bytes()? {
             self.number += 1;
@@ -159,7 +163,10 @@ impl Lines {
 /// The first bytes of a file, and the whole file.
 fn peek(mut file: Box<dyn Read>) -> Result<(Vec<u8>, Box<dyn Read>), ParseError> {
     let mut start = Vec::new();
-    file.by_ref().take(MAGIC_BYTES as u64).read_to_end(&mut start).map_err(ParseError::Unreadable)?;
+    file.by_ref()
+        .take(MAGIC_BYTES as u64)
+        .read_to_end(&mut start)
+        .map_err(ParseError::Unreadable)?;
     Ok((start.clone(), Box::new(Cursor::new(start).chain(file))))
 }
 
@@ -197,7 +204,8 @@ impl Read for Utf16 {
             self.text.by_ref().take(2).read_to_end(&mut pair)?;
             let Ok(pair) = <[u8; 2]>::try_from(pair) else { break };
             // Surrogate pairs do not matter here.
-            let character = char::from_u32((self.unit)(pair).into()).unwrap_or(char::REPLACEMENT_CHARACTER);
+            let character =
+                char::from_u32((self.unit)(pair).into()).unwrap_or(char::REPLACEMENT_CHARACTER);
             self.ready.extend(character.encode_utf8(&mut [0; 4]).bytes());
         }
         self.ready.read(buffer)
@@ -210,7 +218,8 @@ mod tests {
 
     fn lines(bytes: &[u8]) -> Vec<(u64, String)> {
         let mut lines = Lines::new(Cursor::new(bytes.to_vec())).unwrap();
-        std::iter::from_fn(|| lines.next().unwrap().map(|(number, text)| (number, text.to_owned()))).collect()
+        std::iter::from_fn(|| lines.next().unwrap().map(|(number, text)| (number, text.to_owned())))
+            .collect()
     }
 
     fn fault(bytes: Vec<u8>) -> (u64, String) {
@@ -224,7 +233,8 @@ mod tests {
     #[test]
     fn line_ends_of_every_kind_count_once() {
         for text in ["a\nb\n\nc", "a\r\nb\r\n\r\nc\r\n", "a\rb\r\rc\r", "a\r\nb\n\rc"] {
-            let wanted = [(1, "a"), (2, "b"), (4, "c")].map(|(number, text)| (number, text.to_owned()));
+            let wanted =
+                [(1, "a"), (2, "b"), (4, "c")].map(|(number, text)| (number, text.to_owned()));
             assert_eq!(lines(text.as_bytes()), wanted, "{text:?}");
         }
         assert_eq!(lines(b""), []);
@@ -233,7 +243,9 @@ mod tests {
     #[test]
     fn every_encoding_reads_the_same() {
         let text = "é;1\r\nx;2";
-        let utf16 = |bytes: fn(u16) -> [u8; 2]| -> Vec<u8> { text.encode_utf16().flat_map(bytes).collect() };
+        let utf16 = |bytes: fn(u16) -> [u8; 2]| -> Vec<u8> {
+            text.encode_utf16().flat_map(bytes).collect()
+        };
         let (little, big) = (utf16(u16::to_le_bytes), utf16(u16::to_be_bytes));
         let latin1 = b"\xe9;1\r\nx;2".to_vec();
         let marked = |mark: &[u8], text: &[u8]| [mark, text].concat();

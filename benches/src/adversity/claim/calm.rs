@@ -6,7 +6,8 @@ use crate::adversity::observe::{LeaseState, Line, Log, name};
 impl Claim {
     /// No node is suspended, declared dead or isolated.
     pub(crate) fn no_node_suspended() -> Self {
-        Self::new("no node is suspended, declared dead or isolated", no_node_suspended).about_verdicts()
+        Self::new("no node is suspended, declared dead or isolated", no_node_suspended)
+            .about_verdicts()
     }
 
     /// Every holder keeps its lease until it releases it.
@@ -21,7 +22,9 @@ fn no_node_suspended(log: &Log) -> Judgement {
         return Judgement::Open("no node has reported a verdict".into());
     }
     let suspended = log.said().find_map(|(at, by, line)| match line {
-        Line::Verdict { target, verdict, .. } if matches!(verdict.as_str(), "suspended" | "dead") => {
+        Line::Verdict { target, verdict, .. }
+            if matches!(verdict.as_str(), "suspended" | "dead") =>
+        {
             Some(format!("{} reports that {} is {verdict} at {at:.1} s", name(by), name(*target)))
         }
         Line::Standing { standing } if matches!(standing.as_str(), "isolated" | "evicted") => {

@@ -12,7 +12,8 @@ impl Claim {
 
 /// Within this time after a step, the node and others say that its clock is wrong.
 const REPORTED_S: f64 = 2.0;
-/// In a cluster that is no full mesh, only neighbours compare their clocks. So many others speak, at least.
+/// In a cluster that is no full mesh, only neighbours compare their clocks. So many others speak,
+/// at least.
 const WITNESSES: usize = 3;
 /// A clock that was set right may be called wrong for as long as that.
 const EXCUSED_S: f64 = 3.0;
@@ -21,15 +22,16 @@ impl Claim {
     /// A wrong clock is reported soon.
     pub(crate) fn steps_reported() -> Self {
         let text = format!(
-            "a node whose wall clock is set wrong says so within {REPORTED_S:.0} s, and so do all others, or {WITNESSES} at least if \
-             there is no full mesh"
+            "a node whose wall clock is set wrong says so within {REPORTED_S:.0} s, and so do all \
+             others, or {WITNESSES} at least if there is no full mesh"
         );
         Self::new(text, steps_reported).about_verdicts()
     }
 
     /// No clock is called wrong that is right.
     pub(crate) fn right_clocks_trusted() -> Self {
-        Self::new("no wall clock is said to be wrong that is right", right_clocks_trusted).about_verdicts()
+        Self::new("no wall clock is said to be wrong that is right", right_clocks_trusted)
+            .about_verdicts()
     }
 }
 
@@ -43,9 +45,13 @@ fn steps_reported(log: &Log) -> Judgement {
         let mut said: Vec<(f64, usize)> = said.map(|(t, by, _)| (t - at, by)).collect();
         said.sort_by(|a, b| a.0.total_cmp(&b.0));
         let own = said.iter().find(|(_, by)| *by == node).map(|(after, _)| *after);
-        let last = said.iter().filter(|(_, by)| *by != node).nth(witnesses - 1).map(|(after, _)| *after);
+        let last =
+            said.iter().filter(|(_, by)| *by != node).nth(witnesses - 1).map(|(after, _)| *after);
         let Some((own, last)) = own.zip(last) else {
-            return Judgement::Broken(format!("of the step at {at:.1} s only {} nodes speak", said.len()));
+            return Judgement::Broken(format!(
+                "of the step at {at:.1} s only {} nodes speak",
+                said.len()
+            ));
         };
         slowest = slowest.max(own).max(last);
     }
@@ -62,7 +68,9 @@ fn right_clocks_trusted(log: &Log) -> Judgement {
     // Since when a node's clock has been right, if it is.
     let right = |node: usize, at: f64| {
         let steps = log.actions().filter_map(|(t, action)| match action {
-            Action::ClockStepped { node: of, ahead_s } if *of == node && t <= at => Some((t, *ahead_s)),
+            Action::ClockStepped { node: of, ahead_s } if *of == node && t <= at => {
+                Some((t, *ahead_s))
+            }
             _ => None,
         });
         match steps.last() {
@@ -87,21 +95,26 @@ fn right_clocks_trusted(log: &Log) -> Judgement {
     Judgement::Held(format!("{}, of clocks that were set", counted(said, "report")))
 }
 
-/// How long a write may show the old time after a step: a writer on a busy machine may have read its clock this long before.
+/// How long a write may show the old time after a step: a writer on a busy machine may have read
+/// its clock this long before.
 const IN_HAND_S: f64 = 0.5;
 
-/// Checks that each step of a node's clock shows, until the node's next step, in every time that the node writes, or that a
-/// peer's agent reports. If the process does not see the step, the scenario tests nothing.
+/// Checks that each step of a node's clock shows, until the node's next step, in every time that
+/// the node writes, or that a peer's agent reports. If the process does not see the step, the
+/// scenario tests nothing.
 fn steps_show(log: &Log) -> Judgement {
     let (mut steps, mut shown, mut slowest) = (0, 0, 0.0_f64);
     for (at, action) in log.actions() {
         let &Action::ClockStepped { node, ahead_s } = action else { continue };
         steps += 1;
-        let again =
-            |t: f64, d: &Action| t > at && matches!(d, Action::ClockStepped { node: n, .. } if *n == node);
+        let again = |t: f64, d: &Action| {
+            t > at && matches!(d, Action::ClockStepped { node: n, .. } if *n == node)
+        };
         let until = log.actions().find(|(t, d)| again(*t, d)).map_or(f64::INFINITY, |(t, _)| t);
         let signs = log.said().filter_map(|(t, by, line)| match line {
-            Line::Wrote { ahead_s, .. } | Line::Clock { ahead_s } if by == node && t >= at && t < until => {
+            Line::Wrote { ahead_s, .. } | Line::Clock { ahead_s }
+                if by == node && t >= at && t < until =>
+            {
                 Some((t, *ahead_s))
             }
             _ => None,
@@ -113,7 +126,8 @@ fn steps_show(log: &Log) -> Judgement {
                 shown += 1;
             } else if t > at + IN_HAND_S {
                 return Judgement::Broken(format!(
-                    "{} is ahead by {by_so_much} s at {t:.1} s, after a step to {ahead_s:+} s at {at:.1} s",
+                    "{} is ahead by {by_so_much} s at {t:.1} s, after a step to {ahead_s:+} s at \
+                     {at:.1} s",
                     name(node)
                 ));
             }
@@ -131,7 +145,8 @@ fn steps_show(log: &Log) -> Judgement {
     match steps {
         0 => Judgement::Open("no clock was stepped".into()),
         _ => Judgement::Held(format!(
-            "{}, in {shown} writes or words, the first of each after {slowest:.2} s at most (of ours only a holder writes)",
+            "{}, in {shown} writes or words, the first of each after {slowest:.2} s at most (of \
+             ours only a holder writes)",
             counted(steps, "step")
         )),
     }
@@ -149,7 +164,11 @@ mod tests {
             log.did(5.0, Action::ClockStepped { node: 0, ahead_s: 3600 });
             log.did(9.0, Action::ClockStepped { node: 0, ahead_s: 0 });
             for &(at, by, ahead_s) in writes {
-                log.says(at, by, Line::Wrote { name: "lock".into(), token: 1, admitted: true, ahead_s });
+                log.says(
+                    at,
+                    by,
+                    Line::Wrote { name: "lock".into(), token: 1, admitted: true, ahead_s },
+                );
             }
             steps_show(&log)
         };
@@ -171,14 +190,25 @@ mod tests {
             (steps_reported(&log).is_broken(), right_clocks_trusted(&log).is_broken())
         };
         assert_eq!(judged(&[(6.0, 0), (6.1, 1), (6.2, 2), (6.3, 3), (6.9, 4)]), (false, false));
-        assert_eq!(judged(&[(6.0, 0), (6.1, 1), (6.2, 2), (6.3, 3), (7.1, 4)]), (true, false), "too late");
-        assert_eq!(judged(&[(6.0, 4), (6.1, 1), (6.2, 2), (6.3, 3)]), (true, false), "not by itself");
+        assert_eq!(
+            judged(&[(6.0, 0), (6.1, 1), (6.2, 2), (6.3, 3), (7.1, 4)]),
+            (true, false),
+            "too late"
+        );
+        assert_eq!(
+            judged(&[(6.0, 4), (6.1, 1), (6.2, 2), (6.3, 3)]),
+            (true, false),
+            "not by itself"
+        );
         assert_eq!(judged(&[(6.0, 0), (6.1, 1), (6.2, 2), (6.3, 3)]), (true, false), "not by all");
         assert_eq!(judged(&[(4.0, 1)]), (true, true), "before it was set");
         assert_eq!(judged(&[(12.1, 1)]), (true, true), "long after it was set right");
         let mut log = healthy(3);
         log.says(5.0, 1, Line::ClocksDisagree);
-        assert!(right_clocks_trusted(&log).is_broken() && !right_clocks_trusted(&healthy(3)).is_broken());
+        assert!(
+            right_clocks_trusted(&log).is_broken()
+                && !right_clocks_trusted(&healthy(3)).is_broken()
+        );
     }
 
     #[test]

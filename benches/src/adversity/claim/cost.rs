@@ -1,4 +1,5 @@
-//! Claims about what a node costs, and about its process: it neither ends nor complains unexpectedly.
+//! Claims about what a node costs, and about its process: it neither ends nor complains
+//! unexpectedly.
 
 use super::{Claim, Judgement};
 use crate::adversity::observe::{Action, BareLoops, Cost, Line, Log, costs, name};
@@ -7,14 +8,18 @@ impl Claim {
     /// The mean CPU time of a node is at most this fraction of a bare loop's.
     pub(crate) fn of_bare_loop(share: f64) -> Self {
         let text = format!(
-            "a node takes at most {share} of the CPU time of a loop beside it that only exchanges heartbeats with 19 others"
+            "a node takes at most {share} of the CPU time of a loop beside it that only exchanges \
+             heartbeats with 19 others"
         );
         Self::new(text, move |log| of_bare_loop(log, share)).about_cpu()
     }
 
     /// Nodes with a quota of CPU time are throttled in at least this share of all periods.
     pub(crate) fn quota_bites(share: f64) -> Self {
-        let text = format!("nodes with a quota are throttled in at least {} % of all periods", share * 100.0);
+        let text = format!(
+            "nodes with a quota are throttled in at least {} % of all periods",
+            share * 100.0
+        );
         Self::new(text, move |log| quota_bites(log, share))
     }
 
@@ -54,17 +59,22 @@ impl Claim {
         Self::new(text, move |log| flood_arrives(log, datagrams))
     }
 
-    /// In each attempt, the system drops at least this many datagrams because a node's buffer is full.
+    /// In each attempt, the system drops at least this many datagrams because a node's buffer is
+    /// full.
     pub(crate) fn overflows(datagrams: u64) -> Self {
         let text = format!(
-            "the system drops at least {datagrams} datagrams because a node's buffer is full, while it runs and while it is stopped"
+            "the system drops at least {datagrams} datagrams because a node's buffer is full, \
+             while it runs and while it is stopped"
         );
         Self::new(text, move |log| overflows(log, datagrams))
     }
 
     /// No process ends by itself, prints something that is not JSON, or refuses a command.
     pub(crate) fn no_surprise() -> Self {
-        Self::new("no process exits, prints an error or refuses a command unexpectedly", no_surprise)
+        Self::new(
+            "no process exits, prints an error or refuses a command unexpectedly",
+            no_surprise,
+        )
     }
 }
 
@@ -80,7 +90,8 @@ fn of_bare_loop(log: &Log, most: f64) -> Judgement {
         return Judgement::Open("no bare loop was measured".into());
     };
     let share = node_percent / loop_percent;
-    let text = format!("{share:.2} of it: a node {node_percent:.3} %, a bare loop {loop_percent:.3} %");
+    let text =
+        format!("{share:.2} of it: a node {node_percent:.3} %, a bare loop {loop_percent:.3} %");
     Judgement::of(share <= most, text)
 }
 
@@ -91,9 +102,9 @@ fn quota_bites(log: &Log, share: f64) -> Judgement {
         return Judgement::Open("no node has a quota".into());
     }
     means.dedup();
-    let bites = log
-        .throttled()
-        .all(|(_, _, periods, throttled)| periods > 0 && throttled as f64 >= share * periods as f64);
+    let bites = log.throttled().all(|(_, _, periods, throttled)| {
+        periods > 0 && throttled as f64 >= share * periods as f64
+    });
     let counts: Vec<String> = log
         .throttled()
         .map(|(node, _, periods, throttled)| format!("{} in {throttled} of {periods}", name(node)))
@@ -108,12 +119,16 @@ fn cpu_within(log: &Log, percent: f64) -> Judgement {
 
 fn wire(log: &Log, bytes_s: f64) -> Judgement {
     let rates: Vec<f64> = costs(log).iter().filter_map(|cost| cost.wire_bytes_s).collect();
-    judge_mean(&rates, bytes_s, |mean, max| format!("mean {:.2}, highest {:.2} kB/s", mean / 1e3, max / 1e3))
+    judge_mean(&rates, bytes_s, |mean, max| {
+        format!("mean {:.2}, highest {:.2} kB/s", mean / 1e3, max / 1e3)
+    })
 }
 
 fn payload(log: &Log, bytes_s: f64) -> Judgement {
     let rates: Vec<f64> = costs(log).iter().filter_map(|cost| cost.payload_bytes_s).collect();
-    judge_mean(&rates, bytes_s, |mean, max| format!("mean {:.1}, highest {:.1} kB/s", mean / 1e3, max / 1e3))
+    judge_mean(&rates, bytes_s, |mean, max| {
+        format!("mean {:.1}, highest {:.1} kB/s", mean / 1e3, max / 1e3)
+    })
 }
 
 fn judge_mean(figures: &[f64], limit: f64, words: impl Fn(f64, f64) -> String) -> Judgement {
@@ -140,7 +155,10 @@ fn judge_growth(log: &Log, limit: u64, growth: fn(&Cost) -> i64, unit: &str) -> 
     };
     let most = growth(worst);
     let longest = costs.iter().map(|cost| cost.span_s).fold(0.0, f64::max);
-    let text = format!("at most {most:+} {unit} ({}); one was measured for {longest:.0} s", name(worst.node));
+    let text = format!(
+        "at most {most:+} {unit} ({}); one was measured for {longest:.0} s",
+        name(worst.node)
+    );
     Judgement::of(most <= limit.cast_signed(), text)
 }
 
@@ -177,10 +195,13 @@ fn no_surprise(log: &Log) -> Judgement {
             Line::Complaint(text) if text.contains(STORAGE_FAILED) && disk_is_full(log, by, at) => {
                 return None;
             }
-            Line::Complaint(text) if text.contains(VOTES) && any_node_was_harmed(log, at) => return None,
+            Line::Complaint(text) if text.contains(VOTES) && any_node_was_harmed(log, at) => {
+                return None;
+            }
             Line::Complaint(text) if text.contains(CLOCK_OFF) => return None,
             Line::Complaint(text) => format!("says: {text}"),
-            // The node was told to release a lease that it had already lost when it read the command.
+            // The node was told to release a lease that it had already lost when it read the
+            // command.
             Line::Error(message) if message.contains("neither holds nor asks") => return None,
             Line::Error(message) => format!("refuses: {message}"),
             _ => return None,
@@ -190,13 +211,15 @@ fn no_surprise(log: &Log) -> Judgement {
     match ended.or(said) {
         Some(what) => Judgement::Broken(what),
         None => {
-            let starts = log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).count();
+            let starts =
+                log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).count();
             Judgement::Held(format!("{starts} processes"))
         }
     }
 }
 
-/// Whether the harness had done something to any node by then. Voters that were, are to be reported.
+/// Whether the harness had done something to any node by then. Voters that were, are to be
+/// reported.
 fn any_node_was_harmed(log: &Log, at: f64) -> bool {
     log.actions().take_while(|(t, _)| *t <= at).any(|(_, action)| {
         matches!(
@@ -214,14 +237,22 @@ fn any_node_was_harmed(log: &Log, at: f64) -> bool {
 /// Whether the harness has filled this node's disk.
 fn disk_is_full(log: &Log, node: usize, at: f64) -> bool {
     log.actions().take_while(|(t, _)| *t <= at).any(|(_, action)| {
-        matches!(action, Action::FaultBegins(fault) if fault.text == super::FULL_DISK && fault.sick.contains(&node))
+        matches!(
+            action,
+            Action::FaultBegins(fault)
+                if fault.text == super::FULL_DISK && fault.sick.contains(&node)
+        )
     })
 }
 
-/// Whether the node had reported, in the incarnation that ended at this moment, that it is evicted. It must then step down.
+/// Whether the node had reported, in the incarnation that ended at this moment, that it is evicted.
+/// It must then step down.
 fn evicted(log: &Log, node: usize, at: f64) -> bool {
-    let started =
-        log.actions().filter(|(t, d)| *t < at && **d == Action::Started(node)).map(|(t, _)| t).last();
+    let started = log
+        .actions()
+        .filter(|(t, d)| *t < at && **d == Action::Started(node))
+        .map(|(t, _)| t)
+        .last();
     log.said().any(|(t, by, line)| {
         by == node
             && t >= started.unwrap_or(0.0)
@@ -284,8 +315,14 @@ mod tests {
     #[test]
     fn nodes_that_take_more_than_their_share_of_a_bare_loop_are_caught() {
         let mut log = measured();
-        assert!(matches!(of_bare_loop(&log, 1.0), Judgement::Open(_)), "there is nothing to compare it with");
-        log.push(30.0, What::BareLoops(BareLoops { count: 2, loop_percent: 1.0, node_percent: 0.5 }));
+        assert!(
+            matches!(of_bare_loop(&log, 1.0), Judgement::Open(_)),
+            "there is nothing to compare it with"
+        );
+        log.push(
+            30.0,
+            What::BareLoops(BareLoops { count: 2, loop_percent: 1.0, node_percent: 0.5 }),
+        );
         assert!(!of_bare_loop(&log, 0.51).is_broken() && of_bare_loop(&log, 0.49).is_broken());
     }
 
@@ -308,7 +345,10 @@ mod tests {
             }
             quota_bites(&log, 0.5)
         };
-        assert_eq!(judged(&[(10, 5), (9, 9)]), Judgement::Held("n1 in 5 of 10, n2 in 9 of 9 (test)".into()));
+        assert_eq!(
+            judged(&[(10, 5), (9, 9)]),
+            Judgement::Held("n1 in 5 of 10, n2 in 9 of 9 (test)".into())
+        );
         assert!(judged(&[(10, 4), (9, 9)]).is_broken() && judged(&[(10, 9), (0, 0)]).is_broken());
     }
 
@@ -326,13 +366,18 @@ mod tests {
         let full = |sick: usize| {
             let mut log = healthy(3);
             let text = super::super::FULL_DISK.to_owned();
-            let fault = crate::adversity::observe::Fault { text, sick: [sick].into(), ..Default::default() };
+            let fault = crate::adversity::observe::Fault {
+                text,
+                sick: [sick].into(),
+                ..Default::default()
+            };
             log.did(5.0, Action::FaultBegins(fault));
             log.says(6.0, 1, Line::Complaint("ERROR gossip.storage_failed: no space left".into()));
             no_surprise(&log).is_broken()
         };
         assert!(!full(1) && full(2), "only a disk that was filled may fail");
-        let silent = || Line::Complaint("WARN gossip.votes votes=n1: not heard; one more may fail".into());
+        let silent =
+            || Line::Complaint("WARN gossip.votes votes=n1: not heard; one more may fail".into());
         let mut log = healthy(3);
         log.says(4.0, 1, silent());
         assert!(no_surprise(&log).is_broken(), "nothing had happened to n1");

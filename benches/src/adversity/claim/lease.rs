@@ -13,29 +13,35 @@ impl Claim {
         Self::new("no two nodes hold a lease at once", one_holder).about_verdicts()
     }
 
-    /// A gate that every holder passes with its token, repeatedly while it holds the lease, refuses no holder.
+    /// A gate that every holder passes with its token, repeatedly while it holds the lease, refuses
+    /// no holder.
     pub(crate) fn gate_refuses_no_holder() -> Self {
         Self::new("a gate refuses no holder of a lease", gate_refuses_no_holder).about_verdicts()
     }
 
-    /// Judged by the storage that holders write to after checking their lease: only one node writes at a time, and the gate
-    /// refuses only writes of a node that was stopped after its check.
+    /// Judged by the storage that holders write to after checking their lease: only one node writes
+    /// at a time, and the gate refuses only writes of a node that was stopped after its check.
     pub(crate) fn writes_in_turn() -> Self {
-        let text = "holders write one after the other, and the storage refuses only writes of a holder that was paused";
+        let text = "holders write one after the other, and the storage refuses only writes of a \
+                    holder that was paused";
         Self::new(text, writes_in_turn).about_verdicts()
     }
 
-    /// No node writes under a lease later than this after it could last reach a running majority of voters.
+    /// No node writes under a lease later than this after it could last reach a running majority of
+    /// voters.
     pub(crate) fn writes_in_touch(seconds: f64) -> Self {
         let text = format!(
-            "a holder stops writing within {seconds} s of losing contact with a majority of the voters"
+            "a holder stops writing within {seconds} s of losing contact with a majority of the \
+             voters"
         );
         Self::new(text, move |log| writes_in_touch(log, seconds)).about_verdicts()
     }
 
-    /// Holders of a lease write with at least this many different tokens. A lease that no node gets tests nothing.
+    /// Holders of a lease write with at least this many different tokens. A lease that no node gets
+    /// tests nothing.
     pub(crate) fn lease_used(tokens: usize) -> Self {
-        let text = format!("holders of a lease write, with {} at least", super::counted(tokens, "token"));
+        let text =
+            format!("holders of a lease write, with {} at least", super::counted(tokens, "token"));
         Self::new(text, move |log| used(log, tokens)).about_verdicts()
     }
 
@@ -50,17 +56,19 @@ impl Claim {
         Self::new("tokens only grow", tokens_increase).about_verdicts()
     }
 
-    /// If the holder of a lease is killed, stopped, or cut off for long enough, another node is granted the lease within this
-    /// time.
+    /// If the holder of a lease is killed, stopped, or cut off for long enough, another node is
+    /// granted the lease within this time.
     pub(crate) fn lease_passes_within_s(seconds: f64) -> Self {
-        let text =
-            format!("when its holder is killed, stopped or cut off, a lease passes on within {seconds} s");
+        let text = format!(
+            "when its holder is killed, stopped or cut off, a lease passes on within {seconds} s"
+        );
         Self::new(text, move |log| passes(log, seconds)).about_verdicts()
     }
 }
 
-/// The longest overlap of two holds that lines can explain. A holder's handle becomes void by its own clock, and its line about
-/// that arrives a little later, even later on a busy machine. Only a longer overlap is a fact about the lease.
+/// The longest overlap of two holds that lines can explain. A holder's handle becomes void by its
+/// own clock, and its line about that arrives a little later, even later on a busy machine. Only a
+/// longer overlap is a fact about the lease.
 const LINE_DELAY_S: f64 = 0.5;
 
 /// A period in which a node said that it held a lease and could act on it.
@@ -101,14 +109,16 @@ fn one_holder(log: &Log) -> Judgement {
 /// The judgement if lines come late: then their arrival times prove nothing.
 fn late() -> Judgement {
     Judgement::Open(
-        "lines come late, of processes that get too little CPU time: judged by its writes instead".into(),
+        "lines come late, of processes that get too little CPU time: judged by its writes instead"
+            .into(),
     )
 }
 
 type Open = BTreeMap<(usize, String), (f64, Option<u64>)>;
 
-/// All holds of a log. A stopped process cannot act on its lease: its hold ends with the stop and begins again when it continues,
-/// unless it then finds that the lease has expired. The same holds for one that a busy machine did not run.
+/// All holds of a log. A stopped process cannot act on its lease: its hold ends with the stop and
+/// begins again when it continues, unless it then finds that the lease has expired. The same holds
+/// for one that a busy machine did not run.
 pub(super) fn holds(log: &Log) -> Vec<Hold> {
     let mut open = Open::new();
     let mut asleep: BTreeMap<(usize, String), ()> = BTreeMap::new();
@@ -128,11 +138,14 @@ pub(super) fn holds(log: &Log) -> Vec<Hold> {
                     _ => close(&mut open, key, entry.at),
                 }
             }
-            // `released` is reported only once it is decided and known to the former holder. But the node may not use the lease
-            // from the moment when it releases it.
+            // `released` is reported only once it is decided and known to the former holder. But
+            // the node may not use the lease from the moment when it releases it.
             What::Releases { node, lease } => close(&mut open, (*node, lease.clone()), entry.at),
             What::Did(
-                Action::Killed(node) | Action::Dismissed(node) | Action::Ended(node) | Action::Stopped(node),
+                Action::Killed(node)
+                | Action::Dismissed(node)
+                | Action::Ended(node)
+                | Action::Stopped(node),
             ) => {
                 let stopped = matches!(entry.what, What::Did(Action::Stopped(_)));
                 let keys: Vec<_> = open.keys().filter(|(by, _)| by == node).cloned().collect();
@@ -174,8 +187,9 @@ pub(super) fn holds(log: &Log) -> Vec<Hold> {
 /// How often a holder writes.
 const WRITE_S: f64 = 0.02;
 
-/// Simulates one gate that every holder passes with its token when it is granted the lease and then every 20 ms, until it is
-/// known that it does not hold the lease any more. All times are by the harness's clock.
+/// Simulates one gate that every holder passes with its token when it is granted the lease and then
+/// every 20 ms, until it is known that it does not hold the lease any more. All times are by the
+/// harness's clock.
 fn gate_refuses_no_holder(log: &Log) -> Judgement {
     let mut passages: BTreeMap<String, Vec<(f64, u64, usize)>> = BTreeMap::new();
     if log.lines_come_late() {
@@ -202,21 +216,25 @@ fn gate_refuses_no_holder(log: &Log) -> Judgement {
     }
     match holders.len() {
         0 => Judgement::Open("no node was granted a lease".into()),
-        count => Judgement::Held(format!("{admitted} passages with {}", super::counted(count, "token"))),
+        count => {
+            Judgement::Held(format!("{admitted} passages with {}", super::counted(count, "token")))
+        }
     }
 }
 
 /// If a process is stopped within this time after a check, it may write only once it continues.
 const IN_HAND_S: f64 = 0.1;
 
-/// Judges the writes to the storage, so nothing here depends on when a line of a process was read. The times are those of the
-/// lease checks, by one clock. The order is that in which the writes reached the storage, whose gate admitted or refused each.
+/// Judges the writes to the storage, so nothing here depends on when a line of a process was read.
+/// The times are those of the lease checks, by one clock. The order is that in which the writes
+/// reached the storage, whose gate admitted or refused each.
 fn writes_in_turn(log: &Log) -> Judgement {
     let mut turns = Turns::new();
     let stops: Vec<(f64, &Action)> =
         log.actions().filter(|(_, action)| matches!(action, Action::Stopped(_))).collect();
-    let stopped =
-        |by, at| stops.iter().any(|(t, d)| **d == Action::Stopped(by) && (at..at + IN_HAND_S).contains(t));
+    let stopped = |by, at| {
+        stops.iter().any(|(t, d)| **d == Action::Stopped(by) && (at..at + IN_HAND_S).contains(t))
+    };
     let (mut writes, mut refused) = (0, 0);
     for (at, by, line) in log.said() {
         let Line::Wrote { name: lease, token, admitted, .. } = line else { continue };
@@ -225,7 +243,9 @@ fn writes_in_turn(log: &Log) -> Judgement {
         // A gate is there to refuse a holder that was paused.
         if !admitted && !stopped(by, at) {
             let by = name(by);
-            return Judgement::Broken(format!("a write of {by} at {at:.3} s with token {token} is refused"));
+            return Judgement::Broken(format!(
+                "a write of {by} at {at:.3} s with token {token} is refused"
+            ));
         }
         let turn = turns.entry((lease, *token)).or_insert(Turn { by, first: at, last: at });
         if turn.by != by {
@@ -262,8 +282,8 @@ struct Turn {
 
 type Turns<'a> = BTreeMap<(&'a str, u64), Turn>;
 
-/// The shortest time from the last write of one node to the first write of another. An error names two nodes whose writes
-/// overlap.
+/// The shortest time from the last write of one node to the first write of another. An error names
+/// two nodes whose writes overlap.
 fn least_apart(turns: &Turns<'_>) -> Result<Option<f64>, String> {
     let mut least: Option<f64> = None;
     for (((lease, token), turn), ((other, later), next)) in turns.iter().zip(turns.iter().skip(1)) {
@@ -287,7 +307,8 @@ fn least_apart(turns: &Turns<'_>) -> Result<Option<f64>, String> {
     Ok(least)
 }
 
-/// Judges the last write with each token. A node that loses the lease gets another token the next time.
+/// Judges the last write with each token. A node that loses the lease gets another token the next
+/// time.
 fn writes_in_touch(log: &Log, seconds: f64) -> Judgement {
     let mut last: BTreeMap<u64, (f64, usize)> = BTreeMap::new();
     for (at, by, line) in log.said() {
@@ -300,21 +321,26 @@ fn writes_in_touch(log: &Log, seconds: f64) -> Judgement {
     for (&token, &(at, by)) in &last {
         if quorum.could_decide(token, by, at, seconds) == Some(false) {
             return Judgement::Broken(format!(
-                "{} writes with token {token} at {at:.3} s, and has not reached a majority of voters for {seconds} s",
+                "{} writes with token {token} at {at:.3} s, and has not reached a majority of \
+                 voters for {seconds} s",
                 name(by)
             ));
         }
     }
     match last.len() {
         0 => Judgement::Open("no node has written".into()),
-        tokens => Judgement::Held(format!("the last writes with {}", super::counted(tokens, "token"))),
+        tokens => {
+            Judgement::Held(format!("the last writes with {}", super::counted(tokens, "token")))
+        }
     }
 }
 
 fn used(log: &Log, tokens: usize) -> Judgement {
     let written: BTreeSet<u64> = log
         .said()
-        .filter_map(|(_, _, line)| if let Line::Wrote { token, .. } = line { Some(*token) } else { None })
+        .filter_map(
+            |(_, _, line)| if let Line::Wrote { token, .. } = line { Some(*token) } else { None },
+        )
         .collect();
     Judgement::of(written.len() >= tokens, super::counted(written.len(), "token"))
 }
@@ -324,10 +350,14 @@ fn used_after_all(log: &Log) -> Judgement {
     let over = actions.map(|(at, _)| at).fold(0.0, f64::max);
     let written: BTreeSet<u64> = log
         .said()
-        .filter_map(|(_, _, line)| if let Line::Wrote { token, .. } = line { Some(*token) } else { None })
+        .filter_map(
+            |(_, _, line)| if let Line::Wrote { token, .. } = line { Some(*token) } else { None },
+        )
         .collect();
     let granted = log.said().find(|(at, _, line)| match line {
-        Line::Lease { token, state: LeaseState::Granted, .. } => *at > over && written.contains(token),
+        Line::Lease { token, state: LeaseState::Granted, .. } => {
+            *at > over && written.contains(token)
+        }
         _ => false,
     });
     match granted {
@@ -346,12 +376,13 @@ fn tokens_increase(log: &Log) -> Judgement {
         grants += 1;
         if let Some((before, since)) = highest.get(lease.as_str())
             && token <= before
-            // Two lines written at almost the same time may be read in either order, but the same token must never be granted
-            // twice.
+            // Two lines written at almost the same time may be read in either order, but the same
+            // token must never be granted twice.
             && (token == before || at - since > LINE_DELAY_S && !log.lines_come_late())
         {
             return Judgement::Broken(format!(
-                "{} is granted {lease} with token {token} at {at:.1} s, after {before} at {since:.1} s",
+                "{} is granted {lease} with token {token} at {at:.1} s, after {before} at \
+                 {since:.1} s",
                 name(by)
             ));
         }
@@ -376,7 +407,9 @@ fn passes(log: &Log, seconds: f64) -> Judgement {
             Action::FaultBegins(fault) => fault.excused.iter().any(|(observer, _)| *observer == by),
             _ => false,
         };
-        let Some(lost) = holds.iter().find(|h| h.from < at && h.until >= at && gone(h.by)) else { continue };
+        let Some(lost) = holds.iter().find(|h| h.from < at && h.until >= at && gone(h.by)) else {
+            continue;
+        };
         times += 1;
         match holds.iter().find(|h| h.by != lost.by && h.name == lost.name && h.from >= at) {
             Some(next) => longest = longest.max(next.from - at),
@@ -391,7 +424,10 @@ fn passes(log: &Log, seconds: f64) -> Judgement {
     }
     match times {
         0 => Judgement::Open("no holder was lost".into()),
-        _ => Judgement::of(longest <= seconds, format!("{times} times, after {longest:.2} s at most")),
+        _ => Judgement::of(
+            longest <= seconds,
+            format!("{times} times, after {longest:.2} s at most"),
+        ),
     }
 }
 

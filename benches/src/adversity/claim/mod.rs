@@ -1,6 +1,7 @@
 //! Claims: what must and must not happen in a scenario, stated before it runs.
 //!
-//! A [`Claim`] has a text for people, and judges a log. The judgement says whether the claim holds, and what was measured.
+//! A [`Claim`] has a text for people, and judges a log. The judgement says whether the claim holds,
+//! and what was measured.
 
 mod calm;
 mod clock;
@@ -24,8 +25,8 @@ pub(crate) const FULL_DISK: &str = "disk full";
 
 /// A statement that must hold.
 ///
-/// Each is made by a function in the file of its subject, which says its text and how it is judged. Two claims with the same text
-/// are the same.
+/// Each is made by a function in the file of its subject, which says its text and how it is judged.
+/// Two claims with the same text are the same.
 #[derive(Clone)]
 pub(crate) struct Claim {
     text: Cow<'static, str>,
@@ -58,7 +59,8 @@ impl Claim {
         Self { about_verdicts: true, ..self }
     }
 
-    /// The claim is about CPU time, of which a node needs more while other programs keep the machine busy.
+    /// The claim is about CPU time, of which a node needs more while other programs keep the
+    /// machine busy.
     fn about_cpu(self) -> Self {
         Self { about_cpu: true, ..self }
     }
@@ -86,7 +88,8 @@ impl Claim {
         &self.text
     }
 
-    /// Whether the claim is about verdicts or leases, and so makes no sense for systems without a quorum.
+    /// Whether the claim is about verdicts or leases, and so makes no sense for systems without a
+    /// quorum.
     pub(crate) fn needs_verdicts(&self) -> bool {
         self.about_verdicts
     }

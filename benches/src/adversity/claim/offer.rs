@@ -4,15 +4,18 @@ use super::{Claim, Judgement, counted};
 use crate::adversity::observe::{Log, Offers, name};
 
 impl Claim {
-    /// No node offers a killed one later than this after the kill, or again once it has withdrawn it.
+    /// No node offers a killed one later than this after the kill, or again once it has withdrawn
+    /// it.
     pub(crate) fn dead_off_offer_within_s(seconds: f64) -> Self {
         let text = format!(
-            "a dead member is no longer offered by any node within {seconds} s, and never offered again"
+            "a dead member is no longer offered by any node within {seconds} s, and never offered \
+             again"
         );
         Self::new(text, move |log| dead_off_offer(log, seconds))
     }
 
-    /// No running node is missing from the offer of another for longer than this, from its start on.
+    /// No running node is missing from the offer of another for longer than this, from its start
+    /// on.
     pub(crate) fn running_on_offer_within_s(seconds: f64) -> Self {
         let text = format!("a running member is offered by every node within {seconds} s");
         Self::new(text, move |log| running_on_offer(log, seconds))
@@ -53,7 +56,8 @@ mod tests {
     use super::*;
     use crate::adversity::observe::{Action, Line, OFFERS_WATCHED};
 
-    /// n1 and n2 start and offer each other from 0.5 s on. At 10 s n2 is killed and n3 starts. The log ends at 30 s.
+    /// n1 and n2 start and offer each other from 0.5 s on. At 10 s n2 is killed and n3 starts. The
+    /// log ends at 30 s.
     fn churn(later: &[(f64, usize, Line)], offer: fn(usize) -> Line) -> Log {
         let mut log = Log::new(3, 32);
         log.did(0.0, Action::Mark(OFFERS_WATCHED));
@@ -72,23 +76,29 @@ mod tests {
     /// The same with lists of workers, in which n1 and n3 are right from 10.5 s on.
     fn ours(later: &[(f64, usize, &[usize])]) -> Log {
         let right = [(10.5, 0, &[2][..]), (10.5, 2, &[0][..])];
-        let lines = right.iter().chain(later).map(|(at, by, list)| (*at, *by, Line::Members(list.to_vec())));
+        let lines = right
+            .iter()
+            .chain(later)
+            .map(|(at, by, list)| (*at, *by, Line::Members(list.to_vec())));
         churn(&lines.collect::<Vec<_>>(), |target| Line::Members(vec![target]))
     }
 
     #[test]
     fn a_dead_member_that_returns_or_reaches_a_newcomer_is_caught() {
-        let held =
-            "1 kill; n2 was on offer longest, for 0.50 s; offered again 0 times; 0 on offer at the end";
+        let held = "1 kill; n2 was on offer longest, for 0.50 s; offered again 0 times; 0 on \
+                    offer at the end";
         assert_eq!(dead_off_offer(&ours(&[]), 2.0), Judgement::Held(held.into()));
         assert!(dead_off_offer(&ours(&[]), 0.4).is_broken());
         assert!(dead_off_offer(&ours(&[(11.0, 0, &[1, 2]), (11.1, 0, &[2])]), 2.0).is_broken());
         assert!(!dead_off_offer(&ours(&[(11.0, 2, &[0, 1]), (11.1, 2, &[0])]), 2.0).is_broken());
         let hearsay = ours(&[(20.0, 2, &[0, 1])]);
-        let broken =
-            "1 kill; n2 was on offer longest, for 20.00 s; offered again 0 times; 1 on offer at the end";
+        let broken = "1 kill; n2 was on offer longest, for 20.00 s; offered again 0 times; 1 on \
+                      offer at the end";
         assert_eq!(dead_off_offer(&hearsay, 60.0), Judgement::Broken(broken.into()));
-        assert!(Offers::of(&ours(&[])).are_exactly(&[0, 2]) && !Offers::of(&hearsay).are_exactly(&[0, 2]));
+        assert!(
+            Offers::of(&ours(&[])).are_exactly(&[0, 2])
+                && !Offers::of(&hearsay).are_exactly(&[0, 2])
+        );
     }
 
     #[test]
@@ -103,7 +113,11 @@ mod tests {
 
     #[test]
     fn a_peer_offers_the_members_that_it_calls_up() {
-        let later = [(11.0, 0, Line::Trusted(2)), (11.0, 2, Line::Trusted(0)), (17.0, 0, Line::Suspected(1))];
+        let later = [
+            (11.0, 0, Line::Trusted(2)),
+            (11.0, 2, Line::Trusted(0)),
+            (17.0, 0, Line::Suspected(1)),
+        ];
         let offers = Offers::of(&churn(&later, Line::Trusted));
         assert_eq!(offers.of_dead()[0].seconds, 7.0);
         assert_eq!(offers.longest_gap().map(|gap| gap.seconds), Some(1.0));

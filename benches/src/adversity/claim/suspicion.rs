@@ -2,36 +2,42 @@
 
 use super::{Claim, Judgement, counted, median};
 use crate::adversity::observe::{
-    self, Action, Line, Log, Presence, detections, known_by_all, mistakes, name, notices, recoveries,
+    self, Action, Line, Log, Presence, detections, known_by_all, mistakes, name, notices,
+    recoveries,
 };
 
 impl Claim {
-    /// A killed node is suspected by every survivor within `all_s`, and by half of them within `median_s`.
+    /// A killed node is suspected by every survivor within `all_s`, and by half of them within
+    /// `median_s`.
     pub(crate) fn detected_within_s(all_s: f64, median_s: f64) -> Self {
         let text = format!(
-            "a killed node is suspected by every survivor within {all_s} s, by half within {median_s} s; where not all watch \
-             all, to be told counts"
+            "a killed node is suspected by every survivor within {all_s} s, by half within \
+             {median_s} s; where not all watch all, to be told counts"
         );
         Self::new(text, move |log| detected(log, all_s, median_s))
     }
 
-    /// The time from a kill until the last survivor knows of it has at most this median, and this maximum.
+    /// The time from a kill until the last survivor knows of it has at most this median, and this
+    /// maximum.
     pub(crate) fn all_know_within_ms(median_ms: f64, worst_ms: f64) -> Self {
-        let text =
-            format!("all survivors know of a kill within {median_ms} ms (median) and {worst_ms} ms (worst)");
+        let text = format!(
+            "all survivors know of a kill within {median_ms} ms (median) and {worst_ms} ms (worst)"
+        );
         Self::new(text, move |log| all_know(log, median_ms, worst_ms))
     }
 
-    /// A node that cannot hear another suspects it within this time, and so does every observer of a stopped node. A fault that
-    /// no node notices tests nothing.
+    /// A node that cannot hear another suspects it within this time, and so does every observer of
+    /// a stopped node. A fault that no node notices tests nothing.
     pub(crate) fn noticed_within_s(seconds: f64) -> Self {
         let text = format!(
-            "a node that no longer hears another suspects it within {seconds} s; without a full mesh, receiving a suspicion counts"
+            "a node that no longer hears another suspects it within {seconds} s; without a full \
+             mesh, receiving a suspicion counts"
         );
         Self::new(text, move |log| noticed(log, seconds))
     }
 
-    /// No suspicion of a healthy, reachable node lasts longer than this. With 0, there is no such suspicion at all.
+    /// No suspicion of a healthy, reachable node lasts longer than this. With 0, there is no such
+    /// suspicion at all.
     pub(crate) fn mistakes_end_within_s(seconds: f64) -> Self {
         let text = match seconds {
             0.0 => "no node suspects a healthy node".into(),
@@ -42,15 +48,20 @@ impl Claim {
 
     /// For ten seconds after it continues, a node that was stopped suspects no running node.
     pub(crate) fn wakes_without_accusing() -> Self {
-        Self::new("a node that was stopped suspects no node when it resumes", wakes_without_accusing)
+        Self::new(
+            "a node that was stopped suspects no node when it resumes",
+            wakes_without_accusing,
+        )
     }
 
-    /// A node that was stopped reports this once it continues, and the length of the pause to within a tenth.
+    /// A node that was stopped reports this once it continues, and the length of the pause to
+    /// within a tenth.
     pub(crate) fn knows_of_its_pause() -> Self {
         Self::new("a node that was stopped reports the pause and its length", knows_of_its_pause)
     }
 
-    /// Within this time after the end of each fault, and after each start, all running nodes trust each other.
+    /// Within this time after the end of each fault, and after each start, all running nodes trust
+    /// each other.
     pub(crate) fn recovers_within_s(seconds: f64) -> Self {
         let text = format!("all trust each other again within {seconds} s");
         Self::new(text, move |log| recovers(log, seconds))
@@ -68,7 +79,8 @@ impl Claim {
     }
 }
 
-/// How long after a pause a node's suspicions count against it, unless a new fault gives it reason before.
+/// How long after a pause a node's suspicions count against it, unless a new fault gives it reason
+/// before.
 const AWAKE_S: f64 = 10.0;
 
 fn detected(log: &Log, all_s: f64, median_s: f64) -> Judgement {
@@ -95,26 +107,33 @@ fn detected(log: &Log, all_s: f64, median_s: f64) -> Judgement {
     let (first, last) = (seconds[0], seconds[seconds.len() - 1]);
     let holds = last <= all_s && middle <= median_s;
     let kills = counted(detections.len(), "kill");
-    Judgement::of(holds, format!("first {first:.2}, median {middle:.2}, last {last:.2} s over {kills}"))
+    Judgement::of(
+        holds,
+        format!("first {first:.2}, median {middle:.2}, last {last:.2} s over {kills}"),
+    )
 }
 
 fn all_know(log: &Log, median_ms: f64, worst_ms: f64) -> Judgement {
     let mut times_ms = Vec::new();
     for detection in detections(log) {
-        let last = detection.after.iter().try_fold(0.0, |last: f64, (_, after)| Some(last.max((*after)?)));
+        let last =
+            detection.after.iter().try_fold(0.0, |last: f64, (_, after)| Some(last.max((*after)?)));
         let Some(last) = last else {
             let (target, at) = (name(detection.target), detection.at);
             return Judgement::Broken(format!("not all knew of {target}, killed at {at:.1} s"));
         };
         times_ms.push(1e3 * last);
     }
-    let Some(middle) = median(&mut times_ms) else { return Judgement::Open("no node was killed".into()) };
+    let Some(middle) = median(&mut times_ms) else {
+        return Judgement::Open("no node was killed".into());
+    };
     let (worst, kills) = (times_ms[times_ms.len() - 1], counted(times_ms.len(), "kill"));
     let holds = middle <= median_ms && worst <= worst_ms;
     Judgement::of(holds, format!("median {middle:.0} ms, worst {worst:.0} ms over {kills}"))
 }
 
-/// Counts from the moment when all links were cut for certain, which takes a busy machine up to two seconds.
+/// Counts from the moment when all links were cut for certain, which takes a busy machine up to two
+/// seconds.
 fn noticed(log: &Log, seconds: f64) -> Judgement {
     let mut after = Vec::new();
     for notice in notices(log).into_iter().filter(|notice| notice.lasted >= seconds) {
@@ -173,7 +192,9 @@ fn wakes_without_accusing(log: &Log) -> Judgement {
         });
         if let Some((after, target)) = accused {
             let (sleeper, target) = (name(sleeper), name(target));
-            return Judgement::Broken(format!("{sleeper} accused {target} {after:.2} s after it went on"));
+            return Judgement::Broken(format!(
+                "{sleeper} accused {target} {after:.2} s after it went on"
+            ));
         }
     }
     match wakings {
@@ -186,20 +207,28 @@ fn knows_of_its_pause(log: &Log) -> Judgement {
     let mut said = Vec::new();
     for (at, action) in log.actions() {
         let &Action::Continued(sleeper) = action else { continue };
-        let stopped = log.actions().filter(|(t, d)| *t < at && **d == Action::Stopped(sleeper)).last();
+        let stopped =
+            log.actions().filter(|(t, d)| *t < at && **d == Action::Stopped(sleeper)).last();
         let length = at - stopped.map_or(at, |(t, _)| t);
         let heard = log.said().find_map(|(t, by, line)| match line {
-            Line::Paused { seconds } if by == sleeper && (at..at + AWAKE_S).contains(&t) => Some(*seconds),
+            Line::Paused { seconds } if by == sleeper && (at..at + AWAKE_S).contains(&t) => {
+                Some(*seconds)
+            }
             _ => None,
         });
         let sleeper = name(sleeper);
         match heard {
-            // A node measures its pause from when its next timer was due, a little after the stop. So a little is always missing.
+            // A node measures its pause from when its next timer was due, a little after the stop.
+            // So a little is always missing.
             Some(seconds) if (seconds - length).abs() <= 0.1 * length + 0.2 => said.push(seconds),
             Some(seconds) => {
-                return Judgement::Broken(format!("{sleeper} says {seconds:.2} s after {length:.2} s"));
+                return Judgement::Broken(format!(
+                    "{sleeper} says {seconds:.2} s after {length:.2} s"
+                ));
             }
-            None => return Judgement::Broken(format!("{sleeper} does not say that it was stopped")),
+            None => {
+                return Judgement::Broken(format!("{sleeper} does not say that it was stopped"));
+            }
         }
     }
     if said.is_empty() {
@@ -212,7 +241,8 @@ fn knows_of_its_pause(log: &Log) -> Judgement {
 fn recovers(log: &Log, seconds: f64) -> Judgement {
     let recoveries = recoveries(log);
     if let Some(never) = recoveries.iter().find(|r| r.seconds.is_none()) {
-        let pair = untrusting(log).map_or(String::new(), |(o, t)| format!(" ({} of {})", name(o), name(t)));
+        let pair = untrusting(log)
+            .map_or(String::new(), |(o, t)| format!(" ({} of {})", name(o), name(t)));
         return Judgement::Broken(format!(
             "not all trust each other within {:.1} s from {:.1} s on{pair}",
             never.watched, never.from
@@ -237,7 +267,9 @@ fn untrusting(log: &Log) -> Option<(usize, usize)> {
 
 fn all_known(log: &Log, seconds: f64) -> Judgement {
     match known_by_all(log) {
-        Some(after) => Judgement::of(after <= seconds, format!("{after:.2} s after the last start")),
+        Some(after) => {
+            Judgement::of(after <= seconds, format!("{after:.2} s after the last start"))
+        }
         None => Judgement::Broken("not all nodes have met each other".into()),
     }
 }
@@ -283,7 +315,9 @@ mod tests {
         assert!(detected(&log, 0.3, 0.3).is_broken(), "too late for all");
         assert!(detected(&log, 1.0, 0.3).is_broken(), "too late for half");
         assert!(matches!(all_know(&log, 410.0, 410.0), Judgement::Held(_)));
-        assert!(all_know(&log, 390.0, 500.0).is_broken() && all_know(&log, 500.0, 390.0).is_broken());
+        assert!(
+            all_know(&log, 390.0, 500.0).is_broken() && all_know(&log, 500.0, 390.0).is_broken()
+        );
 
         let mut log = healthy(4);
         log.did(5.0, Action::Killed(0));
@@ -324,9 +358,15 @@ mod tests {
 
     #[test]
     fn to_suspect_a_slow_node_is_no_mistake_and_what_a_slow_node_suspects_may_be_one() {
-        for (slow, by, of, broken) in [(true, 0, 1, false), (true, 1, 0, true), (false, 0, 1, true)] {
+        for (slow, by, of, broken) in [(true, 0, 1, false), (true, 1, 0, true), (false, 0, 1, true)]
+        {
             let mut log = healthy(3);
-            let fault = observe::Fault { text: "quota".into(), sick: [1].into(), slow, ..Default::default() };
+            let fault = observe::Fault {
+                text: "quota".into(),
+                sick: [1].into(),
+                slow,
+                ..Default::default()
+            };
             log.did(4.0, Action::FaultBegins(fault));
             log.says(5.0, by, Line::Suspected(of));
             log.says(6.0, by, Line::Trusted(of));
@@ -336,7 +376,9 @@ mod tests {
 
     #[test]
     fn who_was_told_before_the_kill_that_a_node_is_gone_needs_not_hear_it_again() {
-        for (verdicts, broken) in [(&["dead"][..], false), (&["suspended", "alive"], true), (&[], true)] {
+        for (verdicts, broken) in
+            [(&["dead"][..], false), (&["suspended", "alive"], true), (&[], true)]
+        {
             let mut log = healthy(3);
             log.full_mesh = false;
             for (n, verdict) in verdicts.iter().enumerate() {

@@ -1,4 +1,5 @@
-//! Kills commands that hold a lock through a server on their host, as a service manager does: all processes of a control group.
+//! Kills commands that hold a lock through a server on their host, as a service manager does: all
+//! processes of a control group.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -48,7 +49,8 @@ impl Service<'_> {
             }
             Self::Etcd => {
                 let peers = |host| format!("http://{}", site.network.addr(host));
-                let all: Vec<_> = (0..VOTERS).map(|host| format!("{}={}", name(host), peers(host))).collect();
+                let all: Vec<_> =
+                    (0..VOTERS).map(|host| format!("{}={}", name(host), peers(host))).collect();
                 let clients = format!("http://{}", site.network.addr_beside(host));
                 command.args([
                     "etcd",
@@ -65,7 +67,12 @@ impl Service<'_> {
                     "--initial-advertise-peer-urls",
                     &peers(host),
                 ]);
-                command.args(["--listen-client-urls", &clients, "--advertise-client-urls", &clients]);
+                command.args([
+                    "--listen-client-urls",
+                    &clients,
+                    "--advertise-client-urls",
+                    &clients,
+                ]);
                 command.arg("--data-dir").arg(site.path(host, "data"));
             }
         }
@@ -73,7 +80,13 @@ impl Service<'_> {
     }
 
     /// Appends a client's command line, with the arguments for whichever service this is.
-    fn client(self, site: &Site, host: usize, command: &mut Command, (ours, etcd): (&[&str], &[&str])) {
+    fn client(
+        self,
+        site: &Site,
+        host: usize,
+        command: &mut Command,
+        (ours, etcd): (&[&str], &[&str]),
+    ) {
         match self {
             Self::Gossipd { program, .. } => {
                 command.arg(program).arg("--socket").arg(site.path(host, "sock")).args(ours)
@@ -86,7 +99,12 @@ impl Service<'_> {
 
     fn await_server(self, site: &Site, host: usize) -> anyhow::Result<()> {
         let mut ask = site.on(host);
-        self.client(site, host, &mut ask, (&["wait", "ready", "--timeout", "5s"], &["endpoint", "health"]));
+        self.client(
+            site,
+            host,
+            &mut ask,
+            (&["wait", "ready", "--timeout", "5s"], &["endpoint", "health"]),
+        );
         let deadline = Instant::now() + START_MAX;
         while !ask.stdout(Stdio::null()).stderr(Stdio::null()).status()?.success() {
             ensure!(
@@ -99,17 +117,24 @@ impl Service<'_> {
         Ok(())
     }
 
-    /// Starts a command that waits for the lock. Its slot in the fleet follows those of the servers.
+    /// Starts a command that waits for the lock. Its slot in the fleet follows those of the
+    /// servers.
     fn contend(self, site: &mut Site, host: usize) -> anyhow::Result<Group> {
         let (group, mut command) = (Group::new(host)?, site.on(host));
         command.args(["sh", "-c", r#"echo $$ > "$0"/cgroup.procs && exec "$@""#]).arg(&group.0);
-        self.client(site, host, &mut command, (&["lease", "hold", "lock"], &["lock", "--ttl", "1", "lock"]));
+        self.client(
+            site,
+            host,
+            &mut command,
+            (&["lease", "hold", "lock"], &["lock", "--ttl", "1", "lock"]),
+        );
         command.args(WORK);
         site.fleet.start(self.hosts() + host, command).map(|()| group)
     }
 }
 
-/// The times from each kill until the next command has printed its first line. The holder's host changes each time.
+/// The times from each kill until the next command has printed its first line. The holder's host
+/// changes each time.
 pub(super) fn measure(
     service: Service<'_>,
     with_server: bool,
@@ -132,8 +157,11 @@ pub(super) fn measure(
         holder.kill()?;
         match (await_work(&mut site)?.checked_sub(killed), service) {
             (Some(time), _) => times.push(time),
-            // `etcdctl lock` leaves its command running when its lease expires, for example during an election.
-            (None, Service::Etcd) => eprintln!("kill {kill} is left out: the next command ran before it"),
+            // `etcdctl lock` leaves its command running when its lease expires, for example during
+            // an election.
+            (None, Service::Etcd) => {
+                eprintln!("kill {kill} is left out: the next command ran before it");
+            }
             (None, Service::Gossipd { .. }) => bail!("the lock had two holders"),
         }
         holder = waiter;
@@ -156,7 +184,8 @@ fn await_work(site: &mut Site) -> anyhow::Result<Duration> {
     Ok(began)
 }
 
-/// A control group of version 2, below that of this program. Dropping it kills its processes and removes it.
+/// A control group of version 2, below that of this program. Dropping it kills its processes and
+/// removes it.
 struct Group(PathBuf);
 
 impl Group {

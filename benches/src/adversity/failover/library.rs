@@ -63,24 +63,31 @@ pub(super) fn measure(
     Ok(samples)
 }
 
-fn observe(site: &mut Site, nodes: usize, victim: usize, killed: Duration) -> anyhow::Result<Sample> {
+fn observe(
+    site: &mut Site,
+    nodes: usize,
+    victim: usize,
+    killed: Duration,
+) -> anyhow::Result<Sample> {
     let mut unaware: BTreeSet<usize> = (0..nodes).filter(|host| *host != victim).collect();
     let (mut known, mut granted, victim) = (killed, None, name(victim));
     site.until("the suspicion and the next grant", |by, at, line| {
         let line = parse(line);
-        let suspects =
-            line["event"] == "suspected" || (line["event"] == "opinion" && line["opinion"] == "suspect");
+        let suspects = line["event"] == "suspected"
+            || (line["event"] == "opinion" && line["opinion"] == "suspect");
         if at >= killed && suspects && line["node"] == victim && unaware.remove(&by) {
             known = known.max(at);
         }
         granted = granted.or(is_grant(&line).then_some(at));
         unaware.is_empty() && granted.is_some()
     })?;
-    let granted = granted.and_then(|at| at.checked_sub(killed)).context("the lease had two holders")?;
+    let granted =
+        granted.and_then(|at| at.checked_sub(killed)).context("the lease had two holders")?;
     Ok(Sample { known: known - killed, granted })
 }
 
-/// Waits until these nodes have joined and have a view, and then until their neighbours have heard them.
+/// Waits until these nodes have joined and have a view, and then until their neighbours have heard
+/// them.
 fn await_views(site: &mut Site, hosts: BTreeSet<usize>) -> anyhow::Result<()> {
     let mut missing: BTreeSet<_> =
         hosts.into_iter().flat_map(|host| [(host, "ready"), (host, "view")]).collect();
@@ -102,8 +109,10 @@ fn is_grant(line: &Value) -> bool {
 }
 
 fn child_of(parent: u32) -> anyhow::Result<u32> {
-    let mut processes = procfs::process::all_processes()?.flatten().filter_map(|process| process.stat().ok());
-    let child =
-        processes.find(|stat| stat.ppid == parent.cast_signed()).context("the wrapper has no child")?;
+    let mut processes =
+        procfs::process::all_processes()?.flatten().filter_map(|process| process.stat().ok());
+    let child = processes
+        .find(|stat| stat.ppid == parent.cast_signed())
+        .context("the wrapper has no child")?;
     Ok(child.pid.cast_unsigned())
 }

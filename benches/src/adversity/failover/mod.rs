@@ -1,6 +1,8 @@
-//! `adversity --failover`: how soon a lease passes on after its holder is killed, beside `etcdctl lock` in the same run.
+//! `adversity --failover`: how soon a lease passes on after its holder is killed, beside
+//! `etcdctl lock` in the same run.
 //!
-//! `library` kills nodes that hold a lease themselves. `commands` kills commands that hold one through a server.
+//! `library` kills nodes that hold a lease themselves. `commands` kills commands that hold one
+//! through a server.
 
 mod commands;
 mod library;
@@ -23,7 +25,9 @@ pub(super) fn run(nodes: usize, kills: usize, out: &Path) -> anyhow::Result<()> 
     Backend::namespaces_available().map_err(anyhow::Error::msg).context("--failover")?;
     interrupt::listen()?;
     let (node, gossipd, few) = (find_node()?, find_gossipd()?, kills.div_ceil(SLOW_SHARE));
-    println!("| killed | until | kills | median, ms | worst, ms |\n| --- | --- | --- | --- | --- |");
+    println!(
+        "| killed | until | kills | median, ms | worst, ms |\n| --- | --- | --- | --- | --- |"
+    );
     let mut rows = Vec::new();
     let mut row = |case: &str, until: &str, mut times: Vec<Duration>| {
         let ms = |time: &Duration| format!("{:.1}", time.as_secs_f64() * 1e3);
@@ -42,7 +46,8 @@ pub(super) fn run(nodes: usize, kills: usize, out: &Path) -> anyhow::Result<()> 
             "a node {} an exit notice, lease of {lease_s} s",
             if wrapper.is_some() { "with" } else { "without" }
         );
-        let samples = library::measure(&node, wrapper, nodes, lease_s, kills).context(case.clone())?;
+        let samples =
+            library::measure(&node, wrapper, nodes, lease_s, kills).context(case.clone())?;
         row(&case, "all know", samples.iter().map(|sample| sample.known).collect());
         row(&case, RUNS, samples.iter().map(|sample| sample.granted).collect());
     }

@@ -24,9 +24,15 @@ pub(super) struct Site {
 
 impl Site {
     pub(super) fn new(hosts: usize, processes: usize) -> anyhow::Result<Self> {
-        let dir =
-            tempfile::Builder::new().prefix("adversity-").tempdir().context("cannot make a directory")?;
-        Ok(Self { fleet: Fleet::new(processes), network: Network::new(Backend::Namespaces, hosts, 0)?, dir })
+        let dir = tempfile::Builder::new()
+            .prefix("adversity-")
+            .tempdir()
+            .context("cannot make a directory")?;
+        Ok(Self {
+            fleet: Fleet::new(processes),
+            network: Network::new(Backend::Namespaces, hosts, 0)?,
+            dir,
+        })
     }
 
     pub(super) fn path(&self, host: usize, extension: &str) -> PathBuf {
@@ -36,8 +42,12 @@ impl Site {
     /// The start of a command on a host. `ip netns exec` would hide the control groups.
     pub(super) fn on(&self, host: usize) -> Command {
         let mut command = Command::new("nsenter");
-        command
-            .args(self.network.enter(host).last().map(|namespace| format!("--net=/run/netns/{namespace}")));
+        command.args(
+            self.network
+                .enter(host)
+                .last()
+                .map(|namespace| format!("--net=/run/netns/{namespace}")),
+        );
         command
     }
 
@@ -53,7 +63,12 @@ impl Site {
             "--voters",
             &list(&name),
         ]);
-        command.args(["--bind", &self.network.addr(host).to_string(), "--lease", &format!("{lease_s}s")]);
+        command.args([
+            "--bind",
+            &self.network.addr(host).to_string(),
+            "--lease",
+            &format!("{lease_s}s"),
+        ]);
         command.args(["--seeds", &list(&|seed| self.network.addr(seed).to_string())]);
         command.arg("--data").arg(self.path(host, "data"));
     }
@@ -63,7 +78,8 @@ impl Site {
         self.fleet.begun().elapsed()
     }
 
-    /// Passes each line of standard output to `done`, with its process and its time, until that returns true.
+    /// Passes each line of standard output to `done`, with its process and its time, until that
+    /// returns true.
     pub(super) fn until(
         &mut self,
         what: &str,
@@ -90,7 +106,8 @@ pub(super) fn name(host: usize) -> String {
     format!("n{}", host + 1)
 }
 
-/// A pause of 300 to 400 ms, in which a waiter queues up. It varies, so that kills fall on all phases of a heartbeat.
+/// A pause of 300 to 400 ms, in which a waiter queues up. It varies, so that kills fall on all
+/// phases of a heartbeat.
 pub(super) fn pause(kill: usize) {
     std::thread::sleep(Duration::from_millis(300 + kill as u64 * 37 % 100));
 }

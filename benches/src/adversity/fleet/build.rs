@@ -8,8 +8,8 @@ use anyhow::{Context, bail, ensure};
 
 use super::Peer;
 
-/// The path of the `node` example in the directory of this build. Under `cargo run`, it is rebuilt first, so that it is as new as
-/// this program.
+/// The path of the `node` example in the directory of this build. Under `cargo run`, it is rebuilt
+/// first, so that it is as new as this program.
 pub(crate) fn find_node() -> anyhow::Result<PathBuf> {
     find("examples/node", &["-p", "examples", "--example", "node"])
 }
@@ -42,7 +42,8 @@ fn find(program: &str, target: &[&str]) -> anyhow::Result<PathBuf> {
     Ok(path)
 }
 
-/// Builds the agent of a peer under `cargo run`, or if it is missing. That takes minutes the first time.
+/// Builds the agent of a peer under `cargo run`, or if it is missing. That takes minutes the first
+/// time.
 pub(crate) fn build_agent(peer: &Peer) -> anyhow::Result<()> {
     if env::var_os("CARGO").is_none() && peer.agent().exists() {
         return Ok(());
@@ -52,7 +53,11 @@ pub(crate) fn build_agent(peer: &Peer) -> anyhow::Result<()> {
     ensure!(package.exists(), "{} is missing from this checkout", package.display());
     eprintln!("building the agent for {}", peer.name);
     // All agents share one target directory, as they have most dependencies in common.
-    build(Path::new(&cargo), &package, &["build", "--quiet", "--release", "--target-dir", "../target"])
+    build(
+        Path::new(&cargo),
+        &package,
+        &["build", "--quiet", "--release", "--target-dir", "../target"],
+    )
 }
 
 fn build(cargo: &Path, dir: &Path, arguments: &[&str]) -> anyhow::Result<()> {

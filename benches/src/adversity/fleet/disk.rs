@@ -1,4 +1,5 @@
-//! Watches how long disk writes take. All decisions wait for the disk, and on a shared machine it may stall.
+//! Watches how long disk writes take. All decisions wait for the disk, and on a shared machine it
+//! may stall.
 
 use std::fs::File;
 use std::io::Write as _;

@@ -1,5 +1,5 @@
-//! Helper processes of this program that cause trouble or measure what the machine can do. They are started with `--helper`,
-//! which is not for users.
+//! Helper processes of this program that cause trouble or measure what the machine can do. They are
+//! started with `--helper`, which is not for users.
 
 use std::fmt;
 use std::net::{SocketAddr, UdpSocket};
@@ -38,7 +38,9 @@ impl fmt::Display for Helper {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Busy { seconds } => write!(f, "busy,{seconds}"),
-            Self::Flood { to, per_second, seconds } => write!(f, "flood,{seconds},{to},{per_second}"),
+            Self::Flood { to, per_second, seconds } => {
+                write!(f, "flood,{seconds},{to},{per_second}")
+            }
             Self::Burst { to, seconds } => write!(f, "burst,{seconds},{to}"),
             Self::Bare { own, others, seconds } => {
                 write!(f, "bare,{seconds},{own}")?;
@@ -56,9 +58,11 @@ pub(crate) fn parse_helper(text: &str) -> Result<Helper, String> {
     let addr = |word: &str| word.parse().map_err(|_| wrong());
     match words[..] {
         ["busy", _] => Ok(Helper::Busy { seconds }),
-        ["flood", _, to, rate] => {
-            Ok(Helper::Flood { to: addr(to)?, per_second: rate.parse().map_err(|_| wrong())?, seconds })
-        }
+        ["flood", _, to, rate] => Ok(Helper::Flood {
+            to: addr(to)?,
+            per_second: rate.parse().map_err(|_| wrong())?,
+            seconds,
+        }),
         ["burst", _, to] => Ok(Helper::Burst { to: addr(to)?, seconds }),
         ["bare", _, own, ref others @ ..] => {
             let others = others.iter().map(|other| addr(other)).collect::<Result<_, _>>()?;
@@ -80,15 +84,20 @@ pub(crate) fn run_helper(helper: Helper) -> anyhow::Result<()> {
             let mut value = 1u64;
             while Instant::now() < until {
                 for _ in 0..100_000 {
-                    value =
-                        std::hint::black_box(value.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1));
+                    value = std::hint::black_box(
+                        value.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1),
+                    );
                 }
             }
             Ok(())
         }
-        Helper::Flood { to, per_second, seconds } => flood(to, per_second, Duration::from_secs_f64(seconds)),
+        Helper::Flood { to, per_second, seconds } => {
+            flood(to, per_second, Duration::from_secs_f64(seconds))
+        }
         Helper::Burst { to, seconds } => flood(to, f64::INFINITY, Duration::from_secs_f64(seconds)),
-        Helper::Bare { own, others, seconds } => bare(own, &others, Duration::from_secs_f64(seconds)),
+        Helper::Bare { own, others, seconds } => {
+            bare(own, &others, Duration::from_secs_f64(seconds))
+        }
     }
 }
 
@@ -117,7 +126,9 @@ impl Trouble {
 
 fn bare(own: SocketAddr, others: &[SocketAddr], length: Duration) -> anyhow::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    match runtime.block_on(async { tokio::time::timeout(length, bare_loop::exchange(own, others)).await }) {
+    match runtime
+        .block_on(async { tokio::time::timeout(length, bare_loop::exchange(own, others)).await })
+    {
         Ok(ended) => match ended.context("a bare loop cannot use its socket")? {},
         Err(_its_time_is_over) => Ok(()),
     }
@@ -131,12 +142,13 @@ fn flood(to: SocketAddr, per_second: f64, length: Duration) -> anyhow::Result<()
     rng.fill(&mut garbage[..]);
     let begun = Instant::now();
     let mut sent = 0.0;
-    // Look at the clock only once for both purposes. So the number of datagrams due never exceeds what the duration allows,
-    // however long the thread is held up in between.
+    // Look at the clock only once for both purposes. So the number of datagrams due never exceeds
+    // what the duration allows, however long the thread is held up in between.
     while let Some(elapsed) = Some(begun.elapsed()).filter(|elapsed| *elapsed < length) {
         let due = PORTION_MAX.min(elapsed.as_secs_f64() * per_second - sent);
         for _ in 0..due as u32 {
-            let (start, end) = (rng.random_range(0..GARBAGE_MAX), rng.random_range(1..=GARBAGE_MAX));
+            let (start, end) =
+                (rng.random_range(0..GARBAGE_MAX), rng.random_range(1..=GARBAGE_MAX));
             _ = socket.send_to(&garbage[start.min(end - 1)..end], to);
         }
         sent += due.floor();
@@ -177,8 +189,8 @@ mod tests {
             receiver.set_nonblocking(true).unwrap();
             std::iter::from_fn(|| receiver.recv(&mut [0; GARBAGE_MAX]).ok()).count()
         };
-        // Datagrams that a full buffer loses are not counted. So a burst is only compared with the most that a small flood can
-        // send.
+        // Datagrams that a full buffer loses are not counted. So a burst is only compared with the
+        // most that a small flood can send.
         assert!((1..=100).contains(&sent(1_000.0)) && sent(f64::INFINITY) > 100);
     }
 }

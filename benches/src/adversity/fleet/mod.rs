@@ -1,9 +1,10 @@
 //! The processes under test: starts them, breaks and restores them, and always cleans them up.
 //!
-//! The crate `fleet` runs them. What is here knows which program to run ([`System`]) and on which network, gives the nodes disks,
-//! clocks and a common storage, and limits their CPU time. It delivers the lines that the processes print, stamped with
-//! their arrival time, but does not interpret them. All processes end with this one: they are told to do so
-//! (`--exit-with-parent`), and dropping the fleet kills them.
+//! The crate `fleet` runs them. What is here knows which program to run ([`System`]) and on which
+//! network, gives the nodes disks, clocks and a common storage, and limits their CPU time. It
+//! delivers the lines that the processes print, stamped with their arrival time, but does not
+//! interpret them. All processes end with this one: they are told to do so (`--exit-with-parent`),
+//! and dropping the fleet kills them.
 
 mod build;
 mod cgroup;
@@ -62,7 +63,8 @@ pub(crate) struct Launch {
     pub(crate) own_clocks: Vec<usize>,
     /// Whether our nodes keep a file from which their exit can be reported.
     pub(crate) exit_notices: bool,
-    /// How many of our nodes, from the first on, write their lines to a file. The log has those lines only once the scenario is over.
+    /// How many of our nodes, from the first on, write their lines to a file. The log has those
+    /// lines only once the scenario is over.
     pub(crate) spooled: usize,
     /// Further options for our nodes.
     pub(crate) options: &'static [&'static str],
@@ -128,7 +130,8 @@ impl Fleet {
                 Some(WallClocks::new(library, data.path(), nodes)?)
             }
         };
-        let storage = launch.writes.then(|| Storage::serve(data.path().join("storage"))).transpose()?;
+        let storage =
+            launch.writes.then(|| Storage::serve(data.path().join("storage"))).transpose()?;
         let gossipd = launch.exit_notices.then(find_gossipd).transpose()?;
         let (processes, begun_wall) = (::fleet::Fleet::new(launch.nodes), SystemTime::now());
         let disk = DiskWatch::begin(data.path(), processes.begun());
@@ -181,7 +184,9 @@ impl Fleet {
     pub(crate) fn start(&mut self, node: usize) -> anyhow::Result<()> {
         let seeds: Vec<usize> = match self.launch.seeds {
             Seeds::First(count) => (0..count.min(self.launch.nodes)).collect(),
-            Seeds::Newest(count) => self.in_state(State::Running).into_iter().rev().take(count).collect(),
+            Seeds::Newest(count) => {
+                self.in_state(State::Running).into_iter().rev().take(count).collect()
+            }
         };
         let seeds: Vec<String> = seeds
             .into_iter()
@@ -216,20 +221,24 @@ impl Fleet {
         self.processes.start(node, command(words))
     }
 
-    /// Whether the lines of a node come from [`read_spools`](Self::read_spools), and not from [`hear`](Self::hear).
+    /// Whether the lines of a node come from [`read_spools`](Self::read_spools), and not from
+    /// [`hear`](Self::hear).
     pub(crate) fn is_spooled(&self, node: usize) -> bool {
         node < self.launch.spooled && self.system.is_ours()
     }
 
-    /// All lines that nodes have written to files: the node, the time by this fleet's clock, and the text.
-    /// If there are such files, all nodes are killed first, because they would compete with the reading for the CPU.
+    /// All lines that nodes have written to files: the node, the time by this fleet's clock, and
+    /// the text. If there are such files, all nodes are killed first, because they would compete
+    /// with the reading for the CPU.
     pub(crate) fn read_spools(&mut self) -> anyhow::Result<Vec<(usize, f64, String)>> {
         if !self.spools.is_empty() {
             self.kill_all(&self.in_state(State::Running))?;
         }
         let mut all = Vec::new();
         for spool in &self.spools {
-            all.extend(spool.lines(self.begun_wall)?.into_iter().map(|(at, line)| (spool.node, at, line)));
+            all.extend(
+                spool.lines(self.begun_wall)?.into_iter().map(|(at, line)| (spool.node, at, line)),
+            );
         }
         Ok(all)
     }
@@ -239,11 +248,12 @@ impl Fleet {
         self.clocks.as_mut().context("no node has a clock of its own")?.step(node, ahead_s)
     }
 
-    /// All writes of lease holders, in the order of their arrival: the node, the write, its time by this fleet's clock, and the
-    /// original text.
+    /// All writes of lease holders, in the order of their arrival: the node, the write, its time by
+    /// this fleet's clock, and the original text.
     pub(crate) fn written(&self) -> anyhow::Result<Vec<(usize, Line, f64, String)>> {
         let written = self.storage.as_ref().map_or(Vec::new(), Storage::written);
-        let write = |text: &String| self.write(text).with_context(|| format!("`{text}` is no write"));
+        let write =
+            |text: &String| self.write(text).with_context(|| format!("`{text}` is no write"));
         written.iter().map(write).collect()
     }
 
@@ -254,7 +264,11 @@ impl Fleet {
 
     fn write(&self, text: &str) -> Option<(usize, Line, f64, String)> {
         let (shown, raw) = text.split_once(' ')?;
-        let begun = self.begun_wall.duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_secs_f64();
+        let begun = self
+            .begun_wall
+            .duration_since(SystemTime::UNIX_EPOCH)
+            .unwrap_or_default()
+            .as_secs_f64();
         let shown = shown.parse::<u64>().ok()? as f64 / 1e6 - begun;
         let ahead = |node| match &self.clocks {
             Some(clocks) => clocks.ahead(node, shown, self.elapsed()),
@@ -282,7 +296,8 @@ impl Fleet {
 
     /// Removes the state of a node that is down.
     pub(crate) fn wipe(&mut self, node: usize) -> anyhow::Result<()> {
-        std::fs::remove_dir_all(self.data_of(node)).with_context(|| format!("cannot wipe n{}", node + 1))
+        std::fs::remove_dir_all(self.data_of(node))
+            .with_context(|| format!("cannot wipe n{}", node + 1))
     }
 
     /// Sends SIGKILL, which also ends a stopped process, and waits until the process has ended.
@@ -292,7 +307,8 @@ impl Fleet {
 
     /// Kills many nodes as nearly at once as possible.
     pub(crate) fn kill_all(&mut self, nodes: &[usize]) -> anyhow::Result<()> {
-        // A process that exits takes the CPU from this one for longer than a process that stops, and waiting for it takes longer still.
+        // A process that exits takes the CPU from this one for longer than a process that stops,
+        // and waiting for it takes longer still.
         nodes.iter().try_for_each(|&node| self.stop(node))?;
         for pid in nodes.iter().filter_map(|&node| Pid::from_raw(self.pid(node)?.cast_signed())) {
             kill_process(pid, Signal::KILL).context("cannot kill a node")?;
@@ -304,8 +320,9 @@ impl Fleet {
     pub(crate) fn notify_exit(&self, node: usize) -> anyhow::Result<()> {
         let gossipd = self.gossipd.clone().context("the nodes keep no exit files")?;
         let words = self.network.enter(node).into_iter().map(OsString::from);
-        let output = command(words.chain([gossipd.into(), "notify-exit".into(), self.data_of(node).into()]))
-            .output()?;
+        let output =
+            command(words.chain([gossipd.into(), "notify-exit".into(), self.data_of(node).into()]))
+                .output()?;
         anyhow::ensure!(output.status.success(), "no exit notice was sent: {output:?}");
         Ok(())
     }
@@ -351,8 +368,10 @@ impl Fleet {
 
     /// Starts a bare loop on the host of each of the first nodes, for at most this many seconds.
     pub(crate) fn bare_loops(&self, count: usize, seconds: f64) -> anyhow::Result<Vec<Trouble>> {
-        let addrs: Vec<SocketAddr> = (0..count).map(|node| self.network.addr_beside(node)).collect();
-        let others = |own: &SocketAddr| addrs.iter().copied().filter(|other| other != own).collect();
+        let addrs: Vec<SocketAddr> =
+            (0..count).map(|node| self.network.addr_beside(node)).collect();
+        let others =
+            |own: &SocketAddr| addrs.iter().copied().filter(|other| other != own).collect();
         let bare = |own: &SocketAddr| Helper::Bare { own: *own, others: others(own), seconds };
         addrs.iter().enumerate().map(|(node, own)| self.helper(Some(node), &bare(own))).collect()
     }

@@ -1,10 +1,12 @@
-//! The other projects in the comparison: their agents, profiles, and what must be installed for them.
+//! The other projects in the comparison: their agents, profiles, and what must be installed for
+//! them.
 
 use std::env;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-/// A project that is compared with our node. Its agent is a package of its own under `benches/peers`, outside the workspace.
+/// A project that is compared with our node. Its agent is a package of its own under
+/// `benches/peers`, outside the workspace.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Peer {
     pub(super) name: &'static str,
@@ -36,8 +38,10 @@ pub(crate) static PEERS: [Peer; 4] = [
         profiles: [("default", "default"), ("local", "tuned")],
         program: Some(Installed {
             name: "serf",
-            advice: "install the package serf (Debian, Ubuntu), or put the program of its authors into PATH",
-            only_true_clock: "is a program in Go, which asks the kernel for the time and not the C library",
+            advice: "install the package serf (Debian, Ubuntu), or put the program of its authors \
+                     into PATH",
+            only_true_clock: "is a program in Go, which asks the kernel for the time and not the \
+                              C library",
         }),
     },
 ];
@@ -89,7 +93,9 @@ mod tests {
         std::fs::write(full.path().join("serf"), "").unwrap();
         let path = env::join_paths([empty.path(), full.path()]).unwrap();
         assert!(is_in_path("serf", &path));
-        assert!(!is_in_path("serf", empty.path().as_os_str()) && !is_in_path("serf", OsStr::new("")));
+        assert!(
+            !is_in_path("serf", empty.path().as_os_str()) && !is_in_path("serf", OsStr::new(""))
+        );
     }
 
     #[test]

@@ -12,7 +12,8 @@ fn process(pid: u32) -> Option<Process> {
     Process::new(i32::try_from(pid).ok()?).ok()
 }
 
-/// Reads a process's current usage. `None` if it has ended. Includes traffic only if the process has its own network namespace.
+/// Reads a process's current usage. `None` if it has ended. Includes traffic only if the process
+/// has its own network namespace.
 pub(super) fn sample(pid: u32, network_is_own: bool) -> Option<Sample> {
     let process = process(pid)?;
     let stat = process.stat().ok()?;
@@ -32,7 +33,8 @@ pub(super) fn is_stopped(pid: u32) -> bool {
     state == Some(ProcState::Stopped)
 }
 
-/// How many datagrams the system has dropped because a buffer of this process's sockets with this address was full.
+/// How many datagrams the system has dropped because a buffer of this process's sockets with this
+/// address was full.
 pub(super) fn dropped(pid: u32, local: SocketAddr) -> Option<u64> {
     let table = if local.is_ipv4() { "net/udp" } else { "net/udp6" };
     let mut text = String::new();
@@ -40,24 +42,29 @@ pub(super) fn dropped(pid: u32, local: SocketAddr) -> Option<u64> {
     drops(&text, local)
 }
 
-/// The last column of `net/udp`, which `procfs` leaves out, summed over the sockets with this address.
+/// The last column of `net/udp`, which `procfs` leaves out, summed over the sockets with this
+/// address.
 fn drops(table: &str, local: SocketAddr) -> Option<u64> {
     let bytes = match local.ip() {
         IpAddr::V4(ip) => ip.octets().to_vec(),
         IpAddr::V6(ip) => ip.octets().to_vec(),
     };
     // The kernel prints addresses as words in the machine's byte order.
-    let words =
-        bytes.chunks_exact(4).map(|w| format!("{:08X}", u32::from_ne_bytes([w[0], w[1], w[2], w[3]])));
+    let words = bytes
+        .chunks_exact(4)
+        .map(|w| format!("{:08X}", u32::from_ne_bytes([w[0], w[1], w[2], w[3]])));
     let address = format!("{}:{:04X}", words.collect::<String>(), local.port());
     let lines = table.lines().filter(|line| line.split_whitespace().nth(1) == Some(&address));
-    lines.filter_map(|line| line.split_whitespace().last()?.parse().ok()).reduce(u64::saturating_add)
+    lines
+        .filter_map(|line| line.split_whitespace().last()?.parse().ok())
+        .reduce(u64::saturating_add)
 }
 
 /// The load averages of the machine over 1, 5 and 15 minutes.
 pub(crate) fn load() -> String {
-    LoadAverage::current()
-        .map_or(String::new(), |load| format!("{:.2} {:.2} {:.2}", load.one, load.five, load.fifteen))
+    LoadAverage::current().map_or(String::new(), |load| {
+        format!("{:.2} {:.2} {:.2}", load.one, load.five, load.fifteen)
+    })
 }
 
 #[cfg(test)]
@@ -68,9 +75,10 @@ mod tests {
     fn dropped_datagrams_are_found_by_the_address_of_the_socket() {
         let udp = |address: &str, drops| {
             format!(
-                "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt uid timeout inode ref pointer drops\n\
-                 7: 0100007F:1B59 00000000:0000 07 00000000:00000000 00:00000000 00000000 0 0 11 2 0 5\n\
-                 8: {address} 00000000:0000 07 00000000:00000000 00:00000000 00000000 0 0 12 2 0 {drops}\n"
+                "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt uid \
+                 timeout inode ref pointer drops\n7: 0100007F:1B59 00000000:0000 07 \
+                 00000000:00000000 00:00000000 00000000 0 0 11 2 0 5\n8: {address} 00000000:0000 \
+                 07 00000000:00000000 00:00000000 00000000 0 0 12 2 0 {drops}\n"
             )
         };
         if cfg!(target_endian = "little") {

@@ -1,6 +1,8 @@
-//! The storage that all lease holders write to. A gate protects it and refuses any token lower than one it has seen.
+//! The storage that all lease holders write to. A gate protects it and refuses any token lower than
+//! one it has seen.
 //!
-//! The storage is part of this process. Nodes reach it through a socket in the file system, as they may be in network namespaces.
+//! The storage is part of this process. Nodes reach it through a socket in the file system, as they
+//! may be in network namespaces.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -12,7 +14,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use anyhow::Context;
 use fencing_gate::{FencingGate, Token};
 
-/// The storage service. Dropping it ends the service, which connected nodes notice at their next write.
+/// The storage service. Dropping it ends the service, which connected nodes notice at their next
+/// write.
 #[derive(Debug)]
 pub(super) struct Storage {
     path: PathBuf,
@@ -64,7 +67,8 @@ impl Drop for Storage {
     }
 }
 
-/// Serves one holder as long as it writes. A killed holder writes no more, a stopped one continues later.
+/// Serves one holder as long as it writes. A killed holder writes no more, a stopped one continues
+/// later.
 fn attend(stream: UnixStream, written: &Mutex<Written>, over: &AtomicBool) {
     let Ok(mut answers) = stream.try_clone() else { return };
     for line in BufReader::new(stream).lines().map_while(Result::ok) {
@@ -87,7 +91,8 @@ fn lock(written: &Mutex<Written>) -> MutexGuard<'_, Written> {
 }
 
 impl Written {
-    /// Handles a write `MICROSECONDS NODE LEASE GENESIS TOKEN`: admits or refuses it, and records it with the result.
+    /// Handles a write `MICROSECONDS NODE LEASE GENESIS TOKEN`: admits or refuses it, and records
+    /// it with the result.
     fn write(&mut self, line: &str) -> anyhow::Result<()> {
         let result = self.admit(line);
         self.lines.push(format!("{line} {}", if result.is_ok() { "ok" } else { "refused" }));
@@ -118,7 +123,10 @@ mod tests {
 
     fn ask(connection: &mut BufReader<UnixStream>, line: &str) -> String {
         let mut answer = String::new();
-        connection.get_mut().write_all(format!("{line}\n").as_bytes()).expect("the storage listens");
+        connection
+            .get_mut()
+            .write_all(format!("{line}\n").as_bytes())
+            .expect("the storage listens");
         connection.read_line(&mut answer).expect("it answers");
         answer
     }

@@ -35,7 +35,8 @@ enum Kind {
     Stretched(&'static Peer, &'static str, u8),
 }
 
-/// The settings of our node, between its fast and its economy profile, that are compared by what they cost.
+/// The settings of our node, between its fast and its economy profile, that are compared by what
+/// they cost.
 const INTERVALS_MS: [u16; 3] = [100, 200, 400];
 /// The same for peers that can be tuned, as quarters of their tuned times.
 const QUARTERS: [u8; 5] = [2, 3, 4, 8, 16];
@@ -56,14 +57,22 @@ impl System {
         Self { label: "gossip, economy".into(), kind: Kind::Economy, ..self.clone() }
     }
 
-    /// The same system with five settings, from fast to cheap. A peer that cannot be tuned, or is played as it comes, has one.
+    /// The same system with five settings, from fast to cheap. A peer that cannot be tuned, or is
+    /// played as it comes, has one.
     pub(crate) fn settings(&self) -> Vec<Self> {
         match self.kind {
             Kind::Ours => {
-                let every =
-                    |ms| Self { label: format!("gossip, {ms} ms"), kind: Kind::Every(ms), ..self.clone() };
+                let every = |ms| Self {
+                    label: format!("gossip, {ms} ms"),
+                    kind: Kind::Every(ms),
+                    ..self.clone()
+                };
                 let fast = Self { label: "gossip, fast".into(), kind: Kind::Fast, ..self.clone() };
-                [fast].into_iter().chain(INTERVALS_MS.map(every)).chain([self.in_economy()]).collect()
+                [fast]
+                    .into_iter()
+                    .chain(INTERVALS_MS.map(every))
+                    .chain([self.in_economy()])
+                    .collect()
             }
             Kind::Peer(peer, "tuned") if peer.can_be_tuned() => {
                 let stretched = |quarters: u8| Self {
@@ -79,8 +88,9 @@ impl System {
         }
     }
 
-    /// How long a detector needs before it knows its peer. Until then it is slow on purpose, which the claims do not cover. For
-    /// our node, this is fifty heartbeats. Peers get as long as our node does at its usual interval.
+    /// How long a detector needs before it knows its peer. Until then it is slow on purpose, which
+    /// the claims do not cover. For our node, this is fifty heartbeats. Peers get as long as our
+    /// node does at its usual interval.
     pub(crate) fn young_s(&self) -> f64 {
         self.config().map_or(0.0, |config| 50.0 * config.interval().as_secs_f64())
     }
@@ -130,8 +140,8 @@ impl System {
         self.verdicts
     }
 
-    /// The largest cluster in which every node has an opinion of every other. A peer's agent always has one: the opinion of its
-    /// cluster.
+    /// The largest cluster in which every node has an opinion of every other. A peer's agent always
+    /// has one: the opinion of its cluster.
     pub(crate) fn full_mesh_max(&self) -> usize {
         let config = self.config().filter(|_| self.is_ours());
         config.map_or(usize::MAX, |config| config.full_mesh_max())
@@ -147,7 +157,13 @@ impl System {
     ) -> Vec<String> {
         let mut command: Vec<String> = vec![self.program.to_string_lossy().into_owned()];
         let mut push = |words: &[&str]| command.extend(words.iter().map(|word| (*word).to_owned()));
-        push(&["--cluster", "adversity", "--name", &format!("n{}", node + 1), "--exit-with-parent"]);
+        push(&[
+            "--cluster",
+            "adversity",
+            "--name",
+            &format!("n{}", node + 1),
+            "--exit-with-parent",
+        ]);
         push(&["--bind", &addr.to_string()]);
         if !seeds.is_empty() {
             push(&["--seed", &seeds.join(",")]);
@@ -172,7 +188,8 @@ impl System {
                     push(&["--insecure"]);
                 }
                 if self.verdicts && voters > 0 {
-                    let names: Vec<String> = (1..=voters).map(|voter| format!("n{voter}")).collect();
+                    let names: Vec<String> =
+                        (1..=voters).map(|voter| format!("n{voter}")).collect();
                     push(&["--voters", &names.join(",")]);
                 }
             }
@@ -188,8 +205,12 @@ mod tests {
 
     #[test]
     fn each_system_that_can_be_tuned_has_five_settings() {
-        let ours =
-            System { label: "gossip".into(), program: "node".into(), kind: Kind::Ours, verdicts: true };
+        let ours = System {
+            label: "gossip".into(),
+            program: "node".into(),
+            kind: Kind::Ours,
+            verdicts: true,
+        };
         let economy = ours.in_economy();
         let peers: Vec<System> = PEERS.iter().flat_map(System::of_peer).collect();
         let all: Vec<String> = [ours, economy]

@@ -1,8 +1,8 @@
 //! Gives single processes their own wall clocks, which can be changed while they run.
 //!
-//! This uses libfaketime. It is loaded into the process and adds an offset to the wall clock that the C library reports. The
-//! offset is in a file that the library reads each time. Monotonic clocks do not change, including the one that continues during
-//! a suspend.
+//! This uses libfaketime. It is loaded into the process and adds an offset to the wall clock that
+//! the C library reports. The offset is in a file that the library reads each time. Monotonic
+//! clocks do not change, including the one that continues during a suspend.
 
 use std::collections::BTreeMap;
 use std::env::consts::ARCH;
@@ -22,7 +22,8 @@ pub(crate) fn find_faketime() -> Option<PathBuf> {
 }
 
 fn library_below(place: &Path) -> Option<PathBuf> {
-    let deeper = fs::read_dir(place).into_iter().flatten().flatten().map(|entry| entry.path().join(LIBRARY));
+    let deeper =
+        fs::read_dir(place).into_iter().flatten().flatten().map(|entry| entry.path().join(LIBRARY));
     let mut found: Vec<PathBuf> = deeper.filter(|path| path.exists()).collect();
     // Prefer this architecture, as a library for another one cannot be loaded.
     found.sort_by_key(|path| {
@@ -72,8 +73,10 @@ impl WallClocks {
 
     /// Sets a node's clock to this many seconds ahead of the true time.
     pub(super) fn step(&mut self, node: usize, ahead_s: i64) -> anyhow::Result<()> {
-        let known =
-            self.ahead.get_mut(&node).with_context(|| format!("n{} has no clock of its own", node + 1))?;
+        let known = self
+            .ahead
+            .get_mut(&node)
+            .with_context(|| format!("n{} has no clock of its own", node + 1))?;
         if !known.contains(&ahead_s) {
             known.push(ahead_s);
         }
@@ -83,7 +86,8 @@ impl WallClocks {
         fs::rename(&new, &file).context("cannot put a clock's file in place")
     }
 
-    /// How far ahead a node's clock was when it showed `shown_s`, a time since the beginning of a run that has lasted `run_s`.
+    /// How far ahead a node's clock was when it showed `shown_s`, a time since the beginning of a
+    /// run that has lasted `run_s`.
     pub(super) fn ahead(&self, node: usize, shown_s: f64, run_s: f64) -> Option<i64> {
         let known = self.ahead.get(&node).map_or(&[0][..], Vec::as_slice);
         known.iter().copied().find(|&ahead| (0.0..=run_s).contains(&(shown_s - ahead as f64)))
@@ -122,6 +126,8 @@ mod tests {
         assert_eq!(clocks.ahead(2, 12.0, 50.0), Some(0));
         assert_eq!(clocks.ahead(2, -48.0, 50.0), Some(-60));
         assert_eq!((clocks.ahead(2, 100.0, 50.0), clocks.ahead(1, 3612.0, 50.0)), (None, None));
-        assert!(clocks.enter(1).is_empty() && clocks.enter(2)[1] == "LD_PRELOAD=/x/libfaketime.so.1");
+        assert!(
+            clocks.enter(1).is_empty() && clocks.enter(2)[1] == "LD_PRELOAD=/x/libfaketime.so.1"
+        );
     }
 }

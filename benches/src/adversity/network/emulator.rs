@@ -1,4 +1,5 @@
-//! A network on loopback, where nodes break their own links when told to with `fault …` (see `docs/node-events.md`).
+//! A network on loopback, where nodes break their own links when told to with `fault …` (see
+//! `docs/node-events.md`).
 
 use std::net::{Ipv4Addr, SocketAddr};
 
@@ -10,9 +11,10 @@ pub(crate) struct Emulated {
 }
 
 impl Emulated {
-    /// Chooses addresses in 127.0.0.0/8, all of which belong to this machine. They are derived from the process id, so that two
-    /// runs at the same time do not meet and no free port has to be searched for. The networks of one run differ in their ports, with
-    /// one left free between two of them.
+    /// Chooses addresses in 127.0.0.0/8, all of which belong to this machine. They are derived from
+    /// the process id, so that two runs at the same time do not meet and no free port has to be
+    /// searched for. The networks of one run differ in their ports, with one left free between two
+    /// of them.
     pub(super) fn new(nodes: usize) -> Self {
         let [_, _, high, low] = std::process::id().to_be_bytes();
         let host = |node: usize| u8::try_from(node + 1).unwrap_or(u8::MAX);
@@ -28,7 +30,8 @@ impl Emulated {
         self.addrs[node]
     }
 
-    /// The commands that set a node's faults. Each node breaks only what it sends, so that each fault hits a datagram once.
+    /// The commands that set a node's faults. Each node breaks only what it sends, so that each
+    /// fault hits a datagram once.
     pub(super) fn commands(&self, links: &Links, node: usize) -> Vec<String> {
         let mut commands = vec!["fault heal".to_owned()];
         if let Some(impairment) = links.uniform_from(node) {
@@ -72,7 +75,8 @@ mod tests {
 
     #[test]
     fn who_hears_nothing_of_whom_is_told_in_the_direction_that_matters() {
-        let links = Links::fine(3).one_way(0, 1, Impairment::Cut).one_way(2, 1, Impairment::Loss(0.9));
+        let links =
+            Links::fine(3).one_way(0, 1, Impairment::Cut).one_way(2, 1, Impairment::Loss(0.9));
         // n2 does not hear n1 any more, and may suspect it.
         assert_eq!(links.silent_pairs().collect::<Vec<_>>(), [(1, 0)]);
     }

@@ -24,7 +24,11 @@ pub(super) fn available() -> Result<(), String> {
         return Err("network namespaces need root".into());
     }
     for (program, argument, package) in [("ip", "-V", "iproute2"), ("nft", "-v", "nftables")] {
-        let found = Command::new(program).arg(argument).stdout(Stdio::null()).stderr(Stdio::null()).status();
+        let found = Command::new(program)
+            .arg(argument)
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .status();
         if !found.is_ok_and(|status| status.success()) {
             return Err(format!("`{program}` is missing: install the package {package}"));
         }
@@ -43,7 +47,8 @@ impl Hosts {
         Self { prefix: prefix(), nodes, hub: false }.made()
     }
 
-    /// Creates the namespaces. `self` exists before they do, so that those already created are removed if the rest fails.
+    /// Creates the namespaces. `self` exists before they do, so that those already created are
+    /// removed if the rest fails.
     fn made(self) -> anyhow::Result<Self> {
         let commands: String = self.names().map(|name| format!("netns add {name}\n")).collect();
         feed(&["ip", "-batch", "-"], &commands).context("cannot make network namespaces")?;
@@ -84,9 +89,10 @@ impl Hosts {
         feed(&["ip", "-n", &self.name(node), "-batch", "-"], &commands)
     }
 
-    /// The commands that permanently tell a node the Ethernet addresses of all others. The kernel's neighbour table only has room
-    /// for some thousand addresses that it has found by itself, in all namespaces together, and datagrams are lost when it is
-    /// full. Permanent entries do not count.
+    /// The commands that permanently tell a node the Ethernet addresses of all others. The kernel's
+    /// neighbour table only has room for some thousand addresses that it has found by itself, in
+    /// all namespaces together, and datagrams are lost when it is full. Permanent entries do not
+    /// count.
     fn neighbours(&self, node: usize) -> String {
         let others = (0..self.nodes).filter(|other| *other != node);
         others

@@ -49,8 +49,9 @@ impl Links {
     /// Sets a fault on all links.
     pub(crate) fn everywhere(self, impairment: Impairment) -> Self {
         let nodes = self.nodes;
-        (0..nodes)
-            .fold(self, |links, from| (0..nodes).fold(links, |links, to| links.one_way(from, to, impairment)))
+        (0..nodes).fold(self, |links, from| {
+            (0..nodes).fold(links, |links, to| links.one_way(from, to, impairment))
+        })
     }
 
     /// Sets a fault on everything that is sent to one node.
@@ -67,7 +68,8 @@ impl Links {
             .fold(self, |links, (from, to)| links.one_way(from, to, Impairment::Cut))
     }
 
-    /// All pairs of observer and target in which the observer cannot hear the target, or has its datagrams to the target rejected.
+    /// All pairs of observer and target in which the observer cannot hear the target, or has its
+    /// datagrams to the target rejected.
     pub(crate) fn silent_pairs(&self) -> impl Iterator<Item = (usize, usize)> {
         self.faults.iter().flat_map(|(&(from, to), impairment)| match impairment {
             Impairment::Cut => vec![(to, from)],
@@ -93,6 +95,7 @@ impl Links {
     pub(crate) fn uniform_from(&self, from: usize) -> Option<Impairment> {
         let mut all = self.sent_by(from).map(|(_, impairment)| impairment);
         let first = all.next()?;
-        (all.all(|other| other == first) && self.sent_by(from).count() == self.nodes - 1).then_some(first)
+        (all.all(|other| other == first) && self.sent_by(from).count() == self.nodes - 1)
+            .then_some(first)
     }
 }

@@ -1,4 +1,5 @@
-//! Reads what all nodes have sent from the ports of their bridge, with one read for the whole cluster.
+//! Reads what all nodes have sent from the ports of their bridge, with one read for the whole
+//! cluster.
 
 use std::fs::File;
 use std::io::{BufReader, Seek as _};
@@ -22,14 +23,16 @@ pub(super) fn port(node: usize) -> String {
 
 impl Meter {
     pub(super) fn open(hub: &str) -> anyhow::Result<Self> {
-        let namespace =
-            File::open(format!("/run/netns/{hub}")).with_context(|| format!("cannot open {hub}"))?;
-        // The file keeps showing the namespace in which it was opened, so only a short-lived thread has to enter it.
+        let namespace = File::open(format!("/run/netns/{hub}"))
+            .with_context(|| format!("cannot open {hub}"))?;
+        // The file keeps showing the namespace in which it was opened, so only a short-lived thread
+        // has to enter it.
         let opened = std::thread::spawn(move || {
             move_into_link_name_space(namespace.as_fd(), Some(LinkNameSpaceType::Network))?;
             File::open("/proc/thread-self/net/dev")
         });
-        let file = opened.join().map_err(|_| anyhow!("the thread that enters {hub} has panicked"))?;
+        let file =
+            opened.join().map_err(|_| anyhow!("the thread that enters {hub} has panicked"))?;
         file.map(Self).with_context(|| format!("cannot open the interface counters of {hub}"))
     }
 
@@ -39,7 +42,9 @@ impl Meter {
         let ports = InterfaceDeviceStatus::from_buf_read(BufReader::new(&self.0))?.0;
         let count = nodes.len() as f64;
         nodes.iter().try_fold(Sent::default(), |mean, &node| {
-            let port = ports.get(&port(node)).with_context(|| format!("the bridge has no {}", port(node)))?;
+            let port = ports
+                .get(&port(node))
+                .with_context(|| format!("the bridge has no {}", port(node)))?;
             Ok(Sent {
                 bytes: mean.bytes + port.recv_bytes as f64 / count,
                 datagrams: mean.datagrams + port.recv_packets as f64 / count,

@@ -1,9 +1,10 @@
 //! The network between the processes, and its faults.
 //!
-//! A scenario describes the faults it wants by sender and receiver ([`Links`]). There are three ways to cause them. Nodes can
-//! emulate them in their own driver, which needs no privileges ([`emulator`]). The kernel's packet filter can do some of them in
-//! network namespaces, which needs root but works for programs that know nothing about faults ([`namespaces`]). A relay between
-//! the namespaces can do the others ([`relay`]).
+//! A scenario describes the faults it wants by sender and receiver ([`Links`]). There are three
+//! ways to cause them. Nodes can emulate them in their own driver, which needs no privileges
+//! ([`emulator`]). The kernel's packet filter can do some of them in network namespaces, which
+//! needs root but works for programs that know nothing about faults ([`namespaces`]). A relay
+//! between the namespaces can do the others ([`relay`]).
 
 mod emulator;
 mod fed;
@@ -143,9 +144,15 @@ impl Network {
     }
 
     /// Sets the faults of all links. Returns the commands that each node must be told for it.
-    pub(crate) fn apply_all(&self, links: &Links, nodes: usize) -> anyhow::Result<Vec<Vec<String>>> {
+    pub(crate) fn apply_all(
+        &self,
+        links: &Links,
+        nodes: usize,
+    ) -> anyhow::Result<Vec<Vec<String>>> {
         match self {
-            Self::Emulated(emulated) => Ok((0..nodes).map(|node| emulated.commands(links, node)).collect()),
+            Self::Emulated(emulated) => {
+                Ok((0..nodes).map(|node| emulated.commands(links, node)).collect())
+            }
             Self::Namespaces(namespaces) => namespaces.apply_all(links).map(|()| Vec::new()),
             Self::Relayed(relayed) => relayed.apply_all(links).map(|()| Vec::new()),
         }

@@ -1,6 +1,8 @@
-//! A network namespace for each node, connected by a bridge in another one. Faults are nftables rules in the bridge.
+//! A network namespace for each node, connected by a bridge in another one. Faults are nftables
+//! rules in the bridge.
 //!
-//! If the sender's own packet filter dropped a datagram, the sender would be told, which no real network does.
+//! If the sender's own packet filter dropped a datagram, the sender would be told, which no real
+//! network does.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -13,7 +15,8 @@ use super::mac::Mac;
 use super::meter::port;
 use super::{Impairment, Links};
 
-/// The code point with which the bridge marks a datagram for its receiver's firewall. Not every kernel can reject one in a bridge.
+/// The code point with which the bridge marks a datagram for its receiver's firewall. Not every
+/// kernel can reject one in a bridge.
 const REJECTED: u8 = 63;
 
 #[derive(Debug)]
@@ -27,7 +30,8 @@ impl Namespaces {
         let mut commands = String::from("link add bridge type bridge\nlink set bridge up\n");
         for node in 0..nodes {
             let (name, mac, port) = (hosts.name(node), Mac::of(node), port(node));
-            commands += &format!("link add {port} type veth peer name eth0 address {mac} netns {name}\n");
+            commands +=
+                &format!("link add {port} type veth peer name eth0 address {mac} netns {name}\n");
             commands += &format!("link set {port} master bridge up\n");
         }
         feed(&["ip", "-n", &hosts.hub(), "-batch", "-"], &commands)
@@ -42,16 +46,17 @@ impl Namespaces {
 
     /// Drops what a kernel sends for a process that has ended: ICMP errors and TCP resets.
     pub(super) fn drop_kernel_replies(&self) -> anyhow::Result<()> {
-        let rules = "table bridge silence {\n  chain passing {\n    type filter hook forward priority 0;\n    ip protocol icmp drop\n    \
-                     tcp flags & rst != 0 drop\n  }\n}\n";
+        let rules = "table bridge silence {\n  chain passing {\n    type filter hook forward \
+                     priority 0;\n    ip protocol icmp drop\n    tcp flags & rst != 0 drop\n  \
+                     }\n}\n";
         apply(&self.hosts.hub(), rules)
     }
 
     /// Makes every host reject the datagrams that the bridge marks.
     pub(super) fn install_firewalls(&self) -> anyhow::Result<()> {
         let rules = format!(
-            "table ip adversity {{\n  chain arriving {{\n    type filter hook input priority 0;\n    \
-             ip dscp {REJECTED} ip protocol udp reject\n  }}\n}}\n"
+            "table ip adversity {{\n  chain arriving {{\n    type filter hook input priority \
+                 0;\n    ip dscp {REJECTED} ip protocol udp reject\n  }}\n}}\n"
         );
         (0..self.hosts.nodes()).try_for_each(|node| apply(&self.hosts.name(node), &rules))
     }
@@ -59,8 +64,9 @@ impl Namespaces {
     /// Replaces the rules of all links, in one transaction.
     pub(super) fn apply_all(&self, links: &Links) -> anyhow::Result<()> {
         let ip = |node| self.hosts.addr(node).ip();
-        let faults = (0..self.hosts.nodes())
-            .flat_map(|to| links.sent_to(to).map(move |(from, impairment)| (ip(from), ip(to), impairment)));
+        let faults = (0..self.hosts.nodes()).flat_map(|to| {
+            links.sent_to(to).map(move |(from, impairment)| (ip(from), ip(to), impairment))
+        });
         apply(&self.hosts.hub(), &rules(faults)?)
     }
 }
@@ -84,12 +90,14 @@ fn rules(faults: impl Iterator<Item = (IpAddr, IpAddr, Impairment)>) -> anyhow::
     }
     let rules: String = links
         .iter()
-        .map(|(verdict, links)| format!("    ip saddr . ip daddr {{ {} }} {verdict}\n", links.join(", ")))
+        .map(|(verdict, links)| {
+            format!("    ip saddr . ip daddr {{ {} }} {verdict}\n", links.join(", "))
+        })
         .collect();
     // Declare the table before deleting it, because deleting a missing table is an error.
     Ok(format!(
-        "table bridge adversity\ndelete table bridge adversity\ntable bridge adversity {{\n  chain passing {{\n    \
-         type filter hook forward priority 0;\n{rules}  }}\n}}\n"
+        "table bridge adversity\ndelete table bridge adversity\ntable bridge adversity {{\n  \
+         chain passing {{\n    type filter hook forward priority 0;\n{rules}  }}\n}}\n"
     ))
 }
 
@@ -100,10 +108,14 @@ mod tests {
     #[test]
     fn faults_become_rules_and_those_that_cannot_are_refused_with_advice() {
         let [a, b, c] = [1, 2, 3].map(|host| IpAddr::from([10, 77, 0, host]));
-        let faults = [(a, b, Impairment::Cut), (b, a, Impairment::Loss(0.3)), (a, c, Impairment::Cut)];
+        let faults =
+            [(a, b, Impairment::Cut), (b, a, Impairment::Loss(0.3)), (a, c, Impairment::Cut)];
         let text = rules(faults.into_iter()).unwrap();
         assert!(text.contains("{ 10.77.0.1 . 10.77.0.2, 10.77.0.1 . 10.77.0.3 } drop"), "{text}");
-        assert!(text.contains("{ 10.77.0.2 . 10.77.0.1 } numgen random mod 10000 < 3000 drop"), "{text}");
+        assert!(
+            text.contains("{ 10.77.0.2 . 10.77.0.1 } numgen random mod 10000 < 3000 drop"),
+            "{text}"
+        );
         let delay = Impairment::Delay(std::time::Duration::from_millis(1));
         let error = rules([(a, b, delay)].into_iter()).unwrap_err().to_string();
         assert!(error.contains("run without --netns"), "{error}");

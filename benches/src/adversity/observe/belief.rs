@@ -19,8 +19,8 @@ impl Held {
         matches!(self, Self::Trust | Self::Suspect | Self::Unsure)
     }
 
-    /// Whether this is right for a healthy target: it is trusted or, in a large cluster where only neighbours observe each other,
-    /// at least known.
+    /// Whether this is right for a healthy target: it is trusted or, in a large cluster where only
+    /// neighbours observe each other, at least known.
     pub(crate) fn is_well(self, full_mesh: bool) -> bool {
         match self {
             Self::Trust => true,
@@ -35,9 +35,11 @@ impl Held {
 pub(crate) struct Beliefs {
     nodes: usize,
     changes: Vec<Vec<(f64, Held)>>,
-    /// By observer and target: the incarnation of the target that the observer has met and does not consider gone.
+    /// By observer and target: the incarnation of the target that the observer has met and does not
+    /// consider gone.
     met: Vec<Option<u64>>,
-    /// For each node, its current incarnation as it reports itself. 0 for systems that do not number incarnations.
+    /// For each node, its current incarnation as it reports itself. 0 for systems that do not
+    /// number incarnations.
     incarnations: Vec<u64>,
 }
 
@@ -81,7 +83,8 @@ impl Beliefs {
     /// Takes in another line, for a log that is still growing.
     pub(crate) fn hear(&mut self, at: f64, by: usize, line: &Line) {
         let (target, held) = match *line {
-            // The others only know its previous incarnation, until they report that they have met this one.
+            // The others only know its previous incarnation, until they report that they have met
+            // this one.
             Line::Started { incarnation } => return self.start_incarnation(at, by, incarnation),
             Line::Suspected(target) => (target, Held::Suspect),
             Line::Trusted(target) => {
@@ -144,7 +147,11 @@ impl Beliefs {
     /// What an observer thinks of a target about which it has no opinion.
     fn acquaintance(&self, observer: usize, target: usize) -> Held {
         let met = self.met[observer * self.nodes + target];
-        if met.is_some_and(|known| known >= self.incarnations[target]) { Held::Met } else { Held::Nothing }
+        if met.is_some_and(|known| known >= self.incarnations[target]) {
+            Held::Met
+        } else {
+            Held::Nothing
+        }
     }
 
     fn set(&mut self, at: f64, observer: usize, target: usize, held: Held) {
@@ -189,7 +196,13 @@ impl Beliefs {
     }
 
     /// Whether the observer thinks of all these nodes as it should at this moment.
-    pub(crate) fn thinks_well_of(&self, observer: usize, nodes: &[usize], full_mesh: bool, at: f64) -> bool {
+    pub(crate) fn thinks_well_of(
+        &self,
+        observer: usize,
+        nodes: &[usize],
+        full_mesh: bool,
+        at: f64,
+    ) -> bool {
         let mut others = nodes.iter().filter(|&&target| target != observer);
         others.all(|&target| self.at(observer, target, at).is_well(full_mesh))
     }
@@ -215,7 +228,8 @@ mod tests {
         );
         assert_eq!(beliefs.at(1, 0, 5.5), Held::Nothing, "and so are all to it");
         assert!(
-            beliefs.thinks_well_of(0, &[0, 2], true, 5.5) && !beliefs.thinks_well_of(0, &[0, 1], false, 5.5)
+            beliefs.thinks_well_of(0, &[0, 2], true, 5.5)
+                && !beliefs.thinks_well_of(0, &[0, 1], false, 5.5)
         );
     }
 
@@ -223,7 +237,11 @@ mod tests {
     fn a_node_that_is_on_record_as_dead_is_unknown_and_a_later_incarnation_of_it_is_not() {
         for (incarnation, held) in [(1, Held::Nothing), (0, Held::Trust)] {
             let mut log = healthy(3);
-            log.says(5.0, 0, Line::Verdict { target: 1, incarnation, verdict: "dead".into(), epoch: 3 });
+            log.says(
+                5.0,
+                0,
+                Line::Verdict { target: 1, incarnation, verdict: "dead".into(), epoch: 3 },
+            );
             assert_eq!(Beliefs::of(&log).now(0, 1), held);
         }
         let mut log = healthy(3);

@@ -11,7 +11,8 @@ pub(crate) enum Line {
     Started {
         incarnation: u64,
     },
-    /// The process has met a node in this incarnation. 0 for systems that do not number incarnations.
+    /// The process has met a node in this incarnation. 0 for systems that do not number
+    /// incarnations.
     Joined {
         target: usize,
         incarnation: u64,
@@ -37,7 +38,8 @@ pub(crate) enum Line {
         rejected: u64,
         paused_us: u64,
     },
-    /// A verdict and the epoch of the view that decided it. The epoch is 0 if the verdict is only the node's own reading.
+    /// A verdict and the epoch of the view that decided it. The epoch is 0 if the verdict is only
+    /// the node's own reading.
     Verdict {
         target: usize,
         incarnation: u64,
@@ -55,17 +57,18 @@ pub(crate) enum Line {
         token: u64,
         state: LeaseState,
     },
-    /// Not a printed line, but a write to the common storage of all lease holders, and whether its gate admitted it. Writes are
-    /// at the end of a log, in the order in which they arrived. Their time is that of the lease check, corrected by `ahead_s`, by
-    /// which the writer's clock was ahead.
+    /// Not a printed line, but a write to the common storage of all lease holders, and whether its
+    /// gate admitted it. Writes are at the end of a log, in the order in which they arrived. Their
+    /// time is that of the lease check, corrected by `ahead_s`, by which the writer's clock was
+    /// ahead.
     Wrote {
         name: String,
         token: u64,
         admitted: bool,
         ahead_s: i64,
     },
-    /// From now on the process's wall clock is ahead by this much, compared with its start. Only the agents of peers report this,
-    /// when clocks are changed.
+    /// From now on the process's wall clock is ahead by this much, compared with its start. Only
+    /// the agents of peers report this, when clocks are changed.
     Clock {
         ahead_s: i64,
     },
@@ -87,7 +90,8 @@ pub(crate) struct View {
     pub(crate) voters: Vec<usize>,
     /// The next voters. Empty while no change of voters is under way.
     pub(crate) next: Vec<usize>,
-    /// Everything in the view that does not depend on who reports it and when. Equal for equal views.
+    /// Everything in the view that does not depend on who reports it and when. Equal for equal
+    /// views.
     pub(crate) content: String,
 }
 
@@ -117,9 +121,8 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::Trusted { node, .. } => about(&node, Line::Trusted),
         Report::Unsure { node, .. } => about(&node, Line::Unsure),
         Report::Unobserved { node, .. } => about(&node, Line::Unobserved),
-        Report::Opinion { node, opinion: Opinion::Suspect, .. } | Report::Unreachable { node, .. } => {
-            about(&node, Line::ToldOf)
-        }
+        Report::Opinion { node, opinion: Opinion::Suspect, .. }
+        | Report::Unreachable { node, .. } => about(&node, Line::ToldOf),
         Report::Members { members, .. } => {
             Line::Members(members.iter().filter_map(|member| index(&member.node)).collect())
         }
@@ -147,9 +150,11 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::StorageFailed { .. } => Line::StorageFailed,
         Report::Standing { standing, .. } => Line::Standing { standing: standing.to_string() },
         Report::Lease { name, token, state, .. } => match lease_state(state) {
-            Some(state) => {
-                Line::Lease { name: name.to_string(), token: token.unwrap_or_default().get(), state }
-            }
+            Some(state) => Line::Lease {
+                name: name.to_string(),
+                token: token.unwrap_or_default().get(),
+                state,
+            },
             None => Line::Other,
         },
         Report::Error { message, .. } => Line::Error(message),
@@ -157,10 +162,12 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
     }
 }
 
-/// Reads a line of a peer's agent (`benches/peers/agent`). It has the same form, but of an event it says only which node it is about,
-/// and it tells when its wall clock is changed.
+/// Reads a line of a peer's agent (`benches/peers/agent`). It has the same form, but of an event it
+/// says only which node it is about, and it tells when its wall clock is changed.
 pub(crate) fn parse_of_peer(text: &str, nodes: usize) -> Line {
-    let Ok(value) = serde_json::from_str::<Value>(text) else { return Line::Complaint(text.to_owned()) };
+    let Ok(value) = serde_json::from_str::<Value>(text) else {
+        return Line::Complaint(text.to_owned());
+    };
     let node = value["node"].as_str().and_then(|name| index(name, nodes));
     match (value["event"].as_str().unwrap_or_default(), node) {
         ("started", _) => Line::Started { incarnation: 0 },
@@ -173,8 +180,8 @@ pub(crate) fn parse_of_peer(text: &str, nodes: usize) -> Line {
     }
 }
 
-/// Parses a write without its time: node, lease, genesis, token, and the result. `ahead_s` returns how far the node's clock was
-/// ahead.
+/// Parses a write without its time: node, lease, genesis, token, and the result. `ahead_s` returns
+/// how far the node's clock was ahead.
 pub(crate) fn parse_write(
     text: &str,
     nodes: usize,
@@ -215,7 +222,12 @@ mod tests {
     #[test]
     fn lines_are_understood_and_strange_ones_are_kept() {
         let suspected = |node| {
-            parse(&format!(r#"{{"t":1,"event":"suspected","node":"{node}","incarnation":1,"phi":5.1}}"#), 5)
+            parse(
+                &format!(
+                    r#"{{"t":1,"event":"suspected","node":"{node}","incarnation":1,"phi":5.1}}"#
+                ),
+                5,
+            )
         };
         assert_eq!(suspected("n3"), Line::Suspected(2));
         // Events about unknown nodes are ignored.
@@ -237,8 +249,9 @@ mod tests {
 
     #[test]
     fn agents_of_peers_say_less() {
-        let said =
-            |event| parse_of_peer(&format!(r#"{{"t":1.5,"event":"{event}","node":"n2","ahead_s":60}}"#), 5);
+        let said = |event| {
+            parse_of_peer(&format!(r#"{{"t":1.5,"event":"{event}","node":"n2","ahead_s":60}}"#), 5)
+        };
         assert_eq!(said("started"), Line::Started { incarnation: 0 });
         assert_eq!(said("joined"), Line::Joined { target: 1, incarnation: 0 });
         assert_eq!((said("suspected"), said("trusted")), (Line::Suspected(1), Line::Trusted(1)));

@@ -1,4 +1,5 @@
-//! The log of a scenario: what processes said and what was done to them, in the order in which the harness saw it.
+//! The log of a scenario: what processes said and what was done to them, in the order in which the
+//! harness saw it.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +12,8 @@ pub(crate) const LONG_PAUSE_S: f64 = 0.5;
 #[derive(Debug, Default)]
 pub(crate) struct Log {
     pub(crate) nodes: usize,
-    /// Whether every node observes every other, so that each is expected to have an opinion of each.
+    /// Whether every node observes every other, so that each is expected to have an opinion of
+    /// each.
     pub(crate) full_mesh: bool,
     pub(crate) entries: Vec<Entry>,
 }
@@ -57,7 +59,8 @@ pub(crate) enum What {
     DiskTook {
         seconds: f64,
     },
-    /// The mean CPU time of bare loops, which only exchange heartbeats, and of nodes at the same time.
+    /// The mean CPU time of bare loops, which only exchange heartbeats, and of nodes at the same
+    /// time.
     BareLoops(BareLoops),
     /// The traffic of the nodes that survive a failure.
     Traffic(Sent),
@@ -120,7 +123,9 @@ impl Action {
             Self::Ended(node) => format!("{} ends", name(*node)),
             Self::Stopped(node) => format!("stop {}", name(*node)),
             Self::Continued(node) => format!("continue {}", name(*node)),
-            Self::ClockStepped { node, ahead_s } => format!("clock of {} {ahead_s:+} s", name(*node)),
+            Self::ClockStepped { node, ahead_s } => {
+                format!("clock of {} {ahead_s:+} s", name(*node))
+            }
             Self::FaultBegins(fault) => format!("{} begins", fault.text),
             Self::FaultEnds(text) => format!("{text} ends"),
             Self::Mark(text) => (*text).to_owned(),
@@ -132,11 +137,14 @@ impl Action {
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(crate) struct Fault {
     pub(crate) text: String,
-    /// Pairs of observer and target that cannot reach each other, so that the observer is right to suspect the target.
+    /// Pairs of observer and target that cannot reach each other, so that the observer is right to
+    /// suspect the target.
     pub(crate) excused: BTreeSet<(usize, usize)>,
-    /// Nodes that cause the trouble themselves, though they can be reached. A majority may evict them.
+    /// Nodes that cause the trouble themselves, though they can be reached. A majority may evict
+    /// them.
     pub(crate) sick: BTreeSet<usize>,
-    /// Whether the sick nodes get too little CPU time. Then their lines come late, and it is right to suspect them.
+    /// Whether the sick nodes get too little CPU time. Then their lines come late, and it is right
+    /// to suspect them.
     pub(crate) slow: bool,
 }
 
@@ -162,7 +170,8 @@ impl Log {
         self.entries.push(Entry { at, what });
     }
 
-    /// Puts the entries in the order of their times. A busy harness reads lines only after it has done other things.
+    /// Puts the entries in the order of their times. A busy harness reads lines only after it has
+    /// done other things.
     pub(crate) fn sort(&mut self) {
         self.entries.sort_by(|a, b| a.at.total_cmp(&b.at));
     }
@@ -200,7 +209,8 @@ impl Log {
         })
     }
 
-    /// For each limited node: the node, what limited it, the periods, and those in which it was held back.
+    /// For each limited node: the node, what limited it, the periods, and those in which it was
+    /// held back.
     pub(crate) fn throttled(&self) -> impl Iterator<Item = (usize, &str, u64, u64)> {
         self.entries.iter().filter_map(|entry| match &entry.what {
             What::Throttled { node, means, periods, throttled } => {
@@ -227,8 +237,8 @@ impl Log {
         took.reduce(f64::max)
     }
 
-    /// The longest time in all for which a process of ours was not run when it should have been, as the processes say
-    /// themselves. They notice silent nodes that much later.
+    /// The longest time in all for which a process of ours was not run when it should have been, as
+    /// the processes say themselves. They notice silent nodes that much later.
     pub(crate) fn paused(&self) -> Option<f64> {
         let paused = self.said().filter_map(|(_, _, line)| match line {
             Line::Counters { paused_us, .. } => Some(*paused_us as f64 * 1e-6),
@@ -237,7 +247,8 @@ impl Log {
         paused.reduce(f64::max).filter(|seconds| *seconds >= 0.01)
     }
 
-    /// Whether a node, as it says itself, was not run at this moment or until so many seconds before, though the harness had not stopped it.
+    /// Whether a node, as it says itself, was not run at this moment or until so many seconds
+    /// before, though the harness had not stopped it.
     pub(crate) fn was_paused(&self, node: usize, at: f64, before_s: f64) -> bool {
         self.said().any(|(awake, by, line)| match line {
             Line::Paused { seconds } if by == node && *seconds > LONG_PAUSE_S => {
@@ -263,7 +274,8 @@ impl Log {
     /// Whether this node was kept from writing its lines in time.
     pub(crate) fn is_slow(&self, node: usize) -> bool {
         let slows = |fault: &Fault| fault.slow && fault.sick.contains(&node);
-        self.actions().any(|(_, action)| matches!(action, Action::FaultBegins(fault) if slows(fault)))
+        self.actions()
+            .any(|(_, action)| matches!(action, Action::FaultBegins(fault) if slows(fault)))
     }
 
     /// Whether the log contains verdicts, so that claims about them can be judged.

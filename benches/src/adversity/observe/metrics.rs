@@ -1,11 +1,13 @@
-//! Computes figures from a log: how soon nodes notice a fault, how often and how long they are wrong, and what they cost.
+//! Computes figures from a log: how soon nodes notice a fault, how often and how long they are
+//! wrong, and what they cost.
 
 use super::belief::Suspicion;
 use super::log::Sample;
 use super::{Action, Beliefs, Held, LINKS_ARE_SET, LINKS_CHANGE, Line, Log, Presence};
 
-/// A suspicion this soon after a node continued, or after a fault ended, does not count against the observer: it may have been
-/// right when its cause arose. [`recoveries`](super::recoveries) checks that it ends.
+/// A suspicion this soon after a node continued, or after a fault ended, does not count against the
+/// observer: it may have been right when its cause arose. [`recoveries`](super::recoveries) checks
+/// that it ends.
 const GRACE_S: f64 = 1.0;
 /// The time within which a node answers when asked for its counters.
 const COUNTED_WITHIN_S: f64 = 0.5;
@@ -15,12 +17,14 @@ const COUNTED_WITHIN_S: f64 = 0.5;
 pub(crate) struct Detection {
     pub(crate) target: usize,
     pub(crate) at: f64,
-    /// For each survivor, the seconds until it suspected the node. If the survivor does not observe this node, until it was told
-    /// that others suspect it or that its death is decided. `None` if neither happened while the node was down.
+    /// For each survivor, the seconds until it suspected the node. If the survivor does not observe
+    /// this node, until it was told that others suspect it or that its death is decided. `None` if
+    /// neither happened while the node was down.
     pub(crate) after: Vec<(usize, Option<f64>)>,
 }
 
-/// All kills. Survivors are the nodes that ran from the kill to the restart, or to the end of the log.
+/// All kills. Survivors are the nodes that ran from the kill to the restart, or to the end of the
+/// log.
 pub(crate) fn detections(log: &Log) -> Vec<Detection> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
     let said = log.said_by_node();
@@ -43,8 +47,9 @@ pub(crate) fn detections(log: &Log) -> Vec<Detection> {
     detections
 }
 
-/// When an observer suspected a node itself or, in a large cluster, was told of it. There, only neighbours observe a node, and
-/// they may hear of a decision before they suspect the node themselves. `said` has the observer's lines.
+/// When an observer suspected a node itself or, in a large cluster, was told of it. There, only
+/// neighbours observe a node, and they may hear of a decision before they suspect the node
+/// themselves. `said` has the observer's lines.
 fn first_noticed(
     log: &Log,
     beliefs: &Beliefs,
@@ -59,16 +64,26 @@ fn first_noticed(
     suspected.into_iter().chain(told).min_by(f64::total_cmp)
 }
 
-fn first_suspected(beliefs: &Beliefs, observer: usize, target: usize, from: f64, until: f64) -> Option<f64> {
+fn first_suspected(
+    beliefs: &Beliefs,
+    observer: usize,
+    target: usize,
+    from: f64,
+    until: f64,
+) -> Option<f64> {
     if beliefs.at(observer, target, from) == Held::Suspect {
         return Some(from);
     }
     let changes = beliefs.changes(observer, target);
-    changes.iter().find(|(t, held)| (from..=until).contains(t) && *held == Held::Suspect).map(|(t, _)| *t)
+    changes
+        .iter()
+        .find(|(t, held)| (from..=until).contains(t) && *held == Held::Suspect)
+        .map(|(t, _)| *t)
 }
 
 fn first_told(said: &[(f64, &Line)], target: usize, from: f64, until: f64) -> Option<f64> {
-    // Whether a line reports the node as suspected or dead. `None` if the line is not about this node.
+    // Whether a line reports the node as suspected or dead. `None` if the line is not about this
+    // node.
     let tells = |line: &Line| match line {
         // A decision may arrive before the opinions behind it.
         Line::Verdict { target: whom, verdict, .. } if *whom == target => {
@@ -79,7 +94,8 @@ fn first_told(said: &[(f64, &Line)], target: usize, from: f64, until: f64) -> Op
         _ => None,
     };
     let (earlier, later) = said.split_at(said.iter().take_while(|(t, _)| *t < from).count());
-    // Links of many nodes are cut one after the other, so the death of a node may be known before the last link is cut.
+    // Links of many nodes are cut one after the other, so the death of a node may be known before
+    // the last link is cut.
     let verdicts = earlier.iter().filter(|(_, line)| !matches!(line, Line::ToldOf(_)));
     if verdicts.rev().find_map(|(_, line)| tells(line)) == Some(true) {
         return Some(from);
@@ -93,9 +109,11 @@ fn first_told(said: &[(f64, &Line)], target: usize, from: f64, until: f64) -> Op
 pub(crate) struct DeathReports {
     pub(crate) target: usize,
     pub(crate) at: f64,
-    /// The seconds until the last survivor suspected the node. `None` if one never did while it was down.
+    /// The seconds until the last survivor suspected the node. `None` if one never did while it was
+    /// down.
     pub(crate) detected: Option<f64>,
-    /// For each survivor, the seconds until it reported the death. `None` if it never did while the node was down.
+    /// For each survivor, the seconds until it reported the death. `None` if it never did while the
+    /// node was down.
     pub(crate) after: Vec<(usize, Option<f64>)>,
 }
 
@@ -114,7 +132,10 @@ pub(crate) fn death_reports(log: &Log, away_s: f64) -> Vec<DeathReports> {
             let mut said =
                 said[survivor].iter().skip_while(|(t, _)| *t < at).take_while(|(t, _)| *t <= until);
             let found = said.find(|(_, line)| {
-                matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead")
+                matches!(
+                    line,
+                    Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead"
+                )
             });
             found.map(|(t, ..)| t - at)
         };
@@ -132,18 +153,21 @@ pub(crate) fn death_reports(log: &Log, away_s: f64) -> Vec<DeathReports> {
     death_reports
 }
 
-/// How an observer noticed that it could not hear a node any more, because of a fault or because the node was stopped.
+/// How an observer noticed that it could not hear a node any more, because of a fault or because
+/// the node was stopped.
 #[derive(Debug)]
 pub(crate) struct Notice {
     pub(crate) observer: usize,
     pub(crate) target: usize,
     pub(crate) at: f64,
-    /// When the harness had cut all links that it was to cut. Until then, it is unknown which ones were.
+    /// When the harness had cut all links that it was to cut. Until then, it is unknown which ones
+    /// were.
     pub(crate) sure_from: f64,
     /// How long it could not hear the node.
     pub(crate) lasted: f64,
-    /// The seconds until the observer suspected the node or was told, or, if it heard no other node at all, became unsure. `None`
-    /// if none of these happened before the node could be heard again.
+    /// The seconds until the observer suspected the node or was told, or, if it heard no other node
+    /// at all, became unsure. `None` if none of these happened before the node could be heard
+    /// again.
     pub(crate) after: Option<f64>,
 }
 
@@ -157,12 +181,14 @@ pub(crate) fn notices(log: &Log) -> Vec<Notice> {
             Action::FaultBegins(fault) => {
                 (fault.excused.iter().copied().collect(), Action::FaultEnds(fault.text.clone()))
             }
-            Action::Stopped(node) => {
-                ((0..log.nodes).filter(|o| o != node).map(|o| (o, *node)).collect(), Action::Continued(*node))
-            }
+            Action::Stopped(node) => (
+                (0..log.nodes).filter(|o| o != node).map(|o| (o, *node)).collect(),
+                Action::Continued(*node),
+            ),
             _ => continue,
         };
-        let until = log.actions().find(|(t, d)| *t > at && **d == end).map_or(log.end(), |(t, _)| t);
+        let until =
+            log.actions().find(|(t, d)| *t > at && **d == end).map_or(log.end(), |(t, _)| t);
         let sure_from = links_set(log, at, action);
         let is_isolated =
             |o: usize| pairs.iter().filter(|(observer, _)| *observer == o).count() + 1 == log.nodes;
@@ -176,8 +202,10 @@ pub(crate) fn notices(log: &Log) -> Vec<Notice> {
                         .find(|(t, held)| (at..=until).contains(t) && *held == Held::Unsure)
                         .map(|(t, _)| *t)
                 };
-                let noticed = first_noticed(log, &beliefs, &said[observer], observer, target, at, until);
-                let noticed = noticed.or_else(|| if is_isolated(observer) { unsure() } else { None });
+                let noticed =
+                    first_noticed(log, &beliefs, &said[observer], observer, target, at, until);
+                let noticed =
+                    noticed.or_else(|| if is_isolated(observer) { unsure() } else { None });
                 let after = noticed.map(|t| t - at);
                 notices.push(Notice { observer, target, at, sure_from, lasted: until - at, after });
             }
@@ -190,7 +218,8 @@ pub(crate) fn notices(log: &Log) -> Vec<Notice> {
 fn links_set(log: &Log, at: f64, fault: &Action) -> f64 {
     let mut next = log.actions().skip_while(|(t, action)| *t < at || *action != fault).skip(1);
     let changes = next.next().is_some_and(|(_, action)| *action == Action::Mark(LINKS_CHANGE));
-    next.find(|(_, action)| changes && **action == Action::Mark(LINKS_ARE_SET)).map_or(at, |(t, _)| t)
+    next.find(|(_, action)| changes && **action == Action::Mark(LINKS_ARE_SET))
+        .map_or(at, |(t, _)| t)
 }
 
 /// A suspicion of a node that ran and could be reached.
@@ -208,7 +237,9 @@ pub(crate) fn mistakes(log: &Log) -> Vec<Mistake> {
     Beliefs::of(log)
         .suspicions()
         .into_iter()
-        .filter(|s| presence.running_for(s.target, s.from).is_some_and(|running| running >= GRACE_S))
+        .filter(|s| {
+            presence.running_for(s.target, s.from).is_some_and(|running| running >= GRACE_S)
+        })
         .filter(|s| !excuses.cover(s))
         .map(|s| {
             let end = s.until.unwrap_or(log_end);
@@ -218,8 +249,8 @@ pub(crate) fn mistakes(log: &Log) -> Vec<Mistake> {
         .collect()
 }
 
-/// How often a healthy node was suspected, no matter by how many others at a time. Unlike the number of mistakes, this does not
-/// depend on how many nodes observe each node.
+/// How often a healthy node was suspected, no matter by how many others at a time. Unlike the
+/// number of mistakes, this does not depend on how many nodes observe each node.
 pub(crate) fn accusations(log: &Log) -> usize {
     let mut until = vec![f64::NEG_INFINITY; log.nodes];
     let mut accusations = 0;
@@ -288,10 +319,11 @@ pub(crate) fn costs(log: &Log) -> Vec<Cost> {
     (0..log.nodes).filter_map(|node| cost(log, node)).collect()
 }
 
-/// The costs of the node's process that was measured for the longest time. Earlier and later processes of the same node are not
-/// mixed in.
+/// The costs of the node's process that was measured for the longest time. Earlier and later
+/// processes of the same node are not mixed in.
 fn cost(log: &Log, node: usize) -> Option<Cost> {
-    let starts = log.actions().filter(|(_, action)| **action == Action::Started(node)).map(|(at, _)| at);
+    let starts =
+        log.actions().filter(|(_, action)| **action == Action::Started(node)).map(|(at, _)| at);
     let starts: Vec<f64> = starts.collect();
     let incarnations =
         (0..starts.len()).map(|i| (starts[i], starts.get(i + 1).copied().unwrap_or(f64::INFINITY)));

@@ -1,7 +1,8 @@
 //! Collects what was said and done in a scenario, and draws conclusions from it.
 //!
-//! The input is lines of processes and actions of the harness, the results are beliefs and figures. Everything here is a function
-//! of the log, so tests can use hand-written logs to show that a claim catches what it should.
+//! The input is lines of processes and actions of the harness, the results are beliefs and figures.
+//! Everything here is a function of the log, so tests can use hand-written logs to show that a
+//! claim catches what it should.
 
 mod belief;
 mod lease;
@@ -20,9 +21,12 @@ pub(crate) use belief::{Beliefs, Held};
 pub(crate) use lease::holder;
 pub(crate) use line::{LeaseState, Line, View, parse, parse_of_peer, parse_write};
 pub(crate) use log::{
-    Action, BareLoops, Fault, LINKS_ARE_SET, LINKS_CHANGE, LONG_PAUSE_S, Log, Sample, Sent, What, name,
+    Action, BareLoops, Fault, LINKS_ARE_SET, LINKS_CHANGE, LONG_PAUSE_S, Log, Sample, Sent, What,
+    name,
 };
-pub(crate) use metrics::{Cost, Detection, accusations, costs, death_reports, detections, mistakes, notices};
+pub(crate) use metrics::{
+    Cost, Detection, accusations, costs, death_reports, detections, mistakes, notices,
+};
 pub(crate) use offers::{OFFERS_WATCHED, Offers};
 pub(crate) use presence::Presence;
 pub(crate) use quorum::{Quorum, deaths, survivors_declared_dead};

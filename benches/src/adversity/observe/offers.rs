@@ -1,6 +1,7 @@
 //! Which members each node offers to its application as able to take work, and when.
 //!
-//! For our node these are its `workers`, which the harness asks for. For a peer they are the members that its library calls up.
+//! For our node these are its `workers`, which the harness asks for. For a peer they are the
+//! members that its library calls up.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -21,7 +22,8 @@ pub(crate) struct Offers {
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct DeadOffer {
     pub(crate) node: usize,
-    /// From the kill to the last moment at which any running node offered it, or to the end of the log.
+    /// From the kill to the last moment at which any running node offered it, or to the end of the
+    /// log.
     pub(crate) seconds: f64,
     /// Whether it was still on offer when the log ended.
     pub(crate) remains: bool,
@@ -61,8 +63,9 @@ impl Offers {
                 }
                 What::Said { by, line, .. } => match line {
                     Line::Members(members) => {
-                        (0..log.nodes)
-                            .for_each(|target| offers.set(at, *by, target, members.contains(&target)));
+                        (0..log.nodes).for_each(|target| {
+                            offers.set(at, *by, target, members.contains(&target));
+                        });
                     }
                     Line::Trusted(target) if !lists => offers.set(at, *by, *target, true),
                     Line::Suspected(target) | Line::Left(target) if !lists => {
@@ -94,8 +97,12 @@ impl Offers {
 
     /// Whether, at the end of the log, each of these nodes offers the others and no further ones.
     pub(crate) fn are_exactly(&self, nodes: &[usize]) -> bool {
-        let open = self.offered.iter().filter(|(_, times)| times.iter().any(|time| time.end.is_infinite()));
-        let pairs = nodes.iter().flat_map(|a| nodes.iter().map(move |b| (*a, *b))).filter(|(a, b)| a != b);
+        let open = self
+            .offered
+            .iter()
+            .filter(|(_, times)| times.iter().any(|time| time.end.is_infinite()));
+        let pairs =
+            nodes.iter().flat_map(|a| nodes.iter().map(move |b| (*a, *b))).filter(|(a, b)| a != b);
         open.map(|(pair, _)| *pair).collect::<BTreeSet<_>>() == pairs.collect()
     }
 
@@ -108,7 +115,12 @@ impl Offers {
                 last = later().fold(last, |last, time| last.max(time.end));
                 returns += later().skip(1).count();
             }
-            DeadOffer { node, seconds: last.min(self.end) - killed, remains: last.is_infinite(), returns }
+            DeadOffer {
+                node,
+                seconds: last.min(self.end) - killed,
+                remains: last.is_infinite(),
+                returns,
+            }
         };
         self.ran
             .iter()
@@ -117,19 +129,28 @@ impl Offers {
             .collect()
     }
 
-    /// The longest time for which a running node was not on offer at another. The time that it takes to join counts.
+    /// The longest time for which a running node was not on offer at another. The time that it
+    /// takes to join counts.
     pub(crate) fn longest_gap(&self) -> Option<Gap> {
         let mut gaps = Vec::new();
         for (&observer, observer_ran) in &self.ran {
-            for (&target, target_ran) in self.ran.iter().filter(|(target, _)| **target != observer) {
+            for (&target, target_ran) in self.ran.iter().filter(|(target, _)| **target != observer)
+            {
                 let mut from = observer_ran.start.max(target_ran.start);
                 let until = observer_ran.end.min(target_ran.end).min(self.end);
                 for time in self.times(observer, target).iter().chain([&(until..until)]) {
-                    gaps.push(Gap { observer, target, from, seconds: time.start.min(until) - from });
+                    gaps.push(Gap {
+                        observer,
+                        target,
+                        from,
+                        seconds: time.start.min(until) - from,
+                    });
                     from = time.end;
                 }
             }
         }
-        gaps.into_iter().filter(|gap| gap.seconds >= 0.0).max_by(|a, b| a.seconds.total_cmp(&b.seconds))
+        gaps.into_iter()
+            .filter(|gap| gap.seconds >= 0.0)
+            .max_by(|a, b| a.seconds.total_cmp(&b.seconds))
     }
 }

@@ -22,7 +22,9 @@ impl Presence {
         for (at, action) in log.actions() {
             let (node, state) = match *action {
                 Action::Started(node) | Action::Continued(node) => (node, State::Running),
-                Action::Killed(node) | Action::Dismissed(node) | Action::Ended(node) => (node, State::Down),
+                Action::Killed(node) | Action::Dismissed(node) | Action::Ended(node) => {
+                    (node, State::Down)
+                }
                 Action::Stopped(node) => (node, State::Stopped),
                 _ => continue,
             };
@@ -48,7 +50,8 @@ impl Presence {
 
     /// Whether the node ran all the time between two moments.
     pub(crate) fn runs_throughout(&self, node: usize, from: f64, to: f64) -> bool {
-        self.runs(node, from) && !self.changes[node].iter().any(|(t, _)| (from..=to).contains(t) && *t > from)
+        self.runs(node, from)
+            && !self.changes[node].iter().any(|(t, _)| (from..=to).contains(t) && *t > from)
     }
 
     /// When the node next stops running.

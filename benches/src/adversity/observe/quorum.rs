@@ -37,8 +37,8 @@ pub(crate) fn survivors_declared_dead(log: &Log) -> usize {
 }
 
 impl Death {
-    /// Whether the node was running, and in an incarnation that this death covers and that it had reported. Otherwise the death is about
-    /// an incarnation that was already over.
+    /// Whether the node was running, and in an incarnation that this death covers and that it had
+    /// reported. Otherwise the death is about an incarnation that was already over.
     pub(crate) fn of_a_running_incarnation(&self, log: &Log) -> bool {
         if !Presence::of(log).runs(self.target, self.at) {
             return false;
@@ -47,7 +47,9 @@ impl Death {
         for entry in log.entries.iter().take_while(|entry| entry.at < self.at) {
             match &entry.what {
                 What::Did(Action::Started(node)) if *node == self.target => running = None,
-                What::Said { by, line: Line::Started { incarnation }, .. } if *by == self.target => {
+                What::Said { by, line: Line::Started { incarnation }, .. }
+                    if *by == self.target =>
+                {
                     running = Some(*incarnation);
                 }
                 _ => {}
@@ -89,10 +91,9 @@ impl<'a> Quorum<'a> {
             match sealed {
                 Some((since, next)) if view.next.is_empty() => {
                     if view.voters == next {
-                        for (_, _, until) in wiped
-                            .iter_mut()
-                            .filter(|(node, from, until)| next.contains(node) && *from < since && at < until)
-                        {
+                        for (_, _, until) in wiped.iter_mut().filter(|(node, from, until)| {
+                            next.contains(node) && *from < since && at < until
+                        }) {
                             *until = *at;
                         }
                     }
@@ -116,8 +117,9 @@ impl<'a> Quorum<'a> {
         Some(&view.voters)
     }
 
-    /// Whether a majority of the voters that decide this epoch ran, had their disks and could be reached by the node `by`, at
-    /// some moment within `within` seconds before `at`. `None` if those voters are not known.
+    /// Whether a majority of the voters that decide this epoch ran, had their disks and could be
+    /// reached by the node `by`, at some moment within `within` seconds before `at`. `None` if
+    /// those voters are not known.
     pub(crate) fn could_decide(&self, epoch: u64, by: usize, at: f64, within: f64) -> Option<bool> {
         let voters = self.voters_before(epoch)?;
         let actions = self.log.actions().map(|(t, _)| t).filter(|t| (at - within..=at).contains(t));
@@ -128,27 +130,32 @@ impl<'a> Quorum<'a> {
         }))
     }
 
-    /// Whether the links let a node reach a majority of the voters that decide this epoch, during all of the `within` seconds
-    /// before `at`. Also true if those voters are not known: then nothing excuses a verdict.
+    /// Whether the links let a node reach a majority of the voters that decide this epoch, during
+    /// all of the `within` seconds before `at`. Also true if those voters are not known: then
+    /// nothing excuses a verdict.
     pub(crate) fn hears(&self, epoch: u64, node: usize, at: f64, within: f64) -> bool {
         let Some(voters) = self.voters_before(epoch) else { return true };
         let actions = self.log.actions().map(|(t, _)| t).filter(|t| (at - within..=at).contains(t));
         let mut moments = actions.chain([at - within, at]);
         moments.all(|moment| {
-            let reached = voters.iter().filter(|voter| !apart(self.log, **voter, node, moment)).count();
+            let reached =
+                voters.iter().filter(|voter| !apart(self.log, **voter, node, moment)).count();
             reached > voters.len() / 2
         })
     }
 
     fn is_able(&self, voter: usize, by: usize, at: f64) -> bool {
         self.presence.runs(voter, at)
-            && !self.wiped.iter().any(|(node, from, until)| *node == voter && (*from..*until).contains(&at))
+            && !self
+                .wiped
+                .iter()
+                .any(|(node, from, until)| *node == voter && (*from..*until).contains(&at))
             && !apart(self.log, voter, by, at)
     }
 }
 
-/// Whether nothing can pass between two nodes in either direction at this moment. Always `false` while links are being changed
-/// one by one.
+/// Whether nothing can pass between two nodes in either direction at this moment. Always `false`
+/// while links are being changed one by one.
 fn apart(log: &Log, a: usize, b: usize, at: f64) -> bool {
     let mut faults: Vec<&super::Fault> = Vec::new();
     let mut changing = false;
@@ -161,5 +168,8 @@ fn apart(log: &Log, a: usize, b: usize, at: f64) -> bool {
             _ => {}
         }
     }
-    !changing && faults.iter().any(|fault| fault.excused.contains(&(a, b)) && fault.excused.contains(&(b, a)))
+    !changing
+        && faults
+            .iter()
+            .any(|fault| fault.excused.contains(&(a, b)) && fault.excused.contains(&(b, a)))
 }

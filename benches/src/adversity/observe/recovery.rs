@@ -1,11 +1,12 @@
-//! Measures how soon all nodes trust each other again after a fault or a restart, and how soon all have met.
+//! Measures how soon all nodes trust each other again after a fault or a restart, and how soon all
+//! have met.
 
 use super::{Action, Beliefs, Line, Log, Presence, What};
 
 /// Actions closer together than this count as one, for example when all nodes are started.
 const TOGETHER_S: f64 = 1.0;
-/// How long all nodes must keep trusting each other to count as recovered. A node that wakes up may trust all others at first,
-/// and suspect them after that.
+/// How long all nodes must keep trusting each other to count as recovered. A node that wakes up may
+/// trust all others at first, and suspect them after that.
 const STEADY_S: f64 = 1.0;
 
 /// How soon all nodes knew and trusted each other again after a disturbance ended.
@@ -19,8 +20,8 @@ pub(crate) struct Recovery {
     pub(crate) watched: f64,
 }
 
-/// All recoveries: after each end of a fault, and each time that nodes continued or were started again. First starts are not
-/// included; [`known_by_all`] tells how soon all have met then.
+/// All recoveries: after each end of a fault, and each time that nodes continued or were started
+/// again. First starts are not included; [`known_by_all`] tells how soon all have met then.
 pub(crate) fn recoveries(log: &Log) -> Vec<Recovery> {
     let (presence, beliefs) = (Presence::of(log), Beliefs::of(log));
     let mut started = vec![false; log.nodes];
@@ -29,8 +30,11 @@ pub(crate) fn recoveries(log: &Log) -> Vec<Recovery> {
         Action::Continued(_) | Action::FaultEnds(_) => true,
         _ => false,
     };
-    let actions: Vec<(f64, bool)> =
-        log.actions().filter(|(_, d)| !matches!(d, Action::Mark(_))).map(|(at, d)| (at, ends(d))).collect();
+    let actions: Vec<(f64, bool)> = log
+        .actions()
+        .filter(|(_, d)| !matches!(d, Action::Mark(_)))
+        .map(|(at, d)| (at, ends(d)))
+        .collect();
     let mut recoveries = Vec::new();
     for (i, &(from, end)) in actions.iter().enumerate() {
         let next = actions.get(i + 1);
@@ -40,20 +44,29 @@ pub(crate) fn recoveries(log: &Log) -> Vec<Recovery> {
         }
         let until = next.map_or(log.end(), |(at, _)| *at);
         let nodes = presence.running(from);
-        let seconds = all_well_from(&beliefs, &nodes, log.full_mesh, from, until).map(|at| at - from);
+        let seconds =
+            all_well_from(&beliefs, &nodes, log.full_mesh, from, until).map(|at| at - from);
         recoveries.push(Recovery { from, seconds, watched: until - from });
     }
     recoveries
 }
 
-/// The first moment from which on all nodes think of each other as they should, for `STEADY_S` or to the end.
-fn all_well_from(beliefs: &Beliefs, nodes: &[usize], full_mesh: bool, from: f64, until: f64) -> Option<f64> {
+/// The first moment from which on all nodes think of each other as they should, for `STEADY_S` or
+/// to the end.
+fn all_well_from(
+    beliefs: &Beliefs,
+    nodes: &[usize],
+    full_mesh: bool,
+    from: f64,
+    until: f64,
+) -> Option<f64> {
     let mut turns = Vec::new();
     let mut ill_pairs = 0usize;
     for (o, t) in beliefs.pairs().filter(|(o, t)| nodes.contains(o) && nodes.contains(t)) {
         let mut was_well = beliefs.at(o, t, from).is_well(full_mesh);
         ill_pairs += usize::from(!was_well);
-        for &(at, held) in beliefs.changes(o, t).iter().filter(|(at, _)| *at > from && *at <= until) {
+        for &(at, held) in beliefs.changes(o, t).iter().filter(|(at, _)| *at > from && *at <= until)
+        {
             if held.is_well(full_mesh) != was_well {
                 was_well = !was_well;
                 turns.push((at, was_well));
@@ -72,9 +85,11 @@ fn all_well_from(beliefs: &Beliefs, nodes: &[usize], full_mesh: bool, from: f64,
     since
 }
 
-/// The seconds from the last start of a node until every running node had met every other. `None` if that never happened.
+/// The seconds from the last start of a node until every running node had met every other. `None`
+/// if that never happened.
 pub(crate) fn known_by_all(log: &Log) -> Option<f64> {
-    let started = log.actions().filter(|(_, d)| matches!(d, Action::Started(_))).map(|(at, _)| at).last()?;
+    let started =
+        log.actions().filter(|(_, d)| matches!(d, Action::Started(_))).map(|(at, _)| at).last()?;
     let nodes = Presence::of(log).running(started);
     let mut known = vec![false; log.nodes * log.nodes];
     let mut missing = nodes.len() * nodes.len().saturating_sub(1);
@@ -85,7 +100,9 @@ pub(crate) fn known_by_all(log: &Log) -> Option<f64> {
                 missing += row.iter().filter(|k| **k).count();
                 row.fill(false);
             }
-            What::Said { by, line: Line::Joined { target, .. } | Line::Trusted(target), .. } => {
+            What::Said {
+                by, line: Line::Joined { target, .. } | Line::Trusted(target), ..
+            } => {
                 let known = &mut known[by * log.nodes + target];
                 if !*known && by != target && nodes.contains(by) && nodes.contains(target) {
                     *known = true;

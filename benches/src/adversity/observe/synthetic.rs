@@ -10,7 +10,8 @@ pub(crate) fn healthy(nodes: usize) -> Log {
         log.did(0.0, Action::Started(node));
         log.says(0.1, node, Line::Started { incarnation: 1 });
     }
-    for (observer, target) in (0..nodes).flat_map(|o| (0..nodes).map(move |t| (o, t))).filter(|(o, t)| o != t)
+    for (observer, target) in
+        (0..nodes).flat_map(|o| (0..nodes).map(move |t| (o, t))).filter(|(o, t)| o != t)
     {
         log.says(0.4, observer, Line::Joined { target, incarnation: 1 });
         log.says(0.5, observer, Line::Trusted(target));
@@ -69,8 +70,11 @@ impl Log {
 
     /// Begins a fault that excuses suspicions between these pairs.
     pub(crate) fn fault(&mut self, at: f64, excused: &[(usize, usize)]) {
-        let fault =
-            Fault { text: "trouble".into(), excused: excused.iter().copied().collect(), ..Fault::default() };
+        let fault = Fault {
+            text: "trouble".into(),
+            excused: excused.iter().copied().collect(),
+            ..Fault::default()
+        };
         self.did(at, Action::FaultBegins(fault));
     }
 }

@@ -6,12 +6,14 @@ use super::metrics::{death_reports, detections};
 /// A failure counts as over this long after the last survivor has removed the last victim.
 const AFTERMATH_S: f64 = 3.0;
 
-/// Readings of [`Sent`], each with its time in seconds after the first kill. There is one before and one after it.
+/// Readings of [`Sent`], each with its time in seconds after the first kill. There is one before
+/// and one after it.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Traffic(Vec<(f64, Sent)>);
 
 impl Traffic {
-    /// `None` unless traffic was watched for a second or more before a kill, and as long afterwards.
+    /// `None` unless traffic was watched for a second or more before a kill, and as long
+    /// afterwards.
     pub(crate) fn of(log: &Log) -> Option<Self> {
         let (killed, _) = log.actions().find(|(_, action)| matches!(action, Action::Killed(_)))?;
         let readings = log.entries.iter().filter_map(|entry| match entry.what {
@@ -59,14 +61,16 @@ impl Traffic {
         self.seconds().map(|(_, rate)| rate.datagrams).fold(0.0, f64::max) / self.idle().datagrams
     }
 
-    /// All bytes from the kill until the failure is over, or to the last reading if it is not over by then.
+    /// All bytes from the kill until the failure is over, or to the last reading if it is not over
+    /// by then.
     pub(crate) fn bytes_of_failure(&self, log: &Log) -> f64 {
         let over = all_removed(log).map_or(f64::MAX, |seconds| seconds + AFTERMATH_S);
         self.at(over).bytes - self.at(0.0).bytes
     }
 }
 
-/// The seconds until all survivors had the verdicts on all victims or, without voters, suspected them. `None` if some never did.
+/// The seconds until all survivors had the verdicts on all victims or, without voters, suspected
+/// them. `None` if some never did.
 fn all_removed(log: &Log) -> Option<f64> {
     let after: Vec<_> = match log.has_verdicts() {
         true => death_reports(log, 0.0).into_iter().flat_map(|reports| reports.after).collect(),
@@ -83,10 +87,14 @@ mod tests {
     #[test]
     fn a_burst_is_found_in_any_second_and_compared_with_the_time_before_the_kill() {
         let mut log = Log::new(3, 16);
-        // Ten datagrams of 100 bytes a second, and 30 more in each half of the second from 11.5 s on.
+        // Ten datagrams of 100 bytes a second, and 30 more in each half of the second from 11.5 s
+        // on.
         for (half, more) in (16_u8..).zip([0, 0, 0, 0, 0, 0, 0, 0, 30, 60, 60]) {
             let datagrams = f64::from(5 * half + more);
-            log.push(f64::from(half) / 2.0, What::Traffic(Sent { bytes: 100.0 * datagrams, datagrams }));
+            log.push(
+                f64::from(half) / 2.0,
+                What::Traffic(Sent { bytes: 100.0 * datagrams, datagrams }),
+            );
         }
         assert_eq!(Traffic::of(&log), None, "no node was killed");
         (0..3).for_each(|node| log.did(0.0, Action::Started(node)));
@@ -103,6 +111,10 @@ mod tests {
         log.says(10.5, 0, Line::Suspected(1));
         log.says(11.0, 2, Line::Suspected(1));
         log.sort();
-        assert_eq!(Traffic::of(&log).unwrap().bytes_of_failure(&log).round(), 10_000.0, "until 14 s");
+        assert_eq!(
+            Traffic::of(&log).unwrap().bytes_of_failure(&log).round(),
+            10_000.0,
+            "until 14 s"
+        );
     }
 }

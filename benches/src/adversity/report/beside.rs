@@ -1,5 +1,5 @@
-//! Draws the comparison of several systems: one chart for each scenario, with a row for each system and a panel for each kind
-//! of figure.
+//! Draws the comparison of several systems: one chart for each scenario, with a row for each system
+//! and a panel for each kind of figure.
 //!
 //! The input is figures by name, the output is SVG. A figure that no system has gets no panel.
 
@@ -74,8 +74,20 @@ const PANELS: [Panel; 7] = [
         line: Some(("recovery median", "recovery longest")),
         count: Some(("not recovered", "never")),
     },
-    Panel { title: "sent by a node, kB/s", unit: 1e3, marked: "wire mean", line: None, count: None },
-    Panel { title: "CPU, % of a core", unit: 1.0, marked: "processor mean", line: None, count: None },
+    Panel {
+        title: "sent by a node, kB/s",
+        unit: 1e3,
+        marked: "wire mean",
+        line: None,
+        count: None,
+    },
+    Panel {
+        title: "CPU, % of a core",
+        unit: 1.0,
+        marked: "processor mean",
+        line: None,
+        count: None,
+    },
 ];
 
 /// Draws the comparison. `None` if there is nothing to compare.
@@ -88,13 +100,16 @@ pub(super) fn draw(scenario: &str, systems: &[(String, Figures)]) -> Drawn<Optio
     let size = (LABELS + PANEL * length(panels.len()), body + frame::TITLE_HEIGHT.cast_signed());
     let mut svg = String::new();
     {
-        let area = SVGBackend::with_string(&mut svg, (size.0.unsigned_abs(), size.1.unsigned_abs()))
-            .into_drawing_area();
-        let reading = "A line from the first to the last, a mark at the median or at the only value; further left is better.";
+        let area =
+            SVGBackend::with_string(&mut svg, (size.0.unsigned_abs(), size.1.unsigned_abs()))
+                .into_drawing_area();
+        let reading = "A line from the first to the last, a mark at the median or at the only \
+                       value; further left is better.";
         let sheet = frame::sheet(&area, scenario, reading)?;
         let (labels, mut rest) = sheet.split_horizontally(LABELS);
         for (row, (system, _)) in systems.iter().enumerate() {
-            let style = (FONT, 13).into_font().color(&BLACK).pos(Pos::new(HPos::Right, VPos::Center));
+            let style =
+                (FONT, 13).into_font().color(&BLACK).pos(Pos::new(HPos::Right, VPos::Center));
             labels.draw(&Text::new(system.clone(), (LABELS - 12, middle(row)), style))?;
         }
         for panel in panels {
@@ -117,29 +132,42 @@ impl Panel {
 
     /// Whether any system has a figure for this panel that is above the shortest time.
     fn is_needed(&self, systems: &[(String, Figures)]) -> bool {
-        systems.iter().filter_map(|(_, figures)| self.values(figures)).any(|(_, _, last)| last >= SHORTEST)
+        systems
+            .iter()
+            .filter_map(|(_, figures)| self.values(figures))
+            .any(|(_, _, last)| last >= SHORTEST)
     }
 
     fn draw(&self, area: &Area<'_>, systems: &[(String, Figures)]) -> Drawn {
         let values = systems.iter().filter_map(|(_, figures)| self.values(figures));
-        let range = decades(values.flat_map(|(from, _, to)| [from.max(SHORTEST), to.max(SHORTEST)]));
+        let range =
+            decades(values.flat_map(|(from, _, to)| [from.max(SHORTEST), to.max(SHORTEST)]));
         let scale = Scale::new(range);
         let bottom = HEAD + ROW * length(systems.len());
         area.draw(&Text::new(self.title, (0, 4), (FONT, 13).into_font().style(FontStyle::Bold)))?;
         for tick in scale.axis.key_points(BoldPoints(8)) {
             let x = scale.x(tick);
             area.draw(&PathElement::new(vec![(x, HEAD), (x, bottom)], BLACK.mix(0.15)))?;
-            let style = (FONT, 11).into_font().color(&BLACK.mix(0.7)).pos(Pos::new(HPos::Center, VPos::Top));
+            let style = (FONT, 11)
+                .into_font()
+                .color(&BLACK.mix(0.7))
+                .pos(Pos::new(HPos::Center, VPos::Top));
             area.draw(&Text::new(scale.axis.format_ext(&tick), (x, bottom + 6), style))?;
         }
         for (row, (system, figures)) in systems.iter().enumerate() {
             let style = if system.starts_with("gossip") { Style::OWN } else { Style::nth(0) };
             let y = middle(row);
             if let Some((from, marked, to)) = self.values(figures) {
-                area.draw(&PathElement::new(vec![(scale.x(from), y), (scale.x(to), y)], style.line()))?;
+                area.draw(&PathElement::new(
+                    vec![(scale.x(from), y), (scale.x(to), y)],
+                    style.line(),
+                ))?;
                 area.draw(&style.marker((scale.x(marked), y)))?;
             }
-            let style = (FONT, 11).into_font().color(&BLACK.mix(0.7)).pos(Pos::new(HPos::Left, VPos::Center));
+            let style = (FONT, 11)
+                .into_font()
+                .color(&BLACK.mix(0.7))
+                .pos(Pos::new(HPos::Left, VPos::Center));
             area.draw(&Text::new(self.note(figures), (PANEL - NOTES + 6, y), style))?;
         }
         Ok(())
@@ -205,15 +233,27 @@ mod tests {
         for text in ["gossip", "other", "healthy and accused", "2.50, 3 times"] {
             assert!(svg.contains(text), "{text}");
         }
-        assert!(!svg.contains("killed") && !svg.contains("all well again"), "no node needed a moment");
-        assert_eq!(draw("idle", &[("gossip".to_owned(), ours)]).unwrap(), None, "no node beside it");
+        assert!(
+            !svg.contains("killed") && !svg.contains("all well again"),
+            "no node needed a moment"
+        );
+        assert_eq!(
+            draw("idle", &[("gossip".to_owned(), ours)]).unwrap(),
+            None,
+            "no node beside it"
+        );
     }
 
     #[test]
     fn one_that_never_noticed_has_no_line_and_a_note() {
-        let seen = figures(&[("detection first", 0.2), ("detection median", 0.3), ("detection last", 0.4)]);
+        let seen = figures(&[
+            ("detection first", 0.2),
+            ("detection median", 0.3),
+            ("detection last", 0.4),
+        ]);
         let blind = figures(&[("not detected", 19.0)]);
-        let svg = draw("crash", &[("a".to_owned(), seen), ("b".to_owned(), blind)]).unwrap().unwrap();
+        let svg =
+            draw("crash", &[("a".to_owned(), seen), ("b".to_owned(), blind)]).unwrap().unwrap();
         assert!(svg.contains("0.40") && svg.contains("19 never"), "{svg}");
     }
 }

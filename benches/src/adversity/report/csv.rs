@@ -12,7 +12,15 @@ pub(super) fn claims(outcomes: &[Outcome]) -> Vec<u8> {
     for outcome in outcomes {
         let mut row = |claim: &str, judgement: &str, measured: &str| {
             let [scenario, system, repeat, nodes] = head(outcome);
-            rows.push([scenario, system, repeat, nodes, claim.into(), judgement.into(), measured.into()]);
+            rows.push([
+                scenario,
+                system,
+                repeat,
+                nodes,
+                claim.into(),
+                judgement.into(),
+                measured.into(),
+            ]);
         };
         match &outcome.end {
             End::Played { judgements, .. } => {
@@ -37,13 +45,23 @@ pub(super) fn figures(outcomes: &[Outcome]) -> Vec<u8> {
         for figure in figures::of(log) {
             let [scenario, system, repeat, nodes] = head(outcome);
             let (load, value) = (outcome.load.clone(), format!("{:.4}", figure.value));
-            rows.push([scenario, system, repeat, nodes, load, figure.name.into(), value, figure.unit.into()]);
+            rows.push([
+                scenario,
+                system,
+                repeat,
+                nodes,
+                load,
+                figure.name.into(),
+                value,
+                figure.unit.into(),
+            ]);
         }
     }
     table(names, rows)
 }
 
-/// One row for each kill and each survivor: when all suspected the node, and when this survivor reported its death.
+/// One row for each kill and each survivor: when all suspected the node, and when this survivor
+/// reported its death.
 pub(super) fn verdicts(outcomes: &[Outcome]) -> Vec<u8> {
     let names = [
         "scenario",

@@ -2,8 +2,8 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, Detection, Log, Offers, Traffic, accusations, costs, death_reports, detections, known_by_all,
-    mistakes, notices, recoveries, survivors_declared_dead,
+    Cost, Detection, Log, Offers, Traffic, accusations, costs, death_reports, detections,
+    known_by_all, mistakes, notices, recoveries, survivors_declared_dead,
 };
 
 /// One figure.
@@ -27,10 +27,12 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("detection first", after.first().copied(), "s");
     push("detection median", middle, "s");
     push("detection last", after.last().copied(), "s");
-    let blind = detections.iter().flat_map(|d| &d.after).filter(|(_, after)| after.is_none()).count();
+    let blind =
+        detections.iter().flat_map(|d| &d.after).filter(|(_, after)| after.is_none()).count();
     // How long it took until the last survivor knew, for each kill of which all have learnt.
-    let last =
-        |d: &Detection| d.after.iter().try_fold(0.0, |last: f64, (_, after)| after.map(|at| last.max(at)));
+    let last = |d: &Detection| {
+        d.after.iter().try_fold(0.0, |last: f64, (_, after)| after.map(|at| last.max(at)))
+    };
     let mut known: Vec<f64> = detections.iter().filter_map(last).collect();
     push("known by all median", median(&mut known), "s");
     push("known by all worst", known.last().copied(), "s");
@@ -38,14 +40,19 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
 
     if log.has_verdicts() {
         let death_reports = death_reports(log, 0.0);
-        let mut after: Vec<f64> =
-            death_reports.iter().flat_map(|b| b.after.iter().filter_map(|(_, after)| *after)).collect();
+        let mut after: Vec<f64> = death_reports
+            .iter()
+            .flat_map(|b| b.after.iter().filter_map(|(_, after)| *after))
+            .collect();
         push("dead median", median(&mut after), "s");
         push("dead p99", (!after.is_empty()).then(|| quantile(&after, 0.99)), "s");
         push("dead last", after.last().copied(), "s");
         push("dead reports", (!after.is_empty()).then_some(after.len() as f64), "");
-        let missing =
-            death_reports.iter().flat_map(|b| &b.after).filter(|(_, after)| after.is_none()).count();
+        let missing = death_reports
+            .iter()
+            .flat_map(|b| &b.after)
+            .filter(|(_, after)| after.is_none())
+            .count();
         push("dead reports missing", (!death_reports.is_empty()).then_some(missing as f64), "");
     }
 
@@ -56,7 +63,11 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("dead on offer median", median(&mut seconds), "s");
     push("dead on offer longest", seconds.last().copied(), "s");
     push("dead offered again", count(dead.iter().map(|dead| dead.returns).sum()), "times");
-    push("dead on offer at the end", count(dead.iter().filter(|dead| dead.remains).count()), "members");
+    push(
+        "dead on offer at the end",
+        count(dead.iter().filter(|dead| dead.remains).count()),
+        "members",
+    );
     push("running off offer longest", offers.longest_gap().map(|gap| gap.seconds), "s");
 
     let notices = notices(log);
@@ -86,7 +97,11 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
 
     let traffic = Traffic::of(log);
     push("traffic before", traffic.as_ref().map(|traffic| traffic.idle().bytes), "B/s");
-    push("traffic of the failure", traffic.as_ref().map(|traffic| traffic.bytes_of_failure(log)), "B");
+    push(
+        "traffic of the failure",
+        traffic.as_ref().map(|traffic| traffic.bytes_of_failure(log)),
+        "B",
+    );
     push("busiest second", traffic.as_ref().map(Traffic::peak_ratio), "times");
     push("survivors declared dead", traffic.map(|_| survivors_declared_dead(log) as f64), "");
 

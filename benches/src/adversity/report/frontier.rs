@@ -1,4 +1,5 @@
-//! Draws what systems cost against how soon they notice a death: a line for each system, with a mark for each of its settings.
+//! Draws what systems cost against how soon they notice a death: a line for each system, with a
+//! mark for each of its settings.
 
 use std::collections::BTreeMap;
 
@@ -30,20 +31,26 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
         return Ok(None);
     }
     let costs = Decades::plain(decades(choices().map(|choice| choice.cost)));
-    let times = Decades::plain(decades(choices().flat_map(|choice| [choice.known.0, choice.known.1])));
+    let times =
+        Decades::plain(decades(choices().flat_map(|choice| [choice.known.0, choice.known.1])));
     let mut svg = String::new();
     {
-        let area =
-            SVGBackend::with_string(&mut svg, (SIZE.0, SIZE.1 + frame::TITLE_HEIGHT)).into_drawing_area();
-        let reading = "A mark at the median of the kills, a line up to the worst. Further down and further left is better.";
-        let sheet = frame::sheet(&area, "How soon all know of a death, and what that costs", reading)?;
+        let area = SVGBackend::with_string(&mut svg, (SIZE.0, SIZE.1 + frame::TITLE_HEIGHT))
+            .into_drawing_area();
+        let reading = "A mark at the median of the kills, a line up to the worst. Further down \
+                       and further left is better.";
+        let sheet =
+            frame::sheet(&area, "How soon all know of a death, and what that costs", reading)?;
         let (left, right) = sheet.split_horizontally(SIZE.0 - LEGEND);
         let mut chart = ChartBuilder::on(&left)
             .margin(12)
             .x_label_area_size(42)
             .y_label_area_size(62)
             .build_cartesian_2d(costs, times)?;
-        frame::mesh(&mut chart, 13).x_desc("sent by a node, kB/s").y_desc("seconds until all know").draw()?;
+        frame::mesh(&mut chart, 13)
+            .x_desc("sent by a node, kB/s")
+            .y_desc("seconds until all know")
+            .draw()?;
         for (system, line) in &lines {
             let style = style(system, &lines);
             let point = |choice: &Choice| (choice.cost, choice.known.0);
@@ -64,7 +71,8 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
     Ok(Some(svg))
 }
 
-/// The choices of each system, in the order of their costs. Settings are what a label has behind its first comma.
+/// The choices of each system, in the order of their costs. Settings are what a label has behind
+/// its first comma.
 fn by_system(systems: &[(String, Figures)]) -> BTreeMap<String, Vec<Choice>> {
     let mut lines: BTreeMap<String, Vec<Choice>> = BTreeMap::new();
     for (label, figures) in systems {
@@ -93,8 +101,11 @@ mod tests {
     #[test]
     fn the_settings_of_a_system_are_one_line_from_cheap_to_dear() {
         let setting = |label: &str, wire: f64, known: f64| {
-            let figures =
-                [("wire mean", wire), ("known by all median", known), ("known by all worst", 2.0 * known)];
+            let figures = [
+                ("wire mean", wire),
+                ("known by all median", known),
+                ("known by all worst", 2.0 * known),
+            ];
             (label.to_owned(), figures.map(|(name, value)| (name.to_owned(), value)).into())
         };
         let systems = [
@@ -104,7 +115,10 @@ mod tests {
             ("serf, local".to_owned(), Figures::new()),
         ];
         let lines = by_system(&systems);
-        assert_eq!(lines["gossip"].iter().map(|choice| choice.cost).collect::<Vec<_>>(), [0.7, 8.0]);
+        assert_eq!(
+            lines["gossip"].iter().map(|choice| choice.cost).collect::<Vec<_>>(),
+            [0.7, 8.0]
+        );
         assert_eq!(lines.keys().collect::<Vec<_>>(), ["foca", "gossip"], "serf noticed nothing");
         let svg = draw(&systems).unwrap().expect("a picture");
         assert!(svg.contains("foca") && svg.contains("seconds until all know"));

@@ -9,16 +9,21 @@ use crate::adversity::run::{End, Outcome};
 
 pub(super) fn summary(outcomes: &[Outcome], context: &Context) -> String {
     let mut text = String::from("# Real processes under faults\n\n");
-    let _ = writeln!(text, "Run: `{}`, seed {}; {}.", context.command, context.seed, context.network);
+    let _ =
+        writeln!(text, "Run: `{}`, seed {}; {}.", context.command, context.seed, context.network);
     let failures = outcomes.iter().filter(|outcome| outcome.is_failure()).count();
-    let as_claimed =
-        outcomes.iter().filter(|o| o.ours && !o.is_failure() && !matches!(o.end, End::Skipped(_))).count();
+    let as_claimed = outcomes
+        .iter()
+        .filter(|o| o.ours && !o.is_failure() && !matches!(o.end, End::Skipped(_)))
+        .count();
     let played = outcomes.iter().filter(|o| o.ours && !matches!(o.end, End::Skipped(_))).count();
     let (open, all) = open_claims(outcomes);
     let _ = writeln!(
         text,
-        "\n**{}**: {as_claimed} of {played} scenarios of ours as claimed; {open} of {all} claims were not judged, and the tables say why. Times are those at which a line of a process arrived at the \
-         harness. CPU shares depend on what else the machine did: the load averages stand beside each scenario.",
+        "\n**{}**: {as_claimed} of {played} scenarios of ours as claimed; {open} of {all} claims \
+         were not judged, and the tables say why. Times are those at which a line of a process \
+         arrived at the harness. CPU shares depend on what else the machine did: the load \
+         averages stand beside each scenario.",
         if failures == 0 { "Everything held" } else { "Something did not hold" },
     );
     claims(outcomes, &mut text);
@@ -33,10 +38,11 @@ pub(super) fn summary(outcomes: &[Outcome], context: &Context) -> String {
 
 /// How many claims about our node could not be judged, and how many there were.
 fn open_claims(outcomes: &[Outcome]) -> (usize, usize) {
-    let judged = outcomes.iter().filter(|outcome| outcome.ours).flat_map(|outcome| match &outcome.end {
-        End::Played { judgements, .. } => &judgements[..],
-        End::Failed(_) | End::Skipped(_) => &[],
-    });
+    let judged =
+        outcomes.iter().filter(|outcome| outcome.ours).flat_map(|outcome| match &outcome.end {
+            End::Played { judgements, .. } => &judgements[..],
+            End::Failed(_) | End::Skipped(_) => &[],
+        });
     let open = judged.clone().filter(|(_, judgement)| matches!(judgement, Judgement::Open(_)));
     (open.count(), judged.count())
 }
@@ -53,8 +59,8 @@ fn claims(outcomes: &[Outcome], text: &mut String) {
             End::Played { judgements, .. } => {
                 let _ = writeln!(
                     text,
-                    "\n### {name}, {repeat}\n\n{} {} nodes, {}, {:.0} s, {}; [timeline]({}.svg).\n\n\
-                     | claim | | measured |\n| --- | --- | --- |",
+                    "\n### {name}, {repeat}\n\n{} {} nodes, {}, {:.0} s, {}; \
+                     [timeline]({}.svg).\n\n| claim | | measured |\n| --- | --- | --- |",
                     sentence(outcome.scenario.about),
                     outcome.nodes,
                     outcome.backend.word(),
@@ -64,7 +70,12 @@ fn claims(outcomes: &[Outcome], text: &mut String) {
                 );
                 for (claim, judgement) in judgements {
                     let (word, measured) = judgement.words();
-                    let _ = writeln!(text, "| {} | {word} | {} |", claim.text(), measured.replace('|', "/"));
+                    let _ = writeln!(
+                        text,
+                        "| {} | {word} | {} |",
+                        claim.text(),
+                        measured.replace('|', "/")
+                    );
                 }
             }
         }
@@ -92,27 +103,33 @@ const COMPARED: [(&str, &str, f64); 11] = [
     ("recovery longest", "recovered s", 1.0),
 ];
 
-const UNFAIR: &str = "**Where this is unfair**: the claims are ours, and were never made by the others; that a node says \
-     that it was stopped is not in their interface at all. foca, memberlist and serf confirm a suspicion by gossip and tell the \
-     application only of the outcome, so their detection includes what ours leaves to a verdict, and all their nodes hold \
-     one opinion where ours hold their own. With more nodes than a full mesh has, only some nodes observe each of ours: a node that receives \
-     their suspicion counts as having noticed, but not as mistaken. So mistakes of ours are fewer than \
-     they would be in a full mesh; how often a healthy node was accused, by however many, does not depend on that. memberlist leaves it to its user to contact nodes again that it has removed, and \
-     this agent only contacts its seeds while it is alone. With their defaults they are made for larger and slower networks; \
-     *tuned* is our choice of their settings for detection in about a second, not their authors'. serf, a program in Go \
-     around the memberlist of that language, cannot be tuned so: *local* is the fastest of its three profiles. Its lines \
-     are made of its log, which tells of an event a second or more before scripts are run and clients told; the process of \
-     ours that reads the log is not counted among its cost.";
+const UNFAIR: &str = "**Where this is unfair**: the claims are ours, and were never made by the others; that a \
+     node says that it was stopped is not in their interface at all. foca, memberlist and serf \
+     confirm a suspicion by gossip and tell the application only of the outcome, so their \
+     detection includes what ours leaves to a verdict, and all their nodes hold one opinion where \
+     ours hold their own. With more nodes than a full mesh has, only some nodes observe each of \
+     ours: a node that receives their suspicion counts as having noticed, but not as mistaken. So \
+     mistakes of ours are fewer than they would be in a full mesh; how often a healthy node was \
+     accused, by however many, does not depend on that. memberlist leaves it to its user to \
+     contact nodes again that it has removed, and this agent only contacts its seeds while it is \
+     alone. With their defaults they are made for larger and slower networks; *tuned* is our \
+     choice of their settings for detection in about a second, not their authors'. serf, a \
+     program in Go around the memberlist of that language, cannot be tuned so: *local* is the \
+     fastest of its three profiles. Its lines are made of its log, which tells of an event a \
+     second or more before scripts are run and clients told; the process of ours that reads the \
+     log is not counted among its cost.";
 
 fn beside_peers(outcomes: &[Outcome], text: &mut String) {
     text.push_str(
-        "\n## Beside peers\n\nThe same processes of the harness, the same faults and victims, one system after the other.\n\n",
+        "\n## Beside peers\n\nThe same processes of the harness, the same faults and victims, one \
+         system after the other.\n\n",
     );
     text.push_str(UNFAIR);
     text.push_str(
-        "\n\nOnly repeat 1 is shown where there are several; figures.csv has all. *Never*: not within ten seconds, or as \
-         long as the fault lasted. *Recovered*: from the end of a fault, or a restart, until all that run know and trust each other \
-         again, and go on doing so for a second. Empty: nothing of the kind happened.\n",
+        "\n\nOnly repeat 1 is shown where there are several; figures.csv has all. *Never*: not \
+         within ten seconds, or as long as the fault lasted. *Recovered*: from the end of a \
+         fault, or a restart, until all that run know and trust each other again, and go on doing \
+         so for a second. Empty: nothing of the kind happened.\n",
     );
     for name in scenarios(outcomes) {
         let rows: Vec<&Outcome> =
@@ -158,7 +175,10 @@ fn compared(outcome: &Outcome, text: &mut String) {
             for (name, _, factor) in COMPARED {
                 match figures.get(name) {
                     // Counts are whole.
-                    Some(value) if name.starts_with("not ") || matches!(name, "mistakes" | "accusations") => {
+                    Some(value)
+                        if name.starts_with("not ")
+                            || matches!(name, "mistakes" | "accusations") =>
+                    {
                         let _ = write!(text, " {value} |");
                     }
                     Some(value) => {
@@ -168,7 +188,8 @@ fn compared(outcome: &Outcome, text: &mut String) {
                 }
             }
             if figures.get("not recovered").is_some_and(|times| *times > 0.0) {
-                // This belongs into the last column before the load, which shows the longest recovery.
+                // This belongs into the last column before the load, which shows the longest
+                // recovery.
                 text.truncate(text.len() - 2);
                 text.push_str(", once never |");
             }
@@ -200,7 +221,8 @@ fn verdicts(outcomes: &[Outcome], text: &mut String) {
     for outcome in outcomes {
         let End::Played { log, .. } = &outcome.end else { continue };
         let figures = by_name(log);
-        let cell = |name: &str| figures.get(name).map(|value| format!("{value:.3}")).unwrap_or_default();
+        let cell =
+            |name: &str| figures.get(name).map(|value| format!("{value:.3}")).unwrap_or_default();
         if !figures.contains_key("dead reports") {
             continue;
         }
@@ -220,9 +242,10 @@ fn verdicts(outcomes: &[Outcome], text: &mut String) {
     }
     if !rows.is_empty() {
         text.push_str(
-            "\n## Verdicts\n\nSeconds from SIGKILL until survivors reported the node dead, one report for each kill and each \
-             survivor; verdicts.csv has them all.\n\n| scenario | nodes | reports | last suspicion | median | p99 | last | load \
-             |\n| --- | --- | --- | --- | --- | --- | --- | --- |\n",
+            "\n## Verdicts\n\nSeconds from SIGKILL until survivors reported the node dead, one \
+             report for each kill and each survivor; verdicts.csv has them all.\n\n| scenario | \
+             nodes | reports | last suspicion | median | p99 | last | load |\n| --- | --- | --- | \
+             --- | --- | --- | --- | --- |\n",
         );
         text.push_str(&rows);
     }
@@ -241,17 +264,22 @@ fn costs(outcomes: &[Outcome], text: &mut String) {
         return;
     }
     text.push_str(
-        "\n## Costs\n\nMeans over the nodes. Payload is what a node counts itself; on the wire is what the kernel counts, with \
-         all headers, where every node has a network namespace.\n\n\
-         | scenario | system | nodes | CPU % | payload kB/s | datagrams/s | on the wire kB/s | memory MB | descriptors | \
-         load |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
+        "\n## Costs\n\nMeans over the nodes. Payload is what a node counts itself; on the wire is \
+         what the kernel counts, with all headers, where every node has a network namespace.\n\n| \
+         scenario | system | nodes | CPU % | payload kB/s | datagrams/s | on the wire kB/s | \
+         memory MB | descriptors | load |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- \
+         | --- |\n",
     );
     for (outcome, figures) in measured {
         let cell = |name: &str, factor: f64, places: usize| {
-            figures.get(name).map(|value| format!("{:.places$}", value * factor)).unwrap_or_default()
+            figures
+                .get(name)
+                .map(|value| format!("{:.places$}", value * factor))
+                .unwrap_or_default()
         };
         let datagrams = cell("datagrams mean", 1.0, 0);
-        let datagrams = if datagrams.is_empty() { cell("wire datagrams mean", 1.0, 0) } else { datagrams };
+        let datagrams =
+            if datagrams.is_empty() { cell("wire datagrams mean", 1.0, 0) } else { datagrams };
         let _ = writeln!(
             text,
             "| {} | {} | {} | {} | {} | {datagrams} | {} | {} | {} | {} |",

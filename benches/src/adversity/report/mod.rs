@@ -1,8 +1,9 @@
 //! Writes the report of a run.
 //!
-//! The input is outcomes, the output is files in one directory: summary.md, claims.csv, figures.csv and verdicts.csv for the run;
-//! for each scenario played, its lines (gzip) and a timeline (SVG); and for each scenario that several systems have played, a
-//! chart that compares them. No file contains a path of this machine.
+//! The input is outcomes, the output is files in one directory: summary.md, claims.csv, figures.csv
+//! and verdicts.csv for the run; for each scenario played, its lines (gzip) and a timeline (SVG);
+//! and for each scenario that several systems have played, a chart that compares them. No file
+//! contains a path of this machine.
 
 mod beside;
 mod csv;
@@ -35,7 +36,8 @@ pub(crate) struct Context {
     pub(crate) network: String,
 }
 
-/// Up to this many nodes, timelines have a row for each pair. With more, they have one for each node.
+/// Up to this many nodes, timelines have a row for each pair. With more, they have one for each
+/// node.
 const PAIRS_MAX: usize = 6;
 
 /// Writes the files about one outcome.
@@ -72,7 +74,8 @@ fn traffic_charts(outcomes: &[Outcome], out: &Path) -> anyhow::Result<()> {
         }
     }
     for (name, systems) in scenarios {
-        let svg = traffic::draw(name, &systems).map_err(|error| anyhow!("drawing {name}: {error}"))?;
+        let svg =
+            traffic::draw(name, &systems).map_err(|error| anyhow!("drawing {name}: {error}"))?;
         write(out, &format!("{name}.traffic.svg"), svg.as_bytes())?;
     }
     Ok(())

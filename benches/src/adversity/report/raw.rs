@@ -8,7 +8,8 @@ use serde_json::json;
 
 use crate::adversity::observe::{BareLoops, Log, What, name};
 
-/// Writes one line for each entry: `at` in seconds, then `by` and the original `line`, or the `action`, or the `sample` of a node.
+/// Writes one line for each entry: `at` in seconds, then `by` and the original `line`, or the
+/// `action`, or the `sample` of a node.
 pub(super) fn packed(log: &Log) -> anyhow::Result<Vec<u8>> {
     let mut out = GzEncoder::new(Vec::new(), Compression::fast());
     for entry in &log.entries {
@@ -26,7 +27,9 @@ pub(super) fn packed(log: &Log) -> anyhow::Result<Vec<u8>> {
             What::Dropped { node, datagrams } => {
                 json!({ "at": at, "node": name(*node), "dropped": datagrams })
             }
-            What::Releases { node, lease } => json!({ "at": at, "gives_back": lease, "by": name(*node) }),
+            What::Releases { node, lease } => {
+                json!({ "at": at, "gives_back": lease, "by": name(*node) })
+            }
             What::DiskTook { seconds } => json!({ "at": at, "disk_took_s": seconds }),
             What::BareLoops(BareLoops { count, loop_percent, node_percent }) => json!({
                 "at": at,

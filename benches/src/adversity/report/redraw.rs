@@ -10,16 +10,17 @@ use super::beside::{self, Figures};
 use super::frontier;
 use crate::out::write;
 
-/// Draws the comparison charts of a report again, from its figures.csv. To combine several reports, append the lines of one
-/// figures.csv to another.
+/// Draws the comparison charts of a report again, from its figures.csv. To combine several reports,
+/// append the lines of one figures.csv to another.
 ///
 /// # Errors
 ///
 /// The file does not exist or was not written by this program, or a chart cannot be written.
 pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
     let path = report.join("figures.csv");
-    let text = fs::read(&path)
-        .with_context(|| format!("{}: give the directory of a report with --redraw", path.display()))?;
+    let text = fs::read(&path).with_context(|| {
+        format!("{}: give the directory of a report with --redraw", path.display())
+    })?;
     charts(&text, report).with_context(|| path.display().to_string())
 }
 
@@ -27,14 +28,15 @@ pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
 pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
     for (scenario, systems) in by_scenario(figures_csv)? {
         if scenario == "frontier" {
-            let drawn = frontier::draw(&systems).map_err(|error| anyhow!("drawing {scenario}: {error}"))?;
+            let drawn =
+                frontier::draw(&systems).map_err(|error| anyhow!("drawing {scenario}: {error}"))?;
             if let Some(svg) = drawn {
                 write(out, "frontier.svg", svg.as_bytes())?;
             }
             continue;
         }
-        let drawn =
-            beside::draw(&scenario, &systems).map_err(|error| anyhow!("drawing {scenario}: {error}"))?;
+        let drawn = beside::draw(&scenario, &systems)
+            .map_err(|error| anyhow!("drawing {scenario}: {error}"))?;
         if let Some(svg) = drawn {
             write(out, &format!("{scenario}.beside.svg"), svg.as_bytes())?;
         }
@@ -48,7 +50,8 @@ type Scenarios = Vec<(String, Vec<(String, Figures)>)>;
 fn by_scenario(text: &[u8]) -> anyhow::Result<Scenarios> {
     let mut scenarios = Scenarios::new();
     // With any other terminator the reader does not count lines that end as on Windows.
-    let mut reader = ReaderBuilder::new().flexible(true).terminator(Terminator::Any(b'\n')).from_reader(text);
+    let mut reader =
+        ReaderBuilder::new().flexible(true).terminator(Terminator::Any(b'\n')).from_reader(text);
     for row in reader.records() {
         let row = row?;
         let line = row.position().map_or(0, Position::line);
@@ -59,8 +62,12 @@ fn by_scenario(text: &[u8]) -> anyhow::Result<Scenarios> {
         if repeat != "1" {
             continue;
         }
-        ensure!(scenario.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'), "line {line}: no scenario");
-        let value: f64 = value.parse().with_context(|| format!("line {line}: {value} is no number"))?;
+        ensure!(
+            scenario.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'),
+            "line {line}: no scenario"
+        );
+        let value: f64 =
+            value.parse().with_context(|| format!("line {line}: {value} is no number"))?;
         let systems = entry(&mut scenarios, scenario);
         entry(systems, system).insert(figure.to_owned(), value);
     }
@@ -84,11 +91,15 @@ mod tests {
     #[test]
     fn rows_become_figures_by_scenario_and_system() {
         let text = format!(
-            "{HEAD}loss-30,gossip,1,20,0.1 0.2 0.3,mistakes,3.0000,\nloss-30,\"foca, \"\"tuned\"\"\",1,20,1 1 1,mistakes,9,\n\
-             loss-30,gossip,2,20,0.1 0.2 0.3,mistakes,7,\ncrash,gossip,1,20,1 1 1,detection last,0.5,s\n"
+            "{HEAD}loss-30,gossip,1,20,0.1 0.2 0.3,mistakes,3.0000,\nloss-30,\"foca, \
+             \"\"tuned\"\"\",1,20,1 1 1,mistakes,9,\nloss-30,gossip,2,20,0.1 0.2 \
+             0.3,mistakes,7,\ncrash,gossip,1,20,1 1 1,detection last,0.5,s\n"
         );
         let scenarios = by_scenario(text.as_bytes()).unwrap();
-        assert_eq!(scenarios.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(), ["loss-30", "crash"]);
+        assert_eq!(
+            scenarios.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(),
+            ["loss-30", "crash"]
+        );
         let systems = &scenarios[0].1;
         assert_eq!((systems[0].1["mistakes"], systems[1].0.as_str()), (3.0, "foca, \"tuned\""));
         assert!(by_scenario(b"").unwrap().is_empty());
@@ -101,7 +112,8 @@ mod tests {
             ("../x,g,1,20,,f,1,", "no scenario"),
             ("x,g,1,20,,f,y,", "y is no number"),
         ] {
-            let error = format!("{:#}", by_scenario(format!("{HEAD}{row}\n").as_bytes()).unwrap_err());
+            let error =
+                format!("{:#}", by_scenario(format!("{HEAD}{row}\n").as_bytes()).unwrap_err());
             assert!(error.contains(why), "{error}");
         }
         let error = redraw(Path::new("nowhere")).unwrap_err();

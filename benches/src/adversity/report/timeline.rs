@@ -1,6 +1,7 @@
 //! Draws a timeline: what each node thought of the others, and what was done to them.
 //!
-//! The colours are those of Okabe and Ito (2008), which people with colour blindness can distinguish.
+//! The colours are those of Okabe and Ito (2008), which people with colour blindness can
+//! distinguish.
 
 use plotters::coord::Shift;
 use plotters::prelude::*;
@@ -49,8 +50,9 @@ impl Row {
     }
 }
 
-/// Draws a log. With `pairs`, there is a row for each pair of observer and target. Otherwise there is a row for each target, and
-/// below one for each pair in which the observer suspected a running node.
+/// Draws a log. With `pairs`, there is a row for each pair of observer and target. Otherwise there
+/// is a row for each target, and below one for each pair in which the observer suspected a running
+/// node.
 pub(super) fn draw(log: &Log, title: &str, about: &str, pairs: bool) -> Drawn<String> {
     let (beliefs, presence) = (Beliefs::of(log), Presence::of(log));
     let rows = rows(log.nodes, pairs);
@@ -106,16 +108,18 @@ fn rows(nodes: usize, pairs: bool) -> Vec<Row> {
         .collect()
 }
 
-/// A row for each pair in which the observer suspected a running node or was unsure about it, ordered by when this first
-/// happened.
+/// A row for each pair in which the observer suspected a running node or was unsure about it,
+/// ordered by when this first happened.
 fn suspicious_pairs(beliefs: &Beliefs, presence: &Presence) -> Vec<Row> {
     let first = |o: usize, t: usize| {
         let mut changes = beliefs.changes(o, t).iter();
-        let first = changes
-            .find(|(at, held)| matches!(held, Held::Suspect | Held::Unsure) && presence.runs(t, *at))?;
+        let first = changes.find(|(at, held)| {
+            matches!(held, Held::Suspect | Held::Unsure) && presence.runs(t, *at)
+        })?;
         Some((first.0, o, t))
     };
-    let mut suspicions: Vec<(f64, usize, usize)> = beliefs.pairs().filter_map(|(o, t)| first(o, t)).collect();
+    let mut suspicions: Vec<(f64, usize, usize)> =
+        beliefs.pairs().filter_map(|(o, t)| first(o, t)).collect();
     suspicions.sort_by(|a, b| a.0.total_cmp(&b.0));
     suspicions.into_iter().map(|(_, o, t)| Row::of_pair(o, t)).collect()
 }
@@ -139,14 +143,20 @@ impl Scale {
 }
 
 fn head(area: &Area<'_>, title: &str, about: &str, pairs: bool) -> Drawn {
-    let small =
-        |text: &str, at| Text::new(text.to_owned(), at, (FONT, 13).into_font().color(&BLACK.mix(0.75)));
-    area.draw(&Text::new(title.to_owned(), (14, 10), (FONT, 20).into_font().style(FontStyle::Bold)))?;
+    let small = |text: &str, at| {
+        Text::new(text.to_owned(), at, (FONT, 13).into_font().color(&BLACK.mix(0.75)))
+    };
+    area.draw(&Text::new(
+        title.to_owned(),
+        (14, 10),
+        (FONT, 20).into_font().style(FontStyle::Bold),
+    ))?;
     area.draw(&small(about, (14, 36)))?;
     let reading = if pairs {
         "Each row is one node's opinion of another. Vertical lines are faults."
     } else {
-        "Each row is a node; the height of a colour is the share of observers with that opinion. Vertical lines are faults."
+        "Each row is a node; the height of a colour is the share of observers with that opinion. \
+         Vertical lines are faults."
     };
     area.draw(&small(reading, (14, 54)))?;
     let legend = [
@@ -165,7 +175,8 @@ fn head(area: &Area<'_>, title: &str, about: &str, pairs: bool) -> Drawn {
     Ok(())
 }
 
-/// Draws the shares of suspect, unsure and trust, from the bottom up, between all changes of opinion.
+/// Draws the shares of suspect, unsure and trust, from the bottom up, between all changes of
+/// opinion.
 fn opinions(area: &Area<'_>, beliefs: &Beliefs, row: &Row, y: i32, scale: Scale) -> Drawn {
     let mut times: Vec<f64> = row
         .observers
@@ -174,21 +185,30 @@ fn opinions(area: &Area<'_>, beliefs: &Beliefs, row: &Row, y: i32, scale: Scale)
         .collect();
     times.sort_by(f64::total_cmp);
     // If several changes are within one pixel, draw only the last one.
-    let last_of_pixel = |i: usize, at: f64| times.get(i + 1).is_none_or(|next| scale.x(*next) != scale.x(at));
-    let times: Vec<f64> =
-        times.iter().enumerate().filter(|(i, at)| last_of_pixel(*i, **at)).map(|(_, at)| *at).collect();
+    let last_of_pixel =
+        |i: usize, at: f64| times.get(i + 1).is_none_or(|next| scale.x(*next) != scale.x(at));
+    let times: Vec<f64> = times
+        .iter()
+        .enumerate()
+        .filter(|(i, at)| last_of_pixel(*i, **at))
+        .map(|(_, at)| *at)
+        .collect();
     for (i, &from) in times.iter().enumerate() {
         let to = times.get(i + 1).copied().unwrap_or(scale.end);
         let (left, right) = (scale.x(from), scale.x(to).max(scale.x(from) + 1));
         let share = |held: Held| {
-            let holders = row.observers.iter().filter(|o| beliefs.at(**o, row.target, from) == held).count();
+            let holders =
+                row.observers.iter().filter(|o| beliefs.at(**o, row.target, from) == held).count();
             holders as f64 / row.observers.len().max(1) as f64
         };
         let mut bottom = y + BAR;
-        for (held, colour) in [(Held::Suspect, SUSPECT), (Held::Unsure, UNSURE), (Held::Trust, TRUST)] {
+        for (held, colour) in
+            [(Held::Suspect, SUSPECT), (Held::Unsure, UNSURE), (Held::Trust, TRUST)]
+        {
             let share = share(held);
             // Even a single observer among many must be visible.
-            let height = if share > 0.0 { (share * f64::from(BAR)).round().max(1.0) as i32 } else { 0 };
+            let height =
+                if share > 0.0 { (share * f64::from(BAR)).round().max(1.0) as i32 } else { 0 };
             let top = (bottom - height).max(y);
             if top < bottom {
                 area.draw(&Rectangle::new([(left, top), (right, bottom)], colour.filled()))?;
@@ -216,7 +236,8 @@ fn moments(area: &Area<'_>, beliefs: &Beliefs, row: &Row, y: i32, scale: Scale) 
 fn absences(area: &Area<'_>, presence: &Presence, row: &Row, y: i32, scale: Scale) -> Drawn {
     for (from, to, stopped) in presence.breaks(row.present, scale.end) {
         let colour = if stopped { STOPPED } else { DOWN };
-        // A row with a single observer has nothing below the grey. In other rows, the opinions must stay visible.
+        // A row with a single observer has nothing below the grey. In other rows, the opinions must
+        // stay visible.
         let (top, bottom) = if row.observers.len() == 1 { (y, y + BAR) } else { (y, y + 3) };
         let corners = [(scale.x(from), top), (scale.x(to).max(scale.x(from) + 1), bottom)];
         area.draw(&Rectangle::new(corners, colour.filled()))?;
@@ -230,7 +251,10 @@ fn actions(area: &Area<'_>, log: &Log, bottom: i32, scale: Scale) -> Drawn {
     let mut lane = 0;
     for (at, action) in log.actions().filter(|(_, action)| !matches!(action, Action::Mark(_))) {
         let x = scale.x(at);
-        area.draw(&PathElement::new(vec![(x, TOP - 4), (x, bottom)], BLACK.mix(0.35).stroke_width(1)))?;
+        area.draw(&PathElement::new(
+            vec![(x, TOP - 4), (x, bottom)],
+            BLACK.mix(0.35).stroke_width(1),
+        ))?;
         if last.is_some_and(|last| x - last < 3) {
             continue;
         }
@@ -245,7 +269,10 @@ fn actions(area: &Area<'_>, log: &Log, bottom: i32, scale: Scale) -> Drawn {
 fn axis(area: &Area<'_>, y: i32, scale: Scale) -> Drawn {
     let steps = [0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1800.0, 3600.0];
     let step = steps.into_iter().find(|step| scale.end / step <= 16.0).unwrap_or(36_000.0);
-    area.draw(&PathElement::new(vec![(LEFT, y + 2), (WIDTH - RIGHT, y + 2)], BLACK.stroke_width(1)))?;
+    area.draw(&PathElement::new(
+        vec![(LEFT, y + 2), (WIDTH - RIGHT, y + 2)],
+        BLACK.stroke_width(1),
+    ))?;
     let mut at = 0.0;
     while at <= scale.end {
         let x = scale.x(at);
@@ -284,13 +311,17 @@ mod tests {
     #[test]
     fn each_pair_that_suspected_a_running_node_has_a_row() {
         let labels = |log: &Log| -> Vec<String> {
-            suspicious_pairs(&Beliefs::of(log), &Presence::of(log)).into_iter().map(|row| row.label).collect()
+            suspicious_pairs(&Beliefs::of(log), &Presence::of(log))
+                .into_iter()
+                .map(|row| row.label)
+                .collect()
         };
         let mut log = healthy(10);
         log.did(5.0, Action::Killed(1));
         log.all_say(5.5, 1, Line::Suspected);
         assert!(
-            labels(&log).is_empty() && !draw(&log, "title", "about", false).unwrap().contains("n1 of n3")
+            labels(&log).is_empty()
+                && !draw(&log, "title", "about", false).unwrap().contains("n1 of n3")
         );
         log.says(7.0, 0, Line::Suspected(2));
         log.says(6.0, 3, Line::Unsure(4));

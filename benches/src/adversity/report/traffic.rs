@@ -29,16 +29,20 @@ pub(super) fn draw(scenario: &str, systems: &[(&str, bool, Traffic)]) -> Drawn<S
         points().fold((0.0_f64, 0.0_f64), |(first, last), (at, _)| (first.min(*at), last.max(*at)));
     let mut svg = String::new();
     {
-        let area =
-            SVGBackend::with_string(&mut svg, (SIZE.0, SIZE.1 + frame::TITLE_HEIGHT)).into_drawing_area();
-        let reading = "The mean over all survivors and over the preceding second, with all headers.";
+        let area = SVGBackend::with_string(&mut svg, (SIZE.0, SIZE.1 + frame::TITLE_HEIGHT))
+            .into_drawing_area();
+        let reading =
+            "The mean over all survivors and over the preceding second, with all headers.";
         let sheet = frame::sheet(&area, &format!("{scenario}: what a survivor sends"), reading)?;
         let (left, right) = sheet.split_horizontally(SIZE.0 - LEGEND);
         let mut chart = ChartBuilder::on(&left)
             .margin(12)
             .x_label_area_size(42)
             .y_label_area_size(62)
-            .build_cartesian_2d(first..last, Decades::plain(decades(points().map(|(_, rate)| *rate))))?;
+            .build_cartesian_2d(
+                first..last,
+                Decades::plain(decades(points().map(|(_, rate)| *rate))),
+            )?;
         frame::mesh(&mut chart, 13)
             .x_label_formatter(&|at| format!("{at:.0}"))
             .x_desc("seconds after the failure")
@@ -46,7 +50,8 @@ pub(super) fn draw(scenario: &str, systems: &[(&str, bool, Traffic)]) -> Drawn<S
             .draw()?;
         for (_, style, points) in &lines {
             chart.draw_series(std::iter::once(PathElement::new(points.clone(), style.line())))?;
-            chart.draw_series(frame::marked(points).into_iter().map(|point| style.marker(point)))?;
+            chart
+                .draw_series(frame::marked(points).into_iter().map(|point| style.marker(point)))?;
         }
         frame::legend(&right, 1, lines.iter().map(|(label, style, _)| (*style, *label)))?;
         area.present()?;

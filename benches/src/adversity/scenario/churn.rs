@@ -12,7 +12,8 @@ const ROUNDS: usize = 3;
 const START_GAP_S: f64 = 1.0;
 /// The time between two replacements.
 const STEP_S: f64 = 2.5;
-/// How long to wait for the first nodes to offer each other, and for the last ones to stop offering the dead.
+/// How long to wait for the first nodes to offer each other, and for the last ones to stop offering
+/// the dead.
 const SETTLE_MAX_S: f64 = 120.0;
 /// How long to watch afterwards, for dead members that return.
 const WATCH_S: f64 = 10.0;
@@ -21,14 +22,20 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "churn",
-            "eight nodes without voters or disks; every 2.5 s the oldest gets SIGKILL and a node with a new name and address starts, \
-             until each has been replaced three times",
+            "eight nodes without voters or disks; every 2.5 s the oldest gets SIGKILL and a node \
+             with a new name and address starts, until each has been replaced three times",
             vec![Claim::dead_off_offer_within_s(2.0), Claim::running_on_offer_within_s(2.0)],
             churn,
         )
         .nodes(RUNNING * (ROUNDS + 1))
         .uncontested()
-        .launched(|launch| *launch = Launch { seeds: Seeds::Newest(3), disks: false, ..Launch::plain(launch.nodes, 0, 0) }),
+        .launched(|launch| {
+            *launch = Launch {
+                seeds: Seeds::Newest(3),
+                disks: false,
+                ..Launch::plain(launch.nodes, 0, 0)
+            }
+        }),
     ]
 }
 
@@ -36,10 +43,14 @@ fn churn(stage: &mut Stage) -> anyhow::Result<()> {
     stage.watch_offers();
     for node in 0..RUNNING {
         stage.start(node)?;
-        // Some systems try their seeds only once, so a seed has to listen before the next node starts.
+        // Some systems try their seeds only once, so a seed has to listen before the next node
+        // starts.
         stage.wait(START_GAP_S);
     }
-    anyhow::ensure!(settle(stage), "the first nodes do not all offer each other after {SETTLE_MAX_S} s");
+    anyhow::ensure!(
+        settle(stage),
+        "the first nodes do not all offer each other after {SETTLE_MAX_S} s"
+    );
     stage.wait(stage.young_s());
     for new in RUNNING..stage.nodes() {
         stage.kill(new - RUNNING)?;

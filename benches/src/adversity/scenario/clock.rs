@@ -17,9 +17,10 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "clock-step",
-            "the wall clock of one host is set forward by an hour while its node holds a lease, and back after 5 s; then that \
-             of a voter, which vouches for the holder, is granted the lease while its clock is wrong, and holds it when that is \
-             set back (peers have no leases: only their clocks are set)",
+            "the wall clock of one host is set forward by an hour while its node holds a lease, \
+             and back after 5 s; then that of a voter, which vouches for the holder, is granted \
+             the lease while its clock is wrong, and holds it when that is set back (peers have \
+             no leases: only their clocks are set)",
             vec![
                 Claim::steps_show(),
                 Claim::steps_reported(),
@@ -35,8 +36,13 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .launched(|launch| launch.own_clocks = vec![VOTER, launch.nodes - 1]),
         Scenario::new(
             "clock-second",
-            "the wall clock of one host after the other is set forward by a second, and back after 5 s",
-            vec![Claim::steps_reported(), Claim::mistakes_end_within_s(0.0), Claim::no_node_suspended()],
+            "the wall clock of one host after the other is set forward by a second, and back \
+             after 5 s",
+            vec![
+                Claim::steps_reported(),
+                Claim::mistakes_end_within_s(0.0),
+                Claim::no_node_suspended(),
+            ],
             clock_second,
         )
         .needs(Need::Faketime)

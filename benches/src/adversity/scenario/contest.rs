@@ -6,11 +6,11 @@ use crate::adversity::observe::Action;
 
 /// How long a holder keeps the lease before it is told to release it.
 const HOLD_S: f64 = 1.0;
-/// How long a node does not ask again after it has released the lease, unless another gets it before. If it asked at once, it
-/// would mostly get the lease again.
+/// How long a node does not ask again after it has released the lease, unless another gets it
+/// before. If it asked at once, it would mostly get the lease again.
 const REST_S: f64 = 1.0;
-/// How long nothing must have been done to any node before a holder is told to release the lease. A lease that has just expired
-/// cannot be released.
+/// How long nothing must have been done to any node before a holder is told to release the lease. A
+/// lease that has just expired cannot be released.
 const QUIET_S: f64 = 2.0;
 
 /// Which nodes compete for the lease, and which one has it.
@@ -40,13 +40,15 @@ impl Contest {
         self.by = vec![0, nodes / 2, nodes - 1];
     }
 
-    /// The nodes that should ask for the lease now. While the keeper does not have it, only the keeper asks: the node that has
-    /// waited longest need not be the next to get it.
+    /// The nodes that should ask for the lease now. While the keeper does not have it, only the
+    /// keeper asks: the node that has waited longest need not be the next to get it.
     pub(super) fn by(&self, now: f64) -> Vec<usize> {
         if let Some(keeper) = self.keeper.filter(|_| !self.kept) {
             return vec![keeper];
         }
-        let rests = |node: usize| self.resting.is_some_and(|(by, since)| by == node && now - since < REST_S);
+        let rests = |node: usize| {
+            self.resting.is_some_and(|(by, since)| by == node && now - since < REST_S)
+        };
         self.by.iter().copied().filter(|node| !rests(*node)).collect()
     }
 
@@ -131,7 +133,11 @@ mod tests {
         assert_eq!(contest.by(9.0), [4]);
         contest.granted(10.0, 0);
         assert!(!contest.has_moved());
-        assert_eq!((contest.by(10.5), contest.due(12.5, &[0, 4])), (vec![4], Some(0)), "it had asked before");
+        assert_eq!(
+            (contest.by(10.5), contest.due(12.5, &[0, 4])),
+            (vec![4], Some(0)),
+            "it had asked before"
+        );
         contest.granted(13.0, 4);
         assert!(contest.has_moved());
         assert_eq!((contest.by(13.0), contest.due(20.0, &[0, 4])), (vec![0, 2, 4], None));

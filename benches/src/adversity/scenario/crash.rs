@@ -1,4 +1,5 @@
-//! Scenarios in which nodes crash. The host of a killed process refuses datagrams for it. A silent host answers nothing.
+//! Scenarios in which nodes crash. The host of a killed process refuses datagrams for it. A silent
+//! host answers nothing.
 
 use anyhow::Context as _;
 use rand::RngExt as _;
@@ -12,15 +13,16 @@ const AWAY_S: f64 = 2.0;
 const NOTICED_MAX_S: f64 = 10.0;
 /// The default for `ADVERSITY_KILLS`.
 const TIMED_KILLS: usize = 30;
-/// How long after a restart, beyond what `settle` waits, the node's links still run at the full heartbeat rate, which shortens detection.
+/// How long after a restart, beyond what `settle` waits, the node's links still run at the full
+/// heartbeat rate, which shortens detection.
 const FULL_RATE_S: f64 = 1.5;
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "crash",
-            "SIGKILL for a random node, ten times, each started again once all have noticed; its host stays up, and \
-             answers with ICMP \"port unreachable\"",
+            "SIGKILL for a random node, ten times, each started again once all have noticed; its \
+             host stays up, and answers with ICMP \"port unreachable\"",
             vec![
                 Claim::detected_within_s(1.0, 0.6),
                 dead_soon(),
@@ -32,8 +34,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .quick(),
         Scenario::new(
             "dark",
-            "a host goes dark, three times: all its links are cut, then its node is killed; nothing answers any more (cutting takes \
-             a moment, so times from the kill are too short, and those from the first cut too long)",
+            "a host goes dark, three times: all its links are cut, then its node is killed; \
+             nothing answers any more (cutting takes a moment, so times from the kill are too \
+             short, and those from the first cut too long)",
             vec![
                 Claim::detected_within_s(1.0, 0.6),
                 Claim::noticed_within_s(1.5),
@@ -59,18 +62,21 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .ours_only(),
         timed(
             "silent",
-            "as kill, but the network drops ICMP and TCP resets, so that the host is silent from the moment of the kill",
+            "as kill, but the network drops ICMP and TCP resets, so that the host is silent from \
+             the moment of the kill",
             Claim::all_know_within_ms(300.0, 500.0),
             |stage| {
                 stage.fleet().network().silence_dead_hosts()?;
-                // Silence is judged by detectors, which must first learn about the node that was restarted.
+                // Silence is judged by detectors, which must first learn about the node that was
+                // restarted.
                 timed_kills(stage, FULL_RATE_S.max(stage.young_s() - 2.0), Stage::kill)
             },
         ),
     ]
 }
 
-/// A scenario that measures how soon all nodes know of a crash. On loopback, the kernel would not limit the rate of ICMP.
+/// A scenario that measures how soon all nodes know of a crash. On loopback, the kernel would not
+/// limit the rate of ICMP.
 pub(super) fn timed(
     name: &'static str,
     about: &'static str,
@@ -83,12 +89,15 @@ pub(super) fn timed(
 /// How many kills a scenario has that measures the time of detection.
 pub(super) fn kill_count() -> anyhow::Result<usize> {
     match std::env::var("ADVERSITY_KILLS") {
-        Ok(text) => text.parse().with_context(|| format!("ADVERSITY_KILLS is {text:?}: give a whole number")),
+        Ok(text) => text
+            .parse()
+            .with_context(|| format!("ADVERSITY_KILLS is {text:?}: give a whole number")),
         Err(_) => Ok(TIMED_KILLS),
     }
 }
 
-/// Ends one node after the other with `kill`. Each is started again once all have noticed, and the cluster then rests for `rest_s`.
+/// Ends one node after the other with `kill`. Each is started again once all have noticed, and the
+/// cluster then rests for `rest_s`.
 pub(super) fn timed_kills(
     stage: &mut Stage,
     rest_s: f64,

@@ -15,7 +15,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "delay-jump",
             "all datagrams suddenly take 400 ms instead of none, for 30 s",
-            // On every link, four heartbeats are missing at once. At first, no node can tell that from a crash.
+            // On every link, four heartbeats are missing at once. At first, no node can tell that
+            // from a crash.
             vec![Claim::mistakes_end_within_s(1.0), Claim::recovers_within_s(2.0)],
             |stage| one(stage, "delay", JUMP, 30.0),
         )

@@ -7,9 +7,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "economy",
-            "nodes in the economy profile: nothing is done to them for 30 s, over which costs are measured; then ten processes are killed and \
-             started again, once those concerned have heard fifty heartbeats of each other; then 30 % of all datagrams are lost for \
-             60 s",
+            "nodes in the economy profile: nothing is done to them for 30 s, over which costs are \
+             measured; then ten processes are killed and started again, once those concerned have \
+             heard fifty heartbeats of each other; then 30 % of all datagrams are lost for 60 s",
             vec![
                 Claim::wire_bytes_s(1_000.0),
                 Claim::cpu_percent_within(0.1),

@@ -1,4 +1,5 @@
-//! A scenario in which the host of a killed node reports its exit. `failover` measures how soon leases then pass on.
+//! A scenario in which the host of a killed node reports its exit. `failover` measures how soon
+//! leases then pass on.
 
 use super::crash::{timed, timed_kills};
 use super::{Claim, Scenario};

@@ -1,4 +1,5 @@
-//! Scenarios in which a firewall rejects the datagrams of a live lease holder with ICMP "port unreachable".
+//! Scenarios in which a firewall rejects the datagrams of a live lease holder with ICMP "port
+//! unreachable".
 
 use anyhow::ensure;
 
@@ -9,7 +10,8 @@ use crate::adversity::observe::holder;
 const FAULT: &str = "holder rejected";
 /// Whether the firewall rejects what is sent to the holder, and what the holder sends.
 const DIRECTIONS: [(bool, bool); 3] = [(true, true), (true, false), (false, true)];
-/// Well below the 0.8 s that a lease of one second has left at least. Changing the rules takes time too.
+/// Well below the 0.8 s that a lease of one second has left at least. Changing the rules takes time
+/// too.
 const BRIEF_S: f64 = 0.25;
 const PASSES_MAX_S: f64 = 15.0;
 
@@ -17,18 +19,21 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     let scenarios = [
         Scenario::new(
             "reject-brief",
-            "a firewall rejects a holder's datagrams for a quarter of a second: in both directions, inbound and outbound, twice each",
+            "a firewall rejects a holder's datagrams for a quarter of a second: in both \
+             directions, inbound and outbound, twice each",
             vec![Claim::leases_kept(), Claim::lease_used(6), Claim::recovers_within_s(2.0)],
             brief,
         ),
         Scenario::new(
             "reject",
-            "a firewall rejects a holder's datagrams until another node has the lease: in both directions, inbound and outbound",
+            "a firewall rejects a holder's datagrams until another node has the lease: in both \
+             directions, inbound and outbound",
             vec![Claim::lease_used(4), writes_in_touch(), Claim::recovers_within_s(2.0)],
             lasting,
         ),
     ];
-    let prepare = |scenario: Scenario| scenario.needs(Need::Verdicts).needs(Need::Namespaces).ours_only();
+    let prepare =
+        |scenario: Scenario| scenario.needs(Need::Verdicts).needs(Need::Namespaces).ours_only();
     scenarios.map(|scenario| prepare(scenario).uncontested()).into()
 }
 
@@ -48,7 +53,8 @@ fn await_holder(stage: &mut Stage, node: usize) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Each round has another holder, because observers ignore the refusals of a node that has proved them wrong.
+/// Each round has another holder, because observers ignore the refusals of a node that has proved
+/// them wrong.
 fn holder_in(stage: &Stage, round: usize) -> usize {
     stage.nodes() - 1 - round % stage.nodes()
 }

@@ -1,9 +1,11 @@
-//! What each system costs and how soon it notices a silent host, for several settings of each: the choice that its user has.
+//! What each system costs and how soon it notices a silent host, for several settings of each: the
+//! choice that its user has.
 
 use super::crash::kill_count;
 use super::{Claim, Need, Scenario, Stage};
 
-/// How many nodes are killed in a round. Those that have just started are not among them, and neither are most of their neighbours.
+/// How many nodes are killed in a round. Those that have just started are not among them, and
+/// neither are most of their neighbours.
 const ROUND: usize = 10;
 /// How long to wait until all have noticed.
 const NOTICED_MAX_S: f64 = 60.0;
@@ -12,8 +14,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "frontier",
-            "with five settings of each system: nothing is done for 20 s, over which costs are measured; then thirty nodes are killed one \
-             after the other, each started again once all have noticed; their hosts stay silent",
+            "with five settings of each system: nothing is done for 20 s, over which costs are \
+             measured; then thirty nodes are killed one after the other, each started again once \
+             all have noticed; their hosts stay silent",
             vec![Claim::mistakes_end_within_s(1.0)],
             frontier,
         )

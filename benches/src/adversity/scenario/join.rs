@@ -3,7 +3,8 @@
 use super::{Claim, Scenario, Stage};
 
 pub(super) fn scenarios() -> Vec<Scenario> {
-    let claims = |seconds| vec![Claim::all_known_within_s(seconds), Claim::mistakes_end_within_s(1.0)];
+    let claims =
+        |seconds| vec![Claim::all_known_within_s(seconds), Claim::mistakes_end_within_s(1.0)];
     vec![
         Scenario::new(
             "join-50",

@@ -11,9 +11,12 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     let lossy = Need::Network(Impairment::Loss(0.1));
     let burst = Impairment::Burst { loss: 0.2, length: 8.0 };
     vec![
-        Scenario::new("loss-10", "10 % of all datagrams are lost at random for 60 s", claims(), |stage| {
-            all_lossy(stage, Impairment::Loss(0.1))
-        })
+        Scenario::new(
+            "loss-10",
+            "10 % of all datagrams are lost at random for 60 s",
+            claims(),
+            |stage| all_lossy(stage, Impairment::Loss(0.1)),
+        )
         .needs(lossy),
         Scenario::new(
             "loss-30",
@@ -25,15 +28,18 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(lossy),
         Scenario::new(
             "loss-bursts",
-            "20 % of all datagrams are lost, eight in a row on average (Gilbert and Elliott), each link by itself, for 60 s",
-            // A burst is a silence. On one link in many it lasts for seconds, and so does the mistake.
+            "20 % of all datagrams are lost, eight in a row on average (Gilbert and Elliott), \
+             each link by itself, for 60 s",
+            // A burst is a silence. On one link in many it lasts for seconds, and so does the
+            // mistake.
             vec![Claim::mistakes_end_within_s(5.0), Claim::recovers_within_s(2.0)],
             |stage| all_lossy(stage, Impairment::Burst { loss: 0.2, length: 8.0 }),
         )
         .needs(Need::Network(burst)),
         Scenario::new(
             "one-way-loss",
-            "80 % of what is sent to one node is lost, nothing of what it sends, for 60 s (20 s in a quick run)",
+            "80 % of what is sent to one node is lost, nothing of what it sends, for 60 s (20 s \
+             in a quick run)",
             vec![
                 Claim::few_evictions(0, 1),
                 Claim::mistakes_end_within_s(5.0),
@@ -45,14 +51,16 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(lossy),
         Scenario::new(
             "one-way-flip",
-            "between two nodes nothing passes one way, and every 20 s the other way instead, for 80 s; both hear all others",
+            "between two nodes nothing passes one way, and every 20 s the other way instead, for \
+             80 s; both hear all others",
             vec![Claim::mistakes_end_within_s(0.5), Claim::recovers_within_s(2.0)],
             flip,
         )
         .needs(Need::Network(Impairment::Cut)),
         Scenario::new(
             "one-bad-link",
-            "between two nodes nothing passes for 30 s; both hear all others, and others vouch for them",
+            "between two nodes nothing passes for 30 s; both hear all others, and others vouch \
+             for them",
             vec![Claim::mistakes_end_within_s(0.5), Claim::recovers_within_s(2.0)],
             bad_link,
         )

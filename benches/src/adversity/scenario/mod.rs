@@ -1,7 +1,7 @@
 //! The scenarios: what is done to the processes, one file for each family of faults.
 //!
-//! A [`Scenario`] names its claims before it runs. Its script only does things and waits; it never judges. Scripts use a
-//! [`Stage`], which records every action in the log.
+//! A [`Scenario`] names its claims before it runs. Its script only does things and waits; it never
+//! judges. Scripts use a [`Stage`], which records every action in the log.
 
 mod churn;
 mod clock;
@@ -29,8 +29,8 @@ pub(crate) use stage::{Setting, Stage};
 use super::claim::Claim;
 use super::network::Impairment;
 
-/// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of 100 ms, and the log records an
-/// action a little before it is done.
+/// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of
+/// 100 ms, and the log records an action a little before it is done.
 fn writes_in_touch() -> Claim {
     Claim::writes_in_touch(1.1)
 }
@@ -195,9 +195,14 @@ mod tests {
         let all = super::all();
         let names: BTreeSet<&str> = all.iter().map(|scenario| scenario.name).collect();
         assert_eq!(names.len(), all.len());
-        assert!(all.iter().all(|scenario| !scenario.claims.is_empty() && !scenario.about.is_empty()));
+        assert!(
+            all.iter().all(|scenario| !scenario.claims.is_empty() && !scenario.about.is_empty())
+        );
         let quick: Vec<&str> = all.iter().filter(|s| s.quick).map(|s| s.name).collect();
-        assert_eq!(quick, ["crash", "pause-5", "loss-30", "one-way-loss", "partition-3-2", "lease-kills"]);
+        assert_eq!(
+            quick,
+            ["crash", "pause-5", "loss-30", "one-way-loss", "partition-3-2", "lease-kills"]
+        );
     }
 
     #[test]
@@ -232,8 +237,9 @@ mod tests {
             "regions",
         ];
         assert_eq!(without, expected);
-        let used =
-            |s: &super::Scenario| s.all_claims().iter().any(|claim| *claim == super::Claim::lease_used(2));
+        let used = |s: &super::Scenario| {
+            s.all_claims().iter().any(|claim| *claim == super::Claim::lease_used(2))
+        };
         assert!(all.iter().filter(|s| s.contested).all(used));
     }
 }

@@ -18,8 +18,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "partition-3-2",
-            "three fifths of the nodes, three voters of five among them, and the rest, who hold a lease, cannot reach each other for \
-             20 s (10 s in a quick run)",
+            "three fifths of the nodes, three voters of five among them, and the rest, who hold a \
+             lease, cannot reach each other for 20 s (10 s in a quick run)",
             [&claims()[..], &of_a_majority].concat(),
             |stage| split(stage, &[3, 2], stage.length(20.0, 10.0)),
         )
@@ -27,16 +27,18 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(needs),
         Scenario::new(
             "partition-2-2-1",
-            "two fifths, two fifths and one fifth of the nodes cannot reach each other for 20 s: no majority of voters anywhere",
+            "two fifths, two fifths and one fifth of the nodes cannot reach each other for 20 s: \
+             no majority of voters anywhere",
             [claims(), vec![Claim::no_node_dead()]].concat(),
             |stage| split(stage, &[2, 2, 1], 20.0),
         )
         .needs(needs),
-        // A node that was suspected often recently must be heard for longer before it is trusted: 32 heartbeats from the sixth
-        // time on.
+        // A node that was suspected often recently must be heard for longer before it is trusted:
+        // 32 heartbeats from the sixth time on.
         Scenario::new(
             "partition-again",
-            "two fifths, two fifths and one fifth of the nodes cannot reach each other for 7 s, eight times, with 6 s between",
+            "two fifths, two fifths and one fifth of the nodes cannot reach each other for 7 s, \
+             eight times, with 6 s between",
             vec![
                 writes_in_touch(),
                 Claim::one_view_within_s(2.0),
@@ -60,8 +62,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     ]
 }
 
-/// Splits the cluster by fifths. The last node, on the smallest side, holds the lease, and competing nodes on other sides want
-/// it.
+/// Splits the cluster by fifths. The last node, on the smallest side, holds the lease, and
+/// competing nodes on other sides want it.
 fn split(stage: &mut Stage, fifths: &[usize], seconds: f64) -> anyhow::Result<()> {
     stage.form_cluster()?;
     let nodes = stage.nodes();
@@ -89,8 +91,8 @@ fn split_again(stage: &mut Stage) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The side that a node is on. Each side gets the given number of fifths of all nodes, and of the voters, which are the first
-/// five.
+/// The side that a node is on. Each side gets the given number of fifths of all nodes, and of the
+/// voters, which are the first five.
 fn side(node: usize, fifths: &[usize]) -> usize {
     let fifth = node % 5;
     let mut end = 0;
@@ -108,7 +110,9 @@ mod tests {
     #[test]
     fn sides_are_as_large_as_said() {
         let sizes = |nodes: usize, fifths: &[usize]| -> Vec<usize> {
-            (0..fifths.len()).map(|s| (0..nodes).filter(|n| side(*n, fifths) == s).count()).collect()
+            (0..fifths.len())
+                .map(|s| (0..nodes).filter(|n| side(*n, fifths) == s).count())
+                .collect()
         };
         assert_eq!(sizes(5, &[3, 2]), [3, 2]);
         assert_eq!((0..5).map(|voter| side(voter, &[3, 2])).collect::<Vec<_>>(), [0, 0, 0, 1, 1]);

@@ -1,4 +1,5 @@
-//! Scenarios in which processes are stopped and continue, as with garbage collectors, hypervisors and laptops.
+//! Scenarios in which processes are stopped and continue, as with garbage collectors, hypervisors
+//! and laptops.
 
 use super::{Claim, Scenario, Stage};
 
@@ -13,9 +14,12 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         ]
     };
     vec![
-        Scenario::new("pause-2", "SIGSTOP for a random node, 2 s, SIGCONT; three times", claims(), |stage| {
-            pauses(stage, 3, 2.0)
-        }),
+        Scenario::new(
+            "pause-2",
+            "SIGSTOP for a random node, 2 s, SIGCONT; three times",
+            claims(),
+            |stage| pauses(stage, 3, 2.0),
+        ),
         Scenario::new(
             "pause-5",
             "SIGSTOP for a random node, 5 s, SIGCONT; three times (once in a quick run)",

@@ -5,7 +5,8 @@ use crate::adversity::fleet::Helper;
 
 const BUSY_PROCESSES: usize = 6;
 const FLOOD_PER_SECOND: f64 = 100_000.0;
-/// The number of senders in a burst: more than a node can keep up with, and they take most of the CPUs too.
+/// The number of senders in a burst: more than a node can keep up with, and they take most of the
+/// CPUs too.
 const SENDERS: usize = 8;
 const BURST_S: f64 = 1.0;
 
@@ -14,7 +15,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         Scenario::new(
             "starvation",
             "six processes compute for 30 s while all nodes run at the lowest priority (nice 19)",
-            // With few CPUs, the nodes share a few per cent of the time. Mistakes are unavoidable then, but must not last.
+            // With few CPUs, the nodes share a few per cent of the time. Mistakes are unavoidable
+            // then, but must not last.
             vec![Claim::mistakes_end_within_s(2.0), Claim::recovers_within_s(5.0)],
             starvation,
         )
@@ -34,11 +36,13 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         ),
         Scenario::new(
             "overflow",
-            "eight processes send random bytes to one node without a pause for a second, five times, and once more while the node \
-             is stopped, so that the buffer of its socket overflows",
+            "eight processes send random bytes to one node without a pause for a second, five \
+             times, and once more while the node is stopped, so that the buffer of its socket \
+             overflows",
             vec![
                 Claim::overflows(10_000),
-                // A node that a flood makes late would teach its observers to wait for longer than it is stopped.
+                // A node that a flood makes late would teach its observers to wait for longer than
+                // it is stopped.
                 Claim::noticed_within_s(0.75),
                 // Answers are lost for a second at a time, and the senders take the CPUs.
                 Claim::mistakes_end_within_s(2.0),
@@ -107,7 +111,8 @@ fn overflow(stage: &mut Stage) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Sends bursts to one node from the host of another, calls `meanwhile` during them, and then waits for a second.
+/// Sends bursts to one node from the host of another, calls `meanwhile` during them, and then waits
+/// for a second.
 fn burst(
     stage: &mut Stage,
     to: usize,
@@ -115,8 +120,9 @@ fn burst(
     meanwhile: impl FnOnce(&mut Stage) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let helper = Helper::Burst { to: stage.fleet().network().addr(to), seconds: BURST_S };
-    let senders =
-        (0..SENDERS).map(|_| stage.fleet().helper(Some(by), &helper)).collect::<anyhow::Result<Vec<_>>>()?;
+    let senders = (0..SENDERS)
+        .map(|_| stage.fleet().helper(Some(by), &helper))
+        .collect::<anyhow::Result<Vec<_>>>()?;
     meanwhile(stage)?;
     drop(senders);
     stage.wait(1.0);

@@ -16,7 +16,8 @@ const DEAD_WITHIN_S: f64 = 5.0;
 const PASSES_WITHIN_S: f64 = 10.0;
 /// How long a killed node stays down: a little longer than the claims about verdicts need.
 const AWAY_S: f64 = 2.2;
-/// Of a lease of one second, 0.8 s are left at least: vouchers count from when they were asked for, two heartbeats ago at most.
+/// Of a lease of one second, 0.8 s are left at least: vouchers count from when they were asked for,
+/// two heartbeats ago at most.
 const CUT_S: f64 = 0.35;
 const VOTERS: usize = 5;
 /// The number of voters of which four are a majority.
@@ -27,15 +28,16 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         quorum(Scenario::new(
             "verdict",
-            "SIGKILL for a random node, thirty times; each is started again with its disk once all have reported it dead, and the \
-             next is killed once all read it as alive",
+            "SIGKILL for a random node, thirty times; each is started again with its disk once \
+             all have reported it dead, and the next is killed once all read it as alive",
             vec![dead_soon(), Claim::mistakes_end_within_s(1.0), Claim::recovers_within_s(2.0)],
             verdict,
         ))
         .uncontested(),
         quorum(Scenario::new(
             "lease",
-            "all nodes want one lease; its holder is killed, stopped for 10 s and cut off in turn, twice each",
+            "all nodes want one lease; its holder is killed, stopped for 10 s and cut off in \
+             turn, twice each",
             vec![
                 Claim::lease_used(5),
                 Claim::lease_passes_within_s(4.0),
@@ -51,7 +53,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(Need::Network(Impairment::Cut)),
         quorum(Scenario::new(
             "lease-cut",
-            "the holder of a lease is cut off ten times, for a little less than half of what its lease has left",
+            "the holder of a lease is cut off ten times, for a little less than half of what its \
+             lease has left",
             vec![Claim::leases_kept(), Claim::lease_used(1), Claim::recovers_within_s(2.0)],
             lease_cut,
         ))
@@ -59,8 +62,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .needs(Need::Network(Impairment::Cut)),
         quorum(Scenario::new(
             "lease-kills",
-            "three nodes compete for one lease, write to one store while they hold it and release it now and then, while voters are killed at random and \
-             started again, up to three of five at a time, for three minutes (25 s in a quick run)",
+            "three nodes compete for one lease, write to one store while they hold it and release \
+             it now and then, while voters are killed at random and started again, up to three of \
+             five at a time, for three minutes (25 s in a quick run)",
             vec![
                 Claim::lease_used(5),
                 writes_in_touch(),
@@ -73,17 +77,19 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .quick(),
         quorum(Scenario::new(
             "wiped-voter",
-            "a voter is killed and its disk wiped; it comes back under its name, two other voters are killed for 6 s and one lease \
-             is wanted; all come back, the wiped one is made a voter again, and the same two are killed once more",
-            // The nodes that are down for six seconds leave no majority. Only the last two, down for ten seconds, can be declared
-            // dead.
+            "a voter is killed and its disk wiped; it comes back under its name, two other voters \
+             are killed for 6 s and one lease is wanted; all come back, the wiped one is made a \
+             voter again, and the same two are killed once more",
+            // The nodes that are down for six seconds leave no majority. Only the last two, down
+            // for ten seconds, can be declared dead.
             vec![Claim::declared_dead_within_s(8.0), Claim::mistakes_end_within_s(1.0)],
             wiped_voter,
         ))
         .uncontested(),
         quorum(Scenario::new(
             "majority-lost",
-            "four of seven voters are killed while a fifth holds a lease and others want it; after 10 s they come back",
+            "four of seven voters are killed while a fifth holds a lease and others want it; \
+             after 10 s they come back",
             vec![
                 writes_in_touch(),
                 Claim::grants_again_within_s(4.0),
@@ -97,7 +103,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         .launched(|launch| launch.voters = MANY_VOTERS),
         quorum(Scenario::new(
             "disk-full",
-            "the disk of one voter is full when another node is killed; later there is room, and the voter is started again",
+            "the disk of one voter is full when another node is killed; later there is room, and \
+             the voter is started again",
             vec![
                 Claim::tells_of_full_disk(),
                 Claim::mistakes_end_within_s(1.0),
@@ -168,8 +175,10 @@ fn lease_cut(stage: &mut Stage) -> anyhow::Result<()> {
     ensure!(granted, "n{} was not granted the lease within {PASSES_WITHIN_S} s", client + 1);
     for _ in 0..10 {
         stage.wait(1.5);
-        stage
-            .fault("holder cut off", Links::fine(stage.nodes()).apart(|node| usize::from(node == client)))?;
+        stage.fault(
+            "holder cut off",
+            Links::fine(stage.nodes()).apart(|node| usize::from(node == client)),
+        )?;
         stage.wait(CUT_S);
         stage.heal("holder cut off")?;
     }
@@ -195,7 +204,8 @@ fn lease_kills(stage: &mut Stage) -> anyhow::Result<()> {
             stage.start(node)?;
         }
         if now >= next_kill {
-            let up: Vec<usize> = (0..VOTERS).filter(|v| !down.iter().any(|(node, _)| node == v)).collect();
+            let up: Vec<usize> =
+                (0..VOTERS).filter(|v| !down.iter().any(|(node, _)| node == v)).collect();
             if up.len() > 2 {
                 let victim = up[stage.rng.random_range(0..up.len())];
                 stage.kill(victim)?;
@@ -217,7 +227,8 @@ fn lease_kills(stage: &mut Stage) -> anyhow::Result<()> {
     for (node, _) in down {
         stage.start(node)?;
     }
-    // Nodes that have only just started do not ask for the lease yet. Once all are back, a waiting node gets it.
+    // Nodes that have only just started do not ask for the lease yet. Once all are back, a waiting
+    // node gets it.
     stage.settle()?;
     for client in clients {
         stage.want_lease(client);
@@ -252,7 +263,10 @@ fn wiped_voter(stage: &mut Stage) -> anyhow::Result<()> {
     stage.settle()?;
     let names: Vec<String> = (1..=VOTERS).map(|voter| format!("n{voter}")).collect();
     stage.tell(0, &format!("voters {}", names.join(",")));
-    ensure!(stage.wait_until(20.0, |stage| voters_changed(stage.log())), "the voters have not been changed");
+    ensure!(
+        stage.wait_until(20.0, |stage| voters_changed(stage.log())),
+        "the voters have not been changed"
+    );
     stage.wait(5.0);
     for node in others {
         stage.kill(node)?;
@@ -357,7 +371,12 @@ impl<'a> Mount<'a> {
 impl Drop for Mount<'_> {
     fn drop(&mut self) {
         // Unmount lazily, in case a process still has a file open.
-        if !Command::new("umount").arg("-l").arg(self.0).status().is_ok_and(|status| status.success()) {
+        if !Command::new("umount")
+            .arg("-l")
+            .arg(self.0)
+            .status()
+            .is_ok_and(|status| status.success())
+        {
             eprintln!("cannot unmount {}", self.0.display());
         }
     }

@@ -16,8 +16,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "cpu-quota",
-            "three nodes, a voter that holds a lease among them, each share 5 ms of CPU time in every 100 ms with a busy \
-             process, for 30 s, as in a container with a quota of 5 %; all others want the lease",
+            "three nodes, a voter that holds a lease among them, each share 5 ms of CPU time in \
+             every 100 ms with a busy process, for 30 s, as in a container with a quota of 5 %; \
+             all others want the lease",
             vec![
                 Claim::quota_bites(0.5),
                 Claim::mistakes_end_within_s(2.0),
@@ -50,7 +51,11 @@ fn cpu_quota(stage: &mut Stage) -> anyhow::Result<()> {
             stage.starve(TROUBLE, &starved);
             for_a_while(stage, |stage| stage.wait(1.0));
             for (&node, container) in starved.iter().zip(&containers) {
-                stage.throttled(node, container.group.kind().to_owned(), container.group.throttling()?);
+                stage.throttled(
+                    node,
+                    container.group.kind().to_owned(),
+                    container.group.throttling()?,
+                );
             }
         }
         Err(why) => {
@@ -63,7 +68,8 @@ fn cpu_quota(stage: &mut Stage) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A control group with a quota, and the busy process in it. The process is dropped first, so that the group can be removed.
+/// A control group with a quota, and the busy process in it. The process is dropped first, so that
+/// the group can be removed.
 struct Container {
     _busy: Trouble,
     group: Cgroup,
@@ -79,7 +85,8 @@ fn confine(stage: &mut Stage, nodes: &[usize]) -> anyhow::Result<Vec<Container>>
         .collect::<anyhow::Result<Vec<_>>>()?;
     let mut containers = Vec::new();
     for (&node, group) in nodes.iter().zip(groups) {
-        // The busy process ends by itself long after the scenario, in case the harness does not end it.
+        // The busy process ends by itself long after the scenario, in case the harness does not end
+        // it.
         let busy = stage.fleet().helper(Some(node), &Helper::Busy { seconds: 2.0 * LASTS_S })?;
         group.take(busy.id())?;
         if let Some(pid) = stage.fleet().pid(node) {
@@ -102,8 +109,8 @@ fn for_a_while(stage: &mut Stage, mut step: impl FnMut(&mut Stage)) {
     }
 }
 
-/// Limits the nodes by signals: in each period they run for the quota and are stopped for the rest. There are no busy processes,
-/// as they would not take time away from the nodes here.
+/// Limits the nodes by signals: in each period they run for the quota and are stopped for the rest.
+/// There are no busy processes, as they would not take time away from the nodes here.
 fn by_signals(stage: &mut Stage, nodes: &[usize], means: &str) -> anyhow::Result<()> {
     let mut counts = vec![Throttling::default(); nodes.len()];
     let mut failed = Ok(());
@@ -140,7 +147,10 @@ mod tests {
         for nodes in 3..=32 {
             let starved = starved(nodes);
             let voters = starved.iter().filter(|node| **node < VOTERS).count();
-            assert!(voters == 1 && starved.len() <= 3 && starved.iter().all(|node| *node < nodes), "{nodes}");
+            assert!(
+                voters == 1 && starved.len() <= 3 && starved.iter().all(|node| *node < nodes),
+                "{nodes}"
+            );
         }
     }
 }

@@ -6,7 +6,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         Scenario::new(
             "restart-all",
-            "SIGKILL for all nodes at once; a second later all are started again with what they have on disk",
+            "SIGKILL for all nodes at once; a second later all are started again with what they \
+             have on disk",
             vec![
                 Claim::all_known_within_s(3.0),
                 Claim::mistakes_end_within_s(1.0),

@@ -23,16 +23,21 @@ pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         with_voters(
             "zone",
-            "a third of the nodes (60 by default), with one of five voters, gets SIGKILL at once while a survivor holds a lease",
+            "a third of the nodes (60 by default), with one of five voters, gets SIGKILL at once \
+             while a survivor holds a lease",
             zone,
         ),
         with_voters("zone-silent", "as zone, but the hosts of the victims are silent", silent_zone),
         without_voters("zone-no-voters", "as zone, in a cluster without voters", zone),
-        without_voters("zone-silent-no-voters", "as zone-silent, in a cluster without voters", silent_zone),
+        without_voters(
+            "zone-silent-no-voters",
+            "as zone-silent, in a cluster without voters",
+            silent_zone,
+        ),
         Scenario::new(
             "regions",
-            "24 nodes in three regions with round trips of 80, 150 and 230 ms, and a voter in each; each region in turn \
-             goes silent while one of its nodes holds the lease",
+            "24 nodes in three regions with round trips of 80, 150 and 230 ms, and a voter in \
+             each; each region in turn goes silent while one of its nodes holds the lease",
             vec![Claim::lease_passes_within_s(4.0)],
             regions,
         )
@@ -48,18 +53,26 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 type Script = fn(&mut Stage) -> anyhow::Result<()>;
 
 fn with_voters(name: &'static str, about: &'static str, script: Script) -> Scenario {
-    let claims = [Claim::declared_dead_within_s(5.0), Claim::no_survivor_dead(), Claim::leases_kept()];
+    let claims =
+        [Claim::declared_dead_within_s(5.0), Claim::no_survivor_dead(), Claim::leases_kept()];
     mass_failure(name, about, &claims, script).launched(light_launch)
 }
 
 fn without_voters(name: &'static str, about: &'static str, script: Script) -> Scenario {
-    mass_failure(name, about, &[Claim::detected_within_s(5.0, 5.0)], script).ours_only().launched(|launch| {
-        light_launch(launch);
-        launch.voters = 0;
-    })
+    mass_failure(name, about, &[Claim::detected_within_s(5.0, 5.0)], script).ours_only().launched(
+        |launch| {
+            light_launch(launch);
+            launch.voters = 0;
+        },
+    )
 }
 
-fn mass_failure(name: &'static str, about: &'static str, claims: &[Claim], script: Script) -> Scenario {
+fn mass_failure(
+    name: &'static str,
+    about: &'static str,
+    claims: &[Claim],
+    script: Script,
+) -> Scenario {
     let traffic = [Claim::busiest_second_within(8.0), Claim::failure_costs_kb(60.0, 200)];
     Scenario::new(name, about, [claims, &traffic].concat(), script)
         .default_nodes(60)
@@ -67,14 +80,16 @@ fn mass_failure(name: &'static str, about: &'static str, claims: &[Claim], scrip
         .needs(Need::Namespaces)
 }
 
-/// Starts the nodes so that observing them costs little: they do not print the opinions of others, and only voters have a disk.
+/// Starts the nodes so that observing them costs little: they do not print the opinions of others,
+/// and only voters have a disk.
 fn light_launch(launch: &mut Launch) {
     launch.disks = false;
     // The harness has to kill and measure on time, however busy the nodes are.
     launch.nice = 10;
     // The cluster uses the newest protocol, as one does that has run for a while.
     launch.options = &["--raise-after", "1s"];
-    // The script needs the lines of the last survivor, which takes the lease. The last node may be a victim.
+    // The script needs the lines of the last survivor, which takes the lease. The last node may be
+    // a victim.
     launch.spooled = launch.nodes - 2;
 }
 
@@ -86,7 +101,8 @@ fn silent_zone(stage: &mut Stage) -> anyhow::Result<()> {
 fn zone(stage: &mut Stage) -> anyhow::Result<()> {
     let mut meter = stage.fleet().network().meter()?;
     stage.form_cluster()?;
-    let (lost, survivors): (Vec<usize>, Vec<usize>) = (0..stage.nodes()).partition(|node| node % ZONES == 2);
+    let (lost, survivors): (Vec<usize>, Vec<usize>) =
+        (0..stage.nodes()).partition(|node| node % ZONES == 2);
     if stage.has_verdicts() && stage.fleet().voters() > 0 {
         stage.want_lease(survivors[survivors.len() - 1]);
         stage.wait_until(GRANT_MAX_S, |stage| holder(stage.log()).is_some());

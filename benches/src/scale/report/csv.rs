@@ -7,7 +7,8 @@ use crate::table::table;
 pub(super) fn figures(results: &Results, seed: u64) -> Vec<u8> {
     let sizes = results.sizes.iter().flat_map(|size| rows(size.nodes, seed, size, &OF_SIZE));
     let parted = results.parted().flat_map(|parted| rows(parted.nodes, seed, parted, &OF_PARTED));
-    let bootstraps = results.bootstraps.iter().flat_map(|one| rows(one.nodes, seed, one, &OF_BOOTSTRAP));
+    let bootstraps =
+        results.bootstraps.iter().flat_map(|one| rows(one.nodes, seed, one, &OF_BOOTSTRAP));
     table(["nodes", "seed", "figure", "value", "unit"], sizes.chain(parted).chain(bootstraps))
 }
 

@@ -17,8 +17,13 @@ pub(super) struct Figure<T> {
     pub(super) of: fn(&T) -> Option<f64>,
 }
 
-pub(super) const BYTES: Figure<Size> =
-    Figure { name: "bytes", unit: "B/s", label: "sent by a node", decimals: 0, of: |size| Some(size.bytes) };
+pub(super) const BYTES: Figure<Size> = Figure {
+    name: "bytes",
+    unit: "B/s",
+    label: "sent by a node",
+    decimals: 0,
+    of: |size| Some(size.bytes),
+};
 pub(super) const DATAGRAMS: Figure<Size> = Figure {
     name: "datagrams",
     unit: "datagrams/s",
@@ -40,14 +45,18 @@ pub(super) const JOINED: Figure<Size> =
 pub(super) const NEWCOMER: Figure<Size> =
     seconds("newcomer_knows_all", "newcomer knows all", |size| size.newcomer.map(time));
 pub(super) const SUSPECTED: Figure<Size> =
-    seconds("crash_known_to_all", "crash suspected, known to all", |size| Some(time(size.suspected)));
+    seconds("crash_known_to_all", "crash suspected, known to all", |size| {
+        Some(time(size.suspected))
+    });
 const SPREAD: Figure<Size> =
     seconds("crash_spread", "of it after the first suspicion", |size| Some(time(size.spread)));
 pub(super) const DEAD: Figure<Size> =
     seconds("death_known_to_all", "death by verdict, known to all", |size| Some(time(size.dead)));
 
 pub(super) const ONE_AGAIN: Figure<Parted> =
-    seconds("one_again_after_healing", "one again after healing", |parted| Some(time(parted.one_again)));
+    seconds("one_again_after_healing", "one again after healing", |parted| {
+        Some(time(parted.one_again))
+    });
 const CUT_OFF: Figure<Parted> = Figure {
     name: "cut_off",
     unit: "nodes",
@@ -66,7 +75,9 @@ const DEATHS: Figure<Parted> = Figure {
 pub(super) const STRANGERS_KNOW: Figure<Bootstrap> =
     seconds("strangers_know_all", "all know all", |bootstrap| Some(time(bootstrap.complete)));
 pub(super) const STRANGERS_FOUNDED: Figure<Bootstrap> =
-    seconds("strangers_hold_a_view", "first view at all", |bootstrap| Some(time(bootstrap.founded)));
+    seconds("strangers_hold_a_view", "first view at all", |bootstrap| {
+        Some(time(bootstrap.founded))
+    });
 const STRANGERS_SENT: Figure<Bootstrap> = Figure {
     name: "strangers_sent",
     unit: "B",
@@ -81,9 +92,14 @@ pub(super) const OF_SIZE: [Figure<Size>; 9] =
 /// All figures of parts that meet again.
 pub(super) const OF_PARTED: [Figure<Parted>; 3] = [CUT_OFF, ONE_AGAIN, DEATHS];
 /// All figures of new nodes that start together.
-pub(super) const OF_BOOTSTRAP: [Figure<Bootstrap>; 3] = [STRANGERS_KNOW, STRANGERS_FOUNDED, STRANGERS_SENT];
+pub(super) const OF_BOOTSTRAP: [Figure<Bootstrap>; 3] =
+    [STRANGERS_KNOW, STRANGERS_FOUNDED, STRANGERS_SENT];
 
-const fn seconds<T>(name: &'static str, label: &'static str, of: fn(&T) -> Option<f64>) -> Figure<T> {
+const fn seconds<T>(
+    name: &'static str,
+    label: &'static str,
+    of: fn(&T) -> Option<f64>,
+) -> Figure<T> {
     Figure { name, unit: "s", label, decimals: 2, of }
 }
 

@@ -1,6 +1,7 @@
 //! Writes the report: all figures as CSV, tables, and charts.
 //!
-//! The input is [`Results`], the output is files in one directory. No file contains a path of this machine.
+//! The input is [`Results`], the output is files in one directory. No file contains a path of this
+//! machine.
 
 mod csv;
 mod figure;
@@ -36,7 +37,8 @@ impl Results {
     /// The targets that were missed.
     pub(super) fn broken(&self) -> Vec<String> {
         let sizes = self.sizes.iter().map(|size| size.check(&self.sizes[0]));
-        let others = self.bootstraps.iter().map(Bootstrap::check).chain(self.parted().map(Parted::check));
+        let others =
+            self.bootstraps.iter().map(Bootstrap::check).chain(self.parted().map(Parted::check));
         sizes.chain(others).filter_map(Result::err).collect()
     }
 }
@@ -81,7 +83,8 @@ mod tests {
         };
         let halves = Parted { nodes: 200, cut_off: 100, one_again: 2 * SECOND, dead: 101 };
         let rack = Parted { nodes: 1000, cut_off: 100, one_again: SECOND, dead: 101 };
-        let bootstrap = Bootstrap { nodes: 300, complete: 4 * SECOND, founded: SECOND, bytes: 200_000.0 };
+        let bootstrap =
+            Bootstrap { nodes: 300, complete: 4 * SECOND, founded: SECOND, bytes: 200_000.0 };
         Results {
             sizes: vec![size(100), size(1000)],
             bootstraps: vec![bootstrap],
@@ -120,7 +123,14 @@ mod tests {
         write(&results(), &context, directory.path()).unwrap();
         assert_eq!(
             files(),
-            ["1-cost.svg", "2-times.svg", "3-bootstrap.svg", "4-parted.svg", "scale.csv", "summary.md"]
+            [
+                "1-cost.svg",
+                "2-times.svg",
+                "3-bootstrap.svg",
+                "4-parted.svg",
+                "scale.csv",
+                "summary.md"
+            ]
         );
     }
 }

@@ -1,12 +1,13 @@
-//! The charts. The axis for the number of nodes is logarithmic, the others begin at zero. So a figure that does not grow is a
-//! flat line, and one that grows by the same amount with every tenfold size is a straight line.
+//! The charts. The axis for the number of nodes is logarithmic, the others begin at zero. So a
+//! figure that does not grow is a flat line, and one that grows by the same amount with every
+//! tenfold size is a straight line.
 
 use plotters::prelude::*;
 use plotters::style::text_anchor::{HPos, Pos, VPos};
 
 use super::figure::{
-    BYTES, DATAGRAMS, DEAD, FOUNDED, Figure, JOINED, NEWCOMER, ONE_AGAIN, STRANGERS_FOUNDED, STRANGERS_KNOW,
-    SUSPECTED,
+    BYTES, DATAGRAMS, DEAD, FOUNDED, Figure, JOINED, NEWCOMER, ONE_AGAIN, STRANGERS_FOUNDED,
+    STRANGERS_KNOW, SUSPECTED,
 };
 use super::{Bootstrap, Parted, Results, Size};
 use crate::plot::axis::{Decades, decades};
@@ -50,8 +51,11 @@ fn cost(results: &Results) -> Drawn<String> {
 
 fn times(results: &Results) -> Drawn<String> {
     let figures = [&FOUNDED, &JOINED, &NEWCOMER, &SUSPECTED, &DEAD];
-    let lines: Vec<(Style, Line)> =
-        figures.iter().enumerate().map(|(i, figure)| (Style::nth(i), of_sizes(results, figure))).collect();
+    let lines: Vec<(Style, Line)> = figures
+        .iter()
+        .enumerate()
+        .map(|(i, figure)| (Style::nth(i), of_sizes(results, figure)))
+        .collect();
     let entries = figures.iter().enumerate().map(|(i, figure)| (Style::nth(i), figure.label));
     sheet((PANEL.0 + LEGEND_WIDTH, PANEL.1), "How long until all nodes know", |body| {
         let (left, right) = body.split_horizontally(PANEL.0);
@@ -61,22 +65,32 @@ fn times(results: &Results) -> Drawn<String> {
 }
 
 fn bootstrap(results: &Results) -> Drawn<String> {
-    let line = |figure: &Figure<Bootstrap>| line(&results.bootstraps, |bootstrap| bootstrap.nodes, figure);
-    let lines =
-        [(STRANGERS_KNOW.label, line(&STRANGERS_KNOW)), (STRANGERS_FOUNDED.label, line(&STRANGERS_FOUNDED))];
+    let line =
+        |figure: &Figure<Bootstrap>| line(&results.bootstraps, |bootstrap| bootstrap.nodes, figure);
+    let lines = [
+        (STRANGERS_KNOW.label, line(&STRANGERS_KNOW)),
+        (STRANGERS_FOUNDED.label, line(&STRANGERS_FOUNDED)),
+    ];
     beside_legend("How long until new nodes that start together are one cluster", "seconds", lines)
 }
 
 fn parted(results: &Results) -> Drawn<String> {
     let line = |parted: &[Parted]| line(parted, |parted| parted.nodes, &ONE_AGAIN);
-    let lines = [("halves", line(&results.halves)), ("a hundred nodes and the rest", line(&results.racks))];
-    beside_legend("How long until parts that were apart are one again", "seconds after healing", lines)
+    let lines =
+        [("halves", line(&results.halves)), ("a hundred nodes and the rest", line(&results.racks))];
+    beside_legend(
+        "How long until parts that were apart are one again",
+        "seconds after healing",
+        lines,
+    )
 }
 
 /// A panel of two lines with their values, and a legend beside it.
 fn beside_legend(title: &str, what: &str, lines: [(&str, Line); 2]) -> Drawn<String> {
-    let names: Vec<_> = lines.iter().enumerate().map(|(i, &(name, _))| (Style::nth(i), name)).collect();
-    let lines: Vec<_> = lines.into_iter().enumerate().map(|(i, (_, line))| (Style::nth(i), line)).collect();
+    let names: Vec<_> =
+        lines.iter().enumerate().map(|(i, &(name, _))| (Style::nth(i), name)).collect();
+    let lines: Vec<_> =
+        lines.into_iter().enumerate().map(|(i, (_, line))| (Style::nth(i), line)).collect();
     sheet((PANEL.0 + LEGEND_WIDTH, PANEL.1), title, |body| {
         let (left, right) = body.split_horizontally(PANEL.0);
         panel(&left, what, &lines, Some(1))?;
@@ -97,15 +111,16 @@ fn line<T>(measured: &[T], nodes: fn(&T) -> usize, figure: &Figure<T>) -> Line {
 fn sheet(size: (u32, u32), title: &str, draw: impl FnOnce(&Area<'_>) -> Drawn) -> Drawn<String> {
     let mut svg = String::new();
     {
-        let area =
-            SVGBackend::with_string(&mut svg, (size.0, size.1 + frame::TITLE_HEIGHT)).into_drawing_area();
+        let area = SVGBackend::with_string(&mut svg, (size.0, size.1 + frame::TITLE_HEIGHT))
+            .into_drawing_area();
         draw(&frame::sheet(&area, title, SIMULATED)?)?;
         area.present()?;
     }
     Ok(svg)
 }
 
-/// Draws lines against the number of nodes. If `decimals` is given, each point has its value written above it.
+/// Draws lines against the number of nodes. If `decimals` is given, each point has its value
+/// written above it.
 fn panel(area: &Area<'_>, what: &str, lines: &[(Style, Line)], decimals: Option<usize>) -> Drawn {
     let points = || lines.iter().flat_map(|(_, line)| line);
     let highest = points().map(|point| point.1).fold(f64::MIN_POSITIVE, f64::max);
@@ -126,8 +141,12 @@ fn panel(area: &Area<'_>, what: &str, lines: &[(Style, Line)], decimals: Option<
         chart.draw_series(std::iter::once(PathElement::new(line.clone(), style.line())))?;
         chart.draw_series(line.iter().map(|at| style.marker(*at)))?;
         if let Some(decimals) = decimals {
-            let font = (FONT, 12).into_font().into_text_style(area).pos(Pos::new(HPos::Center, VPos::Bottom));
-            let value = |at: &(f64, f64)| Text::new(format!("{:.decimals$}", at.1), (0, -8), font.clone());
+            let font = (FONT, 12)
+                .into_font()
+                .into_text_style(area)
+                .pos(Pos::new(HPos::Center, VPos::Bottom));
+            let value =
+                |at: &(f64, f64)| Text::new(format!("{:.decimals$}", at.1), (0, -8), font.clone());
             chart.draw_series(line.iter().map(|at| EmptyElement::at(*at) + value(at)))?;
         }
     }

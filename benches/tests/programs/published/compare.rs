@@ -6,9 +6,16 @@ use std::fs;
 use crate::published::manual::{head, line, publish};
 use crate::published::raw::{Figures, results, rows, version_note};
 
-pub(crate) const TUNED: [&str; 6] =
-    ["gossip", "gossip, economy", "chitchat, tuned", "foca, tuned", "memberlist, tuned", "serf, local"];
-const DEFAULTS: [&str; 4] = ["chitchat, default", "foca, default", "memberlist, default", "serf, default"];
+pub(crate) const TUNED: [&str; 6] = [
+    "gossip",
+    "gossip, economy",
+    "chitchat, tuned",
+    "foca, tuned",
+    "memberlist, tuned",
+    "serf, local",
+];
+const DEFAULTS: [&str; 4] =
+    ["chitchat, default", "foca, default", "memberlist, default", "serf, default"];
 
 /// All scenarios that were played, and what the document calls them.
 const TESTS: [(&str, &str); 28] = [
@@ -115,8 +122,9 @@ fn recovered(run: &Run) -> String {
 fn bold(cells: Vec<String>) -> Vec<String> {
     let seconds = |cell: &String| cell.parse::<f64>().ok();
     let best = cells.iter().filter_map(seconds).reduce(f64::min);
-    let mark =
-        |cell: String| if best.is_some() && seconds(&cell) == best { format!("**{cell}**") } else { cell };
+    let mark = |cell: String| {
+        if best.is_some() && seconds(&cell) == best { format!("**{cell}**") } else { cell }
+    };
     cells.into_iter().map(mark).collect()
 }
 
@@ -125,9 +133,11 @@ fn noticed_table(systems: &[&str]) -> String {
     let runs = runs();
     let mut table = head(&[&["last noticed"], systems].concat());
     for (scenario, label) in tests(&runs) {
-        let cells: Vec<_> = systems.iter().map(|system| run(&runs, scenario, system).map(noticed)).collect();
+        let cells: Vec<_> =
+            systems.iter().map(|system| run(&runs, scenario, system).map(noticed)).collect();
         if cells.iter().flatten().any(|cell| !cell.is_empty()) {
-            let cells = cells.into_iter().map(|cell| cell.unwrap_or_else(|| "not played".into())).collect();
+            let cells =
+                cells.into_iter().map(|cell| cell.unwrap_or_else(|| "not played".into())).collect();
             table += &line([vec![label], bold(cells)].concat());
         }
     }
@@ -139,7 +149,8 @@ fn recovered_table() -> String {
     let runs = runs();
     let mut table = head(&[&["recovered"], &TUNED[..]].concat());
     for (scenario, label) in tests(&runs).take(13) {
-        let cells = TUNED.map(|system| run(&runs, scenario, system).map_or("not played".into(), recovered));
+        let cells =
+            TUNED.map(|system| run(&runs, scenario, system).map_or("not played".into(), recovered));
         table += &line([&[label], &cells[..]].concat());
     }
     table
@@ -159,15 +170,17 @@ fn suspicions() -> String {
 
 fn sum(label: &str, runs: &Runs) -> String {
     let of = |system| runs.iter().filter(move |((_, of), _)| of == system).map(|(_, run)| run);
-    let sums =
-        TUNED.map(|system| of(system).map(|run| run.figures.sum("accusations")).sum::<f64>().to_string());
+    let sums = TUNED.map(|system| {
+        of(system).map(|run| run.figures.sum("accusations")).sum::<f64>().to_string()
+    });
     line([&[label.to_owned()], &sums[..], &[load(TUNED.into_iter().flat_map(of))]].concat())
 }
 
 /// The range of loads under which `runs` began.
 fn load<'a>(runs: impl Iterator<Item = &'a Run>) -> String {
     let loads: Vec<f64> = runs.map(|run| run.load.round()).collect();
-    let (least, most) = (loads.iter().copied().reduce(f64::min), loads.iter().copied().reduce(f64::max));
+    let (least, most) =
+        (loads.iter().copied().reduce(f64::min), loads.iter().copied().reduce(f64::max));
     let Some((least, most)) = least.zip(most) else { return String::new() };
     if least < most { format!("{least} to {most}") } else { least.to_string() }
 }

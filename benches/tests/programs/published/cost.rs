@@ -1,4 +1,5 @@
-//! The tables on what a node costs: against its speed, beside an earlier release, and in large clusters.
+//! The tables on what a node costs: against its speed, beside an earlier release, and in large
+//! clusters.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +11,8 @@ fn cost_against_speed() {
     let runs = figures("compare/frontier.csv");
     let row = |system: &str| {
         let settings = runs.iter().filter(|((_, label), _)| label.starts_with(system));
-        let mut settings: Vec<_> = settings.map(|(_, run)| (run.sum("wire mean") / 1e3, run)).collect();
+        let mut settings: Vec<_> =
+            settings.map(|(_, run)| (run.sum("wire mean") / 1e3, run)).collect();
         settings.sort_by(|a, b| b.0.total_cmp(&a.0));
         let cell = |(rate, run): (f64, &Figures)| {
             let digits = usize::from(rate < 9.95);
@@ -40,11 +42,18 @@ fn large_clusters() {
         }
     }
     let row = |(nodes, (note, run)): (u32, (String, Figures))| {
-        let nodes =
-            if nodes < 1_000 { nodes.to_string() } else { format!("{},{:03}", nodes / 1_000, nodes % 1_000) };
+        let nodes = if nodes < 1_000 {
+            nodes.to_string()
+        } else {
+            format!("{},{:03}", nodes / 1_000, nodes % 1_000)
+        };
         Some(line([
             nodes + &note,
-            format!("{:.1} kB/s, {:.0} datagrams/s", run.most("bytes")? / 1e3, run.most("datagrams")?),
+            format!(
+                "{:.1} kB/s, {:.0} datagrams/s",
+                run.most("bytes")? / 1e3,
+                run.most("datagrams")?
+            ),
             run.seconds("crash_known_to_all"),
             run.seconds("death_known_to_all"),
             run.seconds("join_known_to_all"),

@@ -16,8 +16,10 @@ fn kills() {
     let row = |(scenario, label): (&str, &str)| {
         let claim = claims.iter().find(|row| row["scenario"] == scenario).unwrap();
         let measured = &claim["measured"];
-        let times = measured.strip_prefix("median ").and_then(|rest| rest.strip_suffix(" over 30 kills"));
-        let (median, worst) = times.and_then(|times| times.split_once(", worst ")).unwrap_or(("", measured));
+        let times =
+            measured.strip_prefix("median ").and_then(|rest| rest.strip_suffix(" over 30 kills"));
+        let (median, worst) =
+            times.and_then(|times| times.split_once(", worst ")).unwrap_or(("", measured));
         line([label, median, worst])
     };
     publish("measured.md", "kills", &table(&["", "median of 30 kills", "worst"], labels.map(row)));
@@ -29,7 +31,9 @@ fn kills_beside_peers() {
     let row = |system: &str| {
         let run = |scenario: &str| runs.get(&(scenario.to_owned(), system.to_owned()));
         let cell = |scenario| run(scenario).map_or("not played".into(), Figures::known_by_all);
-        run("kill").or(run("silent")).map(|_| line([system.to_owned(), cell("kill"), cell("silent")]))
+        run("kill")
+            .or(run("silent"))
+            .map(|_| line([system.to_owned(), cell("kill"), cell("silent")]))
     };
     let names = ["all know: median / worst", "killed process", "silent host"];
     publish("compare.md", "kills", &table(&names, TUNED.into_iter().filter_map(row)));

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::published::manual::{self, head, line, publish};
 use crate::published::raw::{Figures, Row, rows};
 
-/// The scenarios, with the number of nodes, and what the document calls them. Those that were not played have no row.
+/// The scenarios, with the number of nodes, and what the document calls them. Those that were not
+/// played have no row.
 const FAULTS: &[(&str, u32, &str)] = &[
     ("verdict", 20, "a node is killed, thirty times"),
     ("crash", 20, "a node is killed, ten times, beside a contest for a lease"),
@@ -77,7 +78,8 @@ fn runs(file: &str) -> impl Iterator<Item = (Scenario, Run, Row)> {
 
 /// The claims that did not hold, and the runs that could not be played to the end.
 fn missed() -> impl Iterator<Item = (Scenario, Run, Row)> {
-    runs("claims.csv.gz").filter(|(_, _, row)| matches!(row["judgement"].as_str(), "BROKEN" | "FAILED"))
+    runs("claims.csv.gz")
+        .filter(|(_, _, row)| matches!(row["judgement"].as_str(), "BROKEN" | "FAILED"))
 }
 
 fn seconds(time: Option<f64>) -> String {
@@ -105,7 +107,8 @@ fn table() -> String {
         let scenario = (name.to_owned(), nodes);
         let Some((figures, runs)) = played.remove(&scenario) else { continue };
         let missed = broken.iter().filter(|(of, _)| *of == scenario).count();
-        let (least, most) = (figures.least("accusations").unwrap(), figures.most("accusations").unwrap());
+        let (least, most) =
+            (figures.least("accusations").unwrap(), figures.most("accusations").unwrap());
         let noticed = figures.most("notice last").into_iter().chain(figures.most("detection last"));
         table += &line([
             label.to_owned(),
@@ -145,18 +148,29 @@ fn missed_claims() {
 fn safety() {
     let all: Vec<_> = runs("claims.csv.gz").collect();
     let broken = |words: &str| {
-        let judged: Vec<_> = all.iter().filter(|(_, _, row)| row["claim"].contains(words)).collect();
+        let judged: Vec<_> =
+            all.iter().filter(|(_, _, row)| row["claim"].contains(words)).collect();
         assert!(!judged.is_empty(), "no claim has the words `{words}`");
         judged.iter().filter(|(_, _, row)| row["judgement"] == "BROKEN").count()
     };
     let violations =
-        ["declares a healthy node dead", "no two nodes hold a lease at once", "tokens only grow"].map(broken);
+        ["declares a healthy node dead", "no two nodes hold a lease at once", "tokens only grow"]
+            .map(broken);
     let scenarios: BTreeSet<_> = all.iter().map(|((name, _), ..)| name).collect();
     let runs: BTreeSet<_> = all.iter().map(|(scenario, run, _)| (scenario, run)).collect();
     let counts = [runs.len(), scenarios.len()].into_iter().chain(violations);
-    let names =
-        ["runs", "scenarios", "healthy nodes declared dead", "two holders at once", "tokens that decreased"];
-    publish("measured.md", "safety", &manual::table(&names, [line(counts.map(|count| count.to_string()))]));
+    let names = [
+        "runs",
+        "scenarios",
+        "healthy nodes declared dead",
+        "two holders at once",
+        "tokens that decreased",
+    ];
+    publish(
+        "measured.md",
+        "safety",
+        &manual::table(&names, [line(counts.map(|count| count.to_string()))]),
+    );
     assert_eq!(violations, [0; 3], "the manual says that none of this has happened");
 }
 
@@ -167,16 +181,23 @@ fn economy_profile() {
         sizes[usize::from(nodes == 50)].add(&row);
     }
     let row = |label: &str, cell: fn(&Figures) -> Option<String>| {
-        line([label.to_owned()].into_iter().chain(sizes.iter().map(|run| cell(run).unwrap_or_default())))
+        line(
+            [label.to_owned()]
+                .into_iter()
+                .chain(sizes.iter().map(|run| cell(run).unwrap_or_default())),
+        )
     };
     let rows = [
-        row("sent, with all headers", |run| Some(format!("{:.2} kB/s", run.most("wire mean")? / 1e3))),
+        row("sent, with all headers", |run| {
+            Some(format!("{:.2} kB/s", run.most("wire mean")? / 1e3))
+        }),
         row("… payload", |run| Some(format!("{:.2} kB/s", run.most("payload mean")? / 1e3))),
         row("CPU", |run| Some(format!("{:.2} %", run.most("processor mean")?))),
         row("a kill is noticed by half of all within", |run| Some(run.seconds("detection median"))),
         row("… by all within", |run| Some(run.seconds("detection last"))),
         row("false suspicions, with a minute of 30 % loss", |run| {
-            let longest = run.most("mistake longest").map(|time| format!(", for up to {time:.1} s"));
+            let longest =
+                run.most("mistake longest").map(|time| format!(", for up to {time:.1} s"));
             Some(run.most("accusations")?.to_string() + &longest.unwrap_or_default())
         }),
     ];

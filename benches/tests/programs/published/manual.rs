@@ -28,18 +28,24 @@ fn path(page: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs").join(page)
 }
 
-/// Fails unless `table` follows the line `<!-- generated: name -->` in `page`. With `BLESS` set, writes it there.
+/// Fails unless `table` follows the line `<!-- generated: name -->` in `page`. With `BLESS` set,
+/// writes it there.
 pub(crate) fn publish(page: &str, name: &str, table: &str) {
     let _alone = PAGES.lock().unwrap_or_else(PoisonError::into_inner);
-    let (text, marker) = (fs::read_to_string(path(page)).unwrap(), format!("<!-- generated: {name} -->\n"));
+    let (text, marker) =
+        (fs::read_to_string(path(page)).unwrap(), format!("<!-- generated: {name} -->\n"));
     let Some((before, rest)) = text.split_once(&marker) else {
         panic!("docs/{page} lacks the line {marker}")
     };
-    let length = rest.split_inclusive('\n').take_while(|line| line.starts_with('|')).map(str::len).sum();
+    let length =
+        rest.split_inclusive('\n').take_while(|line| line.starts_with('|')).map(str::len).sum();
     let (old, after) = rest.split_at(length);
     if std::env::var_os("BLESS").is_some() {
         fs::write(path(page), [before, &marker, table, after].concat()).unwrap();
     } else {
-        assert!(old == table, "docs/{page} should have this table, which BLESS=1 writes there:\n\n{table}");
+        assert!(
+            old == table,
+            "docs/{page} should have this table, which BLESS=1 writes there:\n\n{table}"
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! The tables of the manual say what the raw output in `results` says.
 //!
-//! After new measurements, `BLESS=1 cargo test -p benches --test programs published::` rewrites them.
+//! After new measurements, `BLESS=1 cargo test -p benches --test programs published::` rewrites
+//! them.
 
 mod churn;
 mod compare;

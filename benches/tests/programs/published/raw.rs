@@ -15,8 +15,11 @@ pub(crate) fn results() -> PathBuf {
 /// The lines of a CSV file, compressed or not. Empty if it has not been measured.
 pub(crate) fn rows(path: &str) -> Vec<Row> {
     let Ok(file) = File::open(results().join(path)) else { return Vec::new() };
-    let text: Box<dyn Read> =
-        if path.ends_with(".gz") { Box::new(flate2::read::GzDecoder::new(file)) } else { Box::new(file) };
+    let text: Box<dyn Read> = if path.ends_with(".gz") {
+        Box::new(flate2::read::GzDecoder::new(file))
+    } else {
+        Box::new(file)
+    };
     csv::Reader::from_reader(text).into_deserialize().map(Result::unwrap).collect()
 }
 
@@ -26,7 +29,8 @@ pub(crate) fn printed_table(path: &str) -> String {
     text.split_inclusive('\n').filter(|line| line.starts_with('|')).collect()
 }
 
-/// What a row from `path` adds to its label: its version, if that differs from the version of `usual`.
+/// What a row from `path` adds to its label: its version, if that differs from the version of
+/// `usual`.
 pub(crate) fn version_note(path: &str, usual: &str) -> String {
     let builds = rows("builds.csv");
     let version = |path| &builds.iter().find(|build| build["path"] == path).unwrap()["version"];
@@ -73,7 +77,8 @@ impl Figures {
         self.most(name).map_or(String::new(), |time| format!("{time:.2} s"))
     }
 
-    /// The median and the worst time until all knew of a kill. Kills that some node never noticed have no such time.
+    /// The median and the worst time until all knew of a kill. Kills that some node never noticed
+    /// have no such time.
     pub(crate) fn known_by_all(&self) -> String {
         let missed = self.sum("not detected");
         let missed = if missed > 0.0 { format!(" ({missed})") } else { String::new() };

@@ -8,8 +8,11 @@ use crate::published::raw::results;
 #[test]
 fn requirements_and_figures() {
     let summary = fs::read_to_string(results().join("state/summary.md")).unwrap();
-    let tables: Vec<_> = summary.split("\n\n").map(|table| format!("{}\n", table.trim_end())).collect();
-    let [requirements, figures] = tables.as_slice() else { panic!("expected two tables:\n{summary}") };
+    let tables: Vec<_> =
+        summary.split("\n\n").map(|table| format!("{}\n", table.trim_end())).collect();
+    let [requirements, figures] = tables.as_slice() else {
+        panic!("expected two tables:\n{summary}")
+    };
     publish("measured.md", "state-requirements", requirements);
     publish("measured.md", "state-figures", figures);
 }

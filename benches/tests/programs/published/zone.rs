@@ -16,7 +16,8 @@ fn until_all(run: &Figures, last: &str, missing: &str) -> String {
     if run.sum(missing) > 0.0 { "not while watched".into() } else { run.seconds(last) }
 }
 
-/// The cells for the time until all know, the idle traffic, the busiest second and the bytes of the failure.
+/// The cells for the time until all know, the idle traffic, the busiest second and the bytes of the
+/// failure.
 fn cells(run: &Figures) -> [String; 4] {
     [
         until_all(run, "detection last", "not detected"),
@@ -35,8 +36,9 @@ fn zone() {
         for (scenario, victims) in SCENARIOS {
             let Some(run) = runs.get(&(scenario.to_owned(), "gossip".to_owned())) else { continue };
             let dead = until_all(run, "dead last", "dead reports missing");
-            let missed =
-                claims.iter().filter(|row| row["scenario"] == scenario && row["judgement"] == "BROKEN");
+            let missed = claims
+                .iter()
+                .filter(|row| row["scenario"] == scenario && row["judgement"] == "BROKEN");
             let [known, idle, peak, bytes] = cells(run);
             let failed = format!("{} of {nodes}, {victims}", nodes / 3);
             lines.push(line([failed, known, dead, idle, peak, bytes, missed.count().to_string()]));
@@ -62,8 +64,10 @@ fn zone_beside_peers() {
         let labels = [victims.to_owned(), system.to_owned()];
         Some(line(labels.into_iter().chain(cells(run)).chain([run.sum("accusations").to_string()])))
     };
-    let lines =
-        SCENARIOS.into_iter().flat_map(|scenario| TUNED.map(|system| row(scenario, system))).flatten();
+    let lines = SCENARIOS
+        .into_iter()
+        .flat_map(|scenario| TUNED.map(|system| row(scenario, system)))
+        .flatten();
     let names = [
         "victims",
         "system",

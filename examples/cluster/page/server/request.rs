@@ -68,18 +68,24 @@ impl Request {
             match &*name.to_ascii_lowercase() {
                 "host" => host = Some(value.to_owned()),
                 "origin" if !hosts.iter().any(|host| value == format!("http://{host}")) => {
-                    return Err(Refused::with("403 Forbidden", "cross-origin requests are not allowed"));
+                    return Err(Refused::with(
+                        "403 Forbidden",
+                        "cross-origin requests are not allowed",
+                    ));
                 }
                 "content-length" => {
-                    length = value
-                        .parse()
-                        .map_err(|_| Refused::with("400 Bad Request", "Content-Length is not a number"))?;
+                    length = value.parse().map_err(|_| {
+                        Refused::with("400 Bad Request", "Content-Length is not a number")
+                    })?;
                 }
                 _ => {}
             }
         }
         if !host.is_some_and(|host| hosts.contains(&host)) {
-            return Err(Refused::with("403 Forbidden", "open the address that the program has printed"));
+            return Err(Refused::with(
+                "403 Forbidden",
+                "open the address that the program has printed",
+            ));
         }
         if length > BODY_MAX {
             return Err(Refused::with("413 Content Too Large", "the command is too long"));

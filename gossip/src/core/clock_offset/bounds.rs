@@ -4,15 +4,20 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// A timestamp in cluster time: guaranteed to lie between `earliest` and `latest`, both since the Unix epoch.
+/// A timestamp in cluster time: guaranteed to lie between `earliest` and `latest`, both since the
+/// Unix epoch.
 ///
-/// Timestamps from different nodes are comparable. If two do not overlap, they were taken in that order.
+/// Timestamps from different nodes are comparable. If two do not overlap, they were taken in that
+/// order.
 ///
 /// ```
-/// use std::time::Duration;
 /// use gossip::clock::{Bounds, Order};
+/// use std::time::Duration;
 ///
-/// let at = |earliest, latest| Bounds { earliest: Duration::from_micros(earliest), latest: Duration::from_micros(latest) };
+/// let at = |earliest, latest| Bounds {
+///     earliest: Duration::from_micros(earliest),
+///     latest: Duration::from_micros(latest),
+/// };
 /// assert_eq!(at(100, 200).order(at(300, 400)), Order::Before);
 /// assert_eq!(at(100, 200).order(at(150, 400)), Order::Unknown);
 /// ```

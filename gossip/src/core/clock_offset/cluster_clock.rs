@@ -10,8 +10,9 @@ use crate::core::types::time::{Moment, Now};
 
 /// The cluster time as one node knows it: the median of the voters' wall clocks.
 ///
-/// You can keep reading it for a while without asking the node again, and its bounds widen as it ages. It is relative to the
-/// node's `raw` clock, so a step of the wall clock does not invalidate it.
+/// You can keep reading it for a while without asking the node again, and its bounds widen as it
+/// ages. It is relative to the node's `raw` clock, so a step of the wall clock does not invalidate
+/// it.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Clock {
     pub(super) middle: Middle,
@@ -33,7 +34,8 @@ impl Clock {
         good_for: Duration::ZERO,
     };
 
-    /// The cluster time, or `None` if this node does not know the clocks of a majority of the voters.
+    /// The cluster time, or `None` if this node does not know the clocks of a majority of the
+    /// voters.
     pub fn now(&self, now: Now) -> Option<Bounds> {
         let ahead = self.raw_offset(now)?;
         let at = |micros: i64| Duration::from_micros(u64::try_from(micros).unwrap_or(0));

@@ -2,10 +2,13 @@
 
 use std::time::Duration;
 
-use crate::core::peer_clock::offset::{ClockOffset, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros};
+use crate::core::peer_clock::offset::{
+    ClockOffset, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros,
+};
 use crate::core::types::time::{Moment, Now};
 
-/// The share of the drift limit that slewing may use. The remaining fifth covers the error of the `raw` clock itself.
+/// The share of the drift limit that slewing may use. The remaining fifth covers the error of the
+/// `raw` clock itself.
 const SLEW_SHARE: f64 = 0.8;
 
 /// The state of this host's clocks, from their latest readings.
@@ -14,7 +17,8 @@ pub(super) struct LocalClocks {
     latest: Option<Now>,
     /// When a step of the wall clock was last detected, on the `boot` clock.
     stepped_at: Option<Duration>,
-    /// Two earlier readings against which the rate is measured: one from ten to twenty ticks ago, and one from up to ten.
+    /// Two earlier readings against which the rate is measured: one from ten to twenty ticks ago,
+    /// and one from up to ten.
     since: [Option<Moment>; 2],
     ticks: u32,
     /// How many more ticks the rate must stay within the limit before the clocks count as steady.
@@ -24,7 +28,13 @@ pub(super) struct LocalClocks {
 /// A node may start while its clocks are being slewed, so they start as unsteady.
 impl Default for LocalClocks {
     fn default() -> Self {
-        Self { latest: None, stepped_at: None, since: [None; 2], ticks: 0, unsteady: Self::RATE_WINDOW_TICKS }
+        Self {
+            latest: None,
+            stepped_at: None,
+            since: [None; 2],
+            ticks: 0,
+            unsteady: Self::RATE_WINDOW_TICKS,
+        }
     }
 }
 
@@ -34,12 +44,14 @@ pub(super) enum ClockEvent {
     Nothing,
     /// The wall clock was stepped by this many microseconds.
     Stepped(i64),
-    /// The host was suspended. The `raw` clock stood still, so all measurements against it are invalid.
+    /// The host was suspended. The `raw` clock stood still, so all measurements against it are
+    /// invalid.
     Suspended,
 }
 
 impl LocalClocks {
-    /// Over a shorter window, the time that a reading takes would hide a slew just beyond the limit. A longer one keeps the clocks unsteady for longer after a start or a slew.
+    /// Over a shorter window, the time that a reading takes would hide a slew just beyond the
+    /// limit. A longer one keeps the clocks unsteady for longer after a start or a slew.
     const RATE_WINDOW_TICKS: u32 = 10;
 
     /// Records a reading of the clocks.
@@ -64,14 +76,16 @@ impl LocalClocks {
         }
     }
 
-    /// Once per interval, compares the rate of the `boot` clock, which neighbours see, with that of the unslewed `raw` clock.
+    /// Once per interval, compares the rate of the `boot` clock, which neighbours see, with that of
+    /// the unslewed `raw` clock.
     pub(super) fn tick(&mut self, now: Moment, drift: f64) {
         self.unsteady = self.unsteady.saturating_sub(1);
         for since in self.since.into_iter().flatten() {
             let raw = micros(now.raw.saturating_sub(since.raw));
             let apart = micros(now.boot.saturating_sub(since.boot)) - raw;
             if apart.abs() > 2 * READ_TIME_MAX_US + max_drift(SLEW_SHARE * drift, raw) {
-                // The earlier readings include the slew, and would keep the clocks unsteady after it has ended.
+                // The earlier readings include the slew, and would keep the clocks unsteady after
+                // it has ended.
                 self.unsteady = Self::RATE_WINDOW_TICKS;
                 self.since = [None, Some(now)];
                 self.ticks = 0;
@@ -89,13 +103,15 @@ impl LocalClocks {
         self.unsteady == 0
     }
 
-    /// Whether the wall clock was stepped within the last `length`, which invalidates receive timestamps.
+    /// Whether the wall clock was stepped within the last `length`, which invalidates receive
+    /// timestamps.
     pub(super) fn was_stepped_within(&self, length: Duration, now: Duration) -> bool {
         self.stepped_at.is_some_and(|at| now <= at + length)
     }
 }
 
-/// Whether the host was suspended during a time that took so many microseconds on the two clocks. In a suspend, only `boot` advances.
+/// Whether the host was suspended during a time that took so many microseconds on the two clocks.
+/// In a suspend, only `boot` advances.
 pub(super) fn was_suspended(boot: i64, raw: i64) -> bool {
     // Time daemons slew clocks by up to a twelfth, so an eighth is more than slewing can explain.
     boot - raw > raw / 8 + STEP_MIN_US
@@ -125,13 +141,17 @@ mod tests {
         assert_eq!(own.read(reading(TICK, TICK, 0), DRIFT), ClockEvent::Nothing);
         assert_eq!(own.read(reading(2 * TICK, 2 * TICK, 50), DRIFT), ClockEvent::Nothing);
         assert!(!own.was_stepped_within(TICK, 2 * TICK));
-        assert_eq!(own.read(reading(3 * TICK, 3 * TICK, -2_000), DRIFT), ClockEvent::Stepped(-2_050));
+        assert_eq!(
+            own.read(reading(3 * TICK, 3 * TICK, -2_000), DRIFT),
+            ClockEvent::Stepped(-2_050)
+        );
         assert!(own.was_stepped_within(TICK, 4 * TICK) && !own.was_stepped_within(TICK, 5 * TICK));
         assert_eq!(own.read(reading(4 * TICK, 4 * TICK, -2_000), DRIFT), ClockEvent::Nothing);
         assert_eq!(own.read(reading(9 * TICK, 5 * TICK, -2_000), DRIFT), ClockEvent::Suspended);
     }
 
-    /// The ticks until a clock slewed at this rate counts as unsteady, and until it is steady again once the slew has ended.
+    /// The ticks until a clock slewed at this rate counts as unsteady, and until it is steady again
+    /// once the slew has ended.
     fn slewed(rate: f64) -> (Option<u32>, u32) {
         let (mut own, mut boot) = (LocalClocks::default(), Duration::ZERO);
         let mut tick = |number: u32, rate: f64| {

@@ -1,4 +1,5 @@
-//! Bounds on the median of the voters' clocks, of which some are bounded, some unknown, and one may be this node's own.
+//! Bounds on the median of the voters' clocks, of which some are bounded, some unknown, and one may
+//! be this node's own.
 
 use crate::core::peer_clock::offset::ClockOffset;
 use crate::core::view::VOTERS_MAX;
@@ -7,9 +8,11 @@ use crate::core::view::VOTERS_MAX;
 const NEG_INFINITY: i64 = i64::MIN;
 const INFINITY: i64 = i64::MAX;
 
-/// Bounds on the median as a function of this node's clock: its reading clamped to `least` (lower bound) and to `most` (upper bound).
+/// Bounds on the median as a function of this node's clock: its reading clamped to `least` (lower
+/// bound) and to `most` (upper bound).
 ///
-/// That clock is read at the time of use, so a recent step is accounted for. On a non-voter, both ends of each range are equal.
+/// That clock is read at the time of use, so a recent step is accounted for. On a non-voter, both
+/// ends of each range are equal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Middle {
     least: (i64, i64),
@@ -18,11 +21,14 @@ pub(super) struct Middle {
 
 impl Middle {
     /// Nothing is known.
-    pub(super) const UNKNOWN: Self = Self { least: (NEG_INFINITY, NEG_INFINITY), most: (INFINITY, INFINITY) };
+    pub(super) const UNKNOWN: Self =
+        Self { least: (NEG_INFINITY, NEG_INFINITY), most: (INFINITY, INFINITY) };
 
-    /// The median of the other voters' clocks, and of this node's own if it `votes`. For an even count, it is the lower median.
+    /// The median of the other voters' clocks, and of this node's own if it `votes`. For an even
+    /// count, it is the lower median.
     pub(super) fn of(others: impl Iterator<Item = Option<ClockOffset>>, votes: bool) -> Self {
-        // The median grows with each clock, so the medians of the lower and of the upper bounds enclose it.
+        // The median grows with each clock, so the medians of the lower and of the upper bounds
+        // enclose it.
         let mut least = [NEG_INFINITY; VOTERS_MAX];
         let mut most = [INFINITY; VOTERS_MAX];
         let mut count = 0;
@@ -44,13 +50,15 @@ impl Middle {
         Self { least: (ahead.at_least, ahead.at_least), most: (ahead.at_most, ahead.at_most) }
     }
 
-    /// The bounds, given this node's `own` clock and a drift of the others of up to `by`. `None` unless a majority is known.
+    /// The bounds, given this node's `own` clock and a drift of the others of up to `by`. `None`
+    /// unless a majority is known.
     pub(super) fn with(self, own: Option<ClockOffset>, by: i64) -> Option<ClockOffset> {
         let own = own.unwrap_or(ClockOffset { at_least: NEG_INFINITY, at_most: INFINITY });
         let Self { least, most } = self;
         let at_least = own.at_least.clamp(moved(least.0, -by), moved(least.1, -by));
         let at_most = own.at_most.clamp(moved(most.0, by), moved(most.1, by));
-        (at_least != NEG_INFINITY && at_most != INFINITY).then_some(ClockOffset { at_least, at_most })
+        (at_least != NEG_INFINITY && at_most != INFINITY)
+            .then_some(ClockOffset { at_least, at_most })
     }
 }
 
@@ -62,7 +70,8 @@ fn moved(bound: i64, by: i64) -> i64 {
     }
 }
 
-/// The range in which the median lies, for any value of one more clock if `one_more` is set. There must be at least one clock.
+/// The range in which the median lies, for any value of one more clock if `one_more` is set. There
+/// must be at least one clock.
 fn range(others: &mut [i64], one_more: bool) -> (i64, i64) {
     others.sort_unstable();
     let count = others.len() + usize::from(one_more);
@@ -71,7 +80,8 @@ fn range(others: &mut [i64], one_more: bool) -> (i64, i64) {
     if !one_more {
         return (upper, upper);
     }
-    // The additional clock is the median if it lies between these two. Otherwise the nearer of them is.
+    // The additional clock is the median if it lies between these two. Otherwise the nearer of them
+    // is.
     let lower = if middle == 0 { NEG_INFINITY } else { others[middle - 1] };
     (lower, upper)
 }
@@ -100,12 +110,14 @@ mod tests {
         };
         let bounds: Vec<ClockOffset> = clocks.iter().map(|&clock| bounds(clock)).collect();
         let others = (0..clocks.len()).filter(|&at| Some(at) != own);
-        let others = others.map(|at| (rng.unit() < heard).then_some(bounds[at])).collect::<Vec<_>>();
+        let others =
+            others.map(|at| (rng.unit() < heard).then_some(bounds[at])).collect::<Vec<_>>();
         let known = own.map(|own| ClockOffset { at_least: clocks[own], at_most: clocks[own] });
         (Middle::of(others.into_iter(), own.is_some()), known)
     }
 
-    /// Some clocks are arbitrarily wrong, and some unknown. All observers' bounds contain the median, so any two overlap.
+    /// Some clocks are arbitrarily wrong, and some unknown. All observers' bounds contain the
+    /// median, so any two overlap.
     #[test]
     fn the_median_is_always_inside() {
         let (mut rng, mut known, mut unknown) = (Rng::new(1), 0, 0);
@@ -121,7 +133,10 @@ mod tests {
                 let (middle, reading) = observed(&mut rng, &clocks, own, heard);
                 match middle.with(reading, 0) {
                     Some(ahead) => {
-                        assert!(ahead.at_least <= truth && truth <= ahead.at_most, "{clocks:?}: {ahead:?}");
+                        assert!(
+                            ahead.at_least <= truth && truth <= ahead.at_most,
+                            "{clocks:?}: {ahead:?}"
+                        );
                         known += 1;
                     }
                     None => unknown += 1,
@@ -144,11 +159,16 @@ mod tests {
                 assert_eq!(with_own.is_some(), heard.max(1) > voters / 2, "{heard} of {voters}");
             }
         }
-        assert_eq!(Middle::of(std::iter::empty(), false).with(known(7), 0), None, "there are no voters");
+        assert_eq!(
+            Middle::of(std::iter::empty(), false).with(known(7), 0),
+            None,
+            "there are no voters"
+        );
         assert_eq!(Middle::UNKNOWN.with(known(7), 0), None);
     }
 
-    /// If one of five clocks is wrong by a year, the median moves by less than the spread of the others.
+    /// If one of five clocks is wrong by a year, the median moves by less than the spread of the
+    /// others.
     #[test]
     fn one_wrong_clock_moves_the_median_no_further_than_the_next() {
         let at = |clocks: [i64; 5]| {

@@ -1,10 +1,13 @@
 //! Bounds on the offsets between the nodes' wall clocks, and on the cluster time.
 //!
-//! From heartbeats and readings of this host's clocks, this module derives bounds on each neighbour's wall clock (`PeerClock`, one
-//! per peer), the median of the voters' clocks ([`Clock`]), and events for clocks that are wrong. It computes only bounds, never
-//! estimates: it relies on causality and on clock rates within `clock_drift_max`, and neither halves a round trip nor averages.
+//! From heartbeats and readings of this host's clocks, this module derives bounds on each
+//! neighbour's wall clock (`PeerClock`, one per peer), the median of the voters' clocks
+//! ([`Clock`]), and events for clocks that are wrong. It computes only bounds, never estimates: it
+//! relies on causality and on clock rates within `clock_drift_max`, and neither halves a round trip
+//! nor averages.
 //!
-//! All offsets are in microseconds, relative to this node's `raw` clock, which is never slewed or set.
+//! All offsets are in microseconds, relative to this node's `raw` clock, which is never slewed or
+//! set.
 
 mod bounds;
 mod cluster_clock;
@@ -31,9 +34,13 @@ use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
 use crate::wire::{Age, Heartbeat, Time};
 
-/// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without an update. Samples come with every fourth heartbeat, so this survives a few losses. With more, a step of a silent clock would go unnoticed for longer.
+/// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without
+/// an update. Samples come with every fourth heartbeat, so this survives a few losses. With more, a
+/// step of a silent clock would go unnoticed for longer.
 const SAMPLE_TTL_INTERVALS: u32 = 20;
-/// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop takes a few intervals. With less, distant nodes would have no time. With more, a value from before a step would circulate longer.
+/// The same for a cluster time that neighbours relay from the voters. It is longer, since each hop
+/// takes a few intervals. With less, distant nodes would have no time. With more, a value from
+/// before a step would circulate longer.
 const RELAY_TTL_INTERVALS: u32 = 60;
 
 /// A neighbour's wall clock.
@@ -45,7 +52,8 @@ pub struct MemberClock {
     pub ahead: ClockOffset,
     /// How far its clock is ahead of the cluster time, if that is known.
     pub off: Option<ClockOffset>,
-    /// The maximum age of the neighbour's last sample. A later change to its clock is not reflected here.
+    /// The maximum age of the neighbour's last sample. A later change to its clock is not reflected
+    /// here.
     pub age: Duration,
 }
 
@@ -55,10 +63,12 @@ pub(crate) struct Clocks {
     alarm: OffsetAlarm,
     /// The cluster time as of the last tick.
     clock: Clock,
-    /// The cluster time that a neighbour last relayed, for use when this node does not hear a majority of the voters.
+    /// The cluster time that a neighbour last relayed, for use when this node does not hear a
+    /// majority of the voters.
     relayed: Option<RelayedTime>,
     disagreement: Debounce,
-    /// Whether a majority of the voters' clocks may be within the limit. Otherwise no single clock is reported as wrong.
+    /// Whether a majority of the voters' clocks may be within the limit. Otherwise no single clock
+    /// is reported as wrong.
     agree: bool,
 }
 
@@ -86,11 +96,18 @@ impl Default for Clocks {
 
 /// This host's own clocks.
 impl Clocks {
-    /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of the host.
-    pub(crate) fn read<'a>(&mut self, cx: &mut Context, peers: impl Iterator<Item = &'a mut PeerClock>) {
+    /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of
+    /// the host.
+    pub(crate) fn read<'a>(
+        &mut self,
+        cx: &mut Context,
+        peers: impl Iterator<Item = &'a mut PeerClock>,
+    ) {
         match self.local.read(cx.now, cx.config.clock_drift_max) {
             ClockEvent::Nothing => {}
-            ClockEvent::Stepped(by) => cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by }),
+            ClockEvent::Stepped(by) => {
+                cx.events.push(Event::ClockStepped { id: cx.identity.id.clone(), by });
+            }
             ClockEvent::Suspended => {
                 self.clock = Clock::UNKNOWN;
                 self.relayed = None;
@@ -101,14 +118,20 @@ impl Clocks {
         }
     }
 
-    /// The arrival time to use for a datagram with the receive timestamp `arrived`. Timestamps come from the wall clock, so if
-    /// that was stepped since, only the current time is a safe upper bound.
+    /// The arrival time to use for a datagram with the receive timestamp `arrived`. Timestamps come
+    /// from the wall clock, so if that was stepped since, only the current time is a safe upper
+    /// bound.
     pub(crate) fn arrived(&self, cx: &Context, arrived: Duration) -> Duration {
         // Datagrams are never left unread for longer than an interval.
-        if self.local.was_stepped_within(cx.config.interval, cx.now.boot) { cx.now.boot } else { arrived }
+        if self.local.was_stepped_within(cx.config.interval, cx.now.boot) {
+            cx.now.boot
+        } else {
+            arrived
+        }
     }
 
-    /// The wall clock reading to send to neighbours, or `None` while this host's clocks are not steady.
+    /// The wall clock reading to send to neighbours, or `None` while this host's clocks are not
+    /// steady.
     pub(crate) fn wall_to_send(&self, now: Now) -> Option<u64> {
         if !self.local.is_steady() {
             return None;
@@ -119,7 +142,8 @@ impl Clocks {
 
 /// Heartbeats. This path must not allocate.
 impl Clocks {
-    /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this node sent at `acked`.
+    /// Processes the clock readings in a neighbour's heartbeat, which acknowledges one that this
+    /// node sent at `acked`.
     pub(crate) fn on_heartbeat(
         &mut self,
         cx: &mut Context,
@@ -147,7 +171,8 @@ impl Clocks {
         {
             cx.events.push(Event::ClockStepped { id, by });
         }
-        // While the voters' clocks disagree, their median is no standard by which to call a clock wrong.
+        // While the voters' clocks disagree, their median is no standard by which to call a clock
+        // wrong.
         if self.agree
             && let Some((wall, _)) = peer.wall(sent_at.latest, drift)
             && let Some(time) = self.clock.raw_offset(cx.now)
@@ -168,14 +193,24 @@ impl Clocks {
     fn arrived_raw(&self, cx: &Context) -> Duration {
         let ago = offset::micros(cx.now.boot.saturating_sub(cx.arrived));
         // The elapsed time comes from the `boot` clock, which may be slewed.
-        let ago =
-            if self.local.is_steady() { ago - offset::max_drift(cx.config.clock_drift_max, ago) } else { 0 };
+        let ago = if self.local.is_steady() {
+            ago - offset::max_drift(cx.config.clock_drift_max, ago)
+        } else {
+            0
+        };
         cx.now.raw.saturating_sub(Duration::from_micros(ago.unsigned_abs()))
     }
 
-    /// Adopts the cluster time that a neighbour relays, if it rests on newer samples than the current one. After a voter's clock
-    /// is stepped, the new value thus replaces the old one that nodes keep relaying to each other.
-    fn adopt_relayed_time(&mut self, cx: &Context, sent_at: SendTime, time: &Time, interval: Duration) {
+    /// Adopts the cluster time that a neighbour relays, if it rests on newer samples than the
+    /// current one. After a voter's clock is stepped, the new value thus replaces the old one that
+    /// nodes keep relaying to each other.
+    fn adopt_relayed_time(
+        &mut self,
+        cx: &Context,
+        sent_at: SendTime,
+        time: &Time,
+        interval: Duration,
+    ) {
         let Some(age) = time.age.get(interval) else { return };
         // The value comes from the network, and must not overflow the arithmetic below.
         if time.earliest.abs() > offset::MAX_US {
@@ -183,7 +218,9 @@ impl Clocks {
         }
         let as_of = sent_at.earliest - offset::micros(age);
         let is_newer = self.relayed.is_none_or(|known| known.as_of < as_of);
-        if is_newer && sent_at.latest - as_of <= offset::micros(RELAY_TTL_INTERVALS * cx.config.interval) {
+        if is_newer
+            && sent_at.latest - as_of <= offset::micros(RELAY_TTL_INTERVALS * cx.config.interval)
+        {
             let ahead = ClockOffset {
                 at_least: time.earliest - sent_at.latest,
                 at_most: time.earliest + i64::from(time.width) - sent_at.earliest,
@@ -247,7 +284,8 @@ impl Clocks {
         clock
     }
 
-    /// Updates the cluster clock, once per interval. With `surveys`, at every fourth heartbeat, it also checks for wrong clocks.
+    /// Updates the cluster clock, once per interval. With `surveys`, at every fourth heartbeat, it
+    /// also checks for wrong clocks.
     pub(crate) fn on_tick(
         &mut self,
         cx: &mut Context,
@@ -262,14 +300,16 @@ impl Clocks {
             return;
         }
         let limit = cx.config.clock_offset_max;
-        let (Some(time), Some(own)) = (self.clock.raw_offset(cx.now), self.clock.ahead(cx.now)) else {
+        let (Some(time), Some(own)) = (self.clock.raw_offset(cx.now), self.clock.ahead(cx.now))
+        else {
             self.alarm.skip();
             self.disagreement.restart();
             return;
         };
         if let Some(view) = view {
             // A clock counts as wrong only if that is certain, so an unknown one counts as right.
-            let mut wrong = usize::from(view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit));
+            let mut wrong =
+                usize::from(view.electorate.votes(&cx.identity.storage) && own.is_beyond(limit));
             for peer in voters(cx, detection, view).flatten() {
                 if let Some(wall) = wall_offset(cx, peer)
                     && wall.minus(time).is_beyond(limit)
@@ -320,27 +360,37 @@ impl Clocks {
                 && let Some(record) = membership.members.record(peer.key)
             {
                 let off = time.map(|time| wall.minus(time));
-                clocks.push(MemberClock { id: record.identity.id.clone(), ahead: wall.minus(own), off, age });
+                clocks.push(MemberClock {
+                    id: record.identity.id.clone(),
+                    ahead: wall.minus(own),
+                    off,
+                    age,
+                });
             }
         }
         clocks
     }
 }
 
-/// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no clock counts twice.
+/// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no
+/// clock counts twice.
 fn voters<'a>(
     cx: &'a Context,
     detection: &'a Detection,
     view: &'a View,
 ) -> impl Iterator<Item = Option<&'a Peer>> {
-    let others = view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
-    others
-        .map(move |(storage, name)| detection.peers().get(name.key()).filter(|peer| peer.storage == *storage))
+    let others =
+        view.electorate.voters.iter().filter(|(storage, _)| **storage != cx.identity.storage);
+    others.map(move |(storage, name)| {
+        detection.peers().get(name.key()).filter(|peer| peer.storage == *storage)
+    })
 }
 
-/// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent sample.
+/// How far a peer's wall clock is ahead of this node's `raw` clock, if the peer has sent a recent
+/// sample.
 fn wall_offset(cx: &Context, peer: &Peer) -> Option<ClockOffset> {
-    let (wall, age) = peer.notes.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
+    let (wall, age) =
+        peer.notes.clock.wall(offset::micros(cx.now.raw), cx.config.clock_drift_max)?;
     (age <= SAMPLE_TTL_INTERVALS * peer.silence.detector.interval()).then_some(wall)
 }
 

@@ -1,4 +1,5 @@
-//! The state that all modules of a node receive as an argument: identity, time, timers and output queues.
+//! The state that all modules of a node receive as an argument: identity, time, timers and output
+//! queues.
 
 pub(crate) mod outbox;
 pub(crate) mod rng;
@@ -26,7 +27,8 @@ pub(crate) fn route_to(record: &Record) -> Route {
     (record.addr, record.identity.instance_id().tag())
 }
 
-/// Compares IP address and port only. A received link-local address also has a host-specific scope id, which records lack.
+/// Compares IP address and port only. A received link-local address also has a host-specific scope
+/// id, which records lack.
 pub(crate) fn is_same_addr(one: SocketAddr, other: SocketAddr) -> bool {
     one.ip() == other.ip() && one.port() == other.port()
 }
@@ -44,8 +46,8 @@ pub(crate) struct Context {
     pub(crate) rng: Rng,
     pub(crate) outbox: Outbox,
     pub(crate) events: Events,
-    /// How long a node whose heartbeats still arrive may be deaf, or without a majority, before it counts as silent
-    /// (rule T4). At least one lease length.
+    /// How long a node whose heartbeats still arrive may be deaf, or without a majority, before it
+    /// counts as silent (rule T4). At least one lease length.
     pub(crate) deaf_after: Duration,
     pub(crate) counters: Counters,
     /// Incremented whenever a known record or opinion changes.
@@ -82,7 +84,11 @@ impl Context {
 
     /// Updates the time. If a monotonic clock goes back, its highest reading so far is kept.
     pub(crate) fn advance(&mut self, now: Now) {
-        self.now = Now { boot: now.boot.max(self.now.boot), raw: now.raw.max(self.now.raw), wall: now.wall };
+        self.now = Now {
+            boot: now.boot.max(self.now.boot),
+            raw: now.raw.max(self.now.raw),
+            wall: now.wall,
+        };
     }
 
     /// Sends one datagram with as many of `items` as fit, and returns their number.
@@ -94,11 +100,20 @@ impl Context {
 
     /// Like [`send`](Self::send), for a receiver that supports this release's minor version.
     pub(crate) fn send_newest(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) {
-        self.write(to, tag, Minor::OURS, head, |encoder| items.iter().all(|item| encoder.push(item)));
+        self.write(to, tag, Minor::OURS, head, |encoder| {
+            items.iter().all(|item| encoder.push(item))
+        });
     }
 
     /// Sends `items` in at most `max` datagrams.
-    pub(crate) fn send_all(&mut self, to: SocketAddr, tag: Tag, head: &Head, mut items: &[Item], max: usize) {
+    pub(crate) fn send_all(
+        &mut self,
+        to: SocketAddr,
+        tag: Tag,
+        head: &Head,
+        mut items: &[Item],
+        max: usize,
+    ) {
         for _ in 0..max {
             if items.is_empty() {
                 return;
@@ -109,7 +124,8 @@ impl Context {
         }
     }
 
-    /// Sends a datagram with `head` and the items that `fill` adds, omitting those that the receiver cannot decode.
+    /// Sends a datagram with `head` and the items that `fill` adds, omitting those that the
+    /// receiver cannot decode.
     pub(crate) fn write<T>(
         &mut self,
         to: SocketAddr,
@@ -119,7 +135,8 @@ impl Context {
         fill: impl FnOnce(&mut Encoder<'_>) -> T,
     ) -> T {
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder = Encoder::new(&self.config, &mut buf, self.instance, tag, head).to_reader(reads);
+        let mut encoder =
+            Encoder::new(&self.config, &mut buf, self.instance, tag, head).to_reader(reads);
         let filled = fill(&mut encoder);
         let len = encoder.finish();
         self.outbox.push(Outgoing::Written(to, buf[..len].into()));

@@ -5,7 +5,8 @@ use std::net::SocketAddr;
 
 use crate::core::types::identity::InstanceId;
 
-/// A datagram that [`Node::poll_transmit`](crate::core::Node::poll_transmit) wrote: send the first `len` bytes of the buffer.
+/// A datagram that [`Node::poll_transmit`](crate::core::Node::poll_transmit) wrote: send the first
+/// `len` bytes of the buffer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transmit {
     /// The destination address.
@@ -16,7 +17,8 @@ pub struct Transmit {
 
 #[derive(Debug, Clone)]
 pub(crate) enum Outgoing {
-    /// A heartbeat's receiver and sequence number. It is encoded when polled, directly into the driver's buffer.
+    /// A heartbeat's receiver and sequence number. It is encoded when polled, directly into the
+    /// driver's buffer.
     Heartbeat(InstanceId, u64),
     /// Any other datagram, already encoded.
     Written(SocketAddr, Box<[u8]>),
@@ -30,9 +32,12 @@ pub(crate) struct Outbox {
 }
 
 impl Outbox {
-    /// A lower limit would drop parts of a burst before the driver can send it. This one keeps an undrained queue to about a megabyte. The value is a round figure within a wide range that works.
+    /// A lower limit would drop parts of a burst before the driver can send it. This one keeps an
+    /// undrained queue to about a megabyte. The value is a round figure within a wide range that
+    /// works.
     const DATAGRAMS_MAX: usize = 1024;
-    /// Room for the heartbeats of one tick in the largest full mesh, so that they need no allocation.
+    /// Room for the heartbeats of one tick in the largest full mesh, so that they need no
+    /// allocation.
     const PREALLOCATED: usize = 64;
 
     pub(crate) fn new() -> Self {

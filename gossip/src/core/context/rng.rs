@@ -2,7 +2,8 @@
 
 use crate::hash;
 
-/// SplitMix64: good enough for jitter and for choosing relays. The sequence for a given seed never changes.
+/// SplitMix64: good enough for jitter and for choosing relays. The sequence for a given seed never
+/// changes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Rng(u64);
 
@@ -16,7 +17,8 @@ impl Rng {
         hash::mix(self.0)
     }
 
-    /// A number below `bound`, which must not be zero. For all bounds used here, the bias is below 2⁻³².
+    /// A number below `bound`, which must not be zero. For all bounds used here, the bias is below
+    /// 2⁻³².
     pub(crate) fn below(&mut self, bound: usize) -> usize {
         ((u128::from(self.word()) * bound as u128) >> 64) as usize
     }

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Timer {
-    /// When the next interval begins, with heartbeats to the first peers or another round of leave notices.
+    /// When the next interval begins, with heartbeats to the first peers or another round of leave
+    /// notices.
     Tick = 0,
     /// When the next neighbour's silence requires action.
     Detection = 1,

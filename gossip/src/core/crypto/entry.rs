@@ -2,12 +2,14 @@
 
 use std::fmt;
 
-/// An entry of a key list, without the key material: the key that a datagram is encrypted with, or plaintext.
+/// An entry of a key list, without the key material: the key that a datagram is encrypted with, or
+/// plaintext.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Entry {
     /// Plaintext, which anyone on the network can read and forge.
     Plain,
-    /// The key with this tag. The tag reveals nothing about the key, and is in every datagram encrypted with it.
+    /// The key with this tag. The tag reveals nothing about the key, and is in every datagram
+    /// encrypted with it.
     Key([u8; 4]),
 }
 

@@ -18,10 +18,12 @@ const BODY_MIN: usize = 5;
 /// The shortest plaintext datagram.
 pub(super) const PLAIN_MIN: usize = PLAIN_HEADER_LEN + BODY_MIN + TRAILER_LEN;
 
-const _: () = assert!(HEADER_LEN + ADVERT_LEN + TAG_LEN == PLAIN_HEADER_LEN + TRAILER_LEN + SEAL_LEN);
+const _: () =
+    assert!(HEADER_LEN + ADVERT_LEN + TAG_LEN == PLAIN_HEADER_LEN + TRAILER_LEN + SEAL_LEN);
 
-/// The highest count. A node would take centuries to reach it.
-/// A count has six bytes and may advance by two. It then still stays below the count of all ones, whose nonce derives the key tag.
+/// The highest count. A node would take centuries to reach it. A count has six bytes and may
+/// advance by two. It then still stays below the count of all ones, whose nonce derives the key
+/// tag.
 pub(super) const COUNT_MAX: u64 = (1 << 48) - 3;
 
 /// The header fields that can be read without a key.
@@ -78,7 +80,8 @@ pub(super) fn advertised(clear: &Header, plain: &[u8]) -> Option<Entry> {
     clear.advertises.then(|| Entry::from_tag(array4(&plain[end - ADVERT_LEN..end])))
 }
 
-/// Encrypts a datagram into `out`. Returns its length, or `None` if the datagram leaves no room for the overhead.
+/// Encrypts a datagram into `out`. Returns its length, or `None` if the datagram leaves no room for
+/// the overhead.
 pub(super) fn seal(
     key: &Key,
     plain: &[u8],
@@ -107,8 +110,9 @@ pub(super) fn seal(
     Some(end + TAG_LEN)
 }
 
-/// Authenticates and decrypts a datagram in place. Returns the length of the resulting plaintext datagram, and the advertised
-/// entry, which is removed from it. On an error, the bytes are unchanged.
+/// Authenticates and decrypts a datagram in place. Returns the length of the resulting plaintext
+/// datagram, and the advertised entry, which is removed from it. On an error, the bytes are
+/// unchanged.
 pub(super) fn open(
     cluster: &Cluster,
     key: &Key,
@@ -122,7 +126,8 @@ pub(super) fn open(
     }
     let body_len = body.len() - if clear.advertises { ADVERT_LEN } else { 0 };
     let advertises = clear.advertises.then(|| Entry::from_tag(array4(&body[body_len..])));
-    // The core reads only plaintext datagrams, so this restores their flags, cluster tag and checksum.
+    // The core reads only plaintext datagrams, so this restores their flags, cluster tag and
+    // checksum.
     bytes[3] = 0;
     bytes[4..8].copy_from_slice(&cluster.tag.to_le_bytes());
     bytes.copy_within(HEADER_LEN..HEADER_LEN + body_len, PLAIN_HEADER_LEN);
@@ -132,7 +137,8 @@ pub(super) fn open(
     Ok((end + TRAILER_LEN, advertises))
 }
 
-/// Copies a plaintext datagram into `out` and adds an advertisement of `entry`. Returns the length, or `None` if it does not fit.
+/// Copies a plaintext datagram into `out` and adds an advertisement of `entry`. Returns the length,
+/// or `None` if it does not fit.
 pub(super) fn advertise(
     cluster: &Cluster,
     plain: &[u8],

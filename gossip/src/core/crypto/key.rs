@@ -30,20 +30,28 @@ impl Key {
         let cipher = Aes256GcmSiv::from(Aes256::new(bytes.into()));
         let mut key = Self { cipher, cluster, tag: [0; 4] };
         // No count gets this high, so no datagram uses this nonce.
-        let [a, b, c, d, ..] = key.encrypt([0xff; 12], Self::KEY_TAG_LABEL, &mut []).unwrap_or_default();
+        let [a, b, c, d, ..] =
+            key.encrypt([0xff; 12], Self::KEY_TAG_LABEL, &mut []).unwrap_or_default();
         key.tag = [a, b, c, d];
         key
     }
 
-    /// Encrypts in place. Returns the authentication tag, or `None` if the cipher fails, which it does only for gigabytes.
-    pub(super) fn encrypt(&self, nonce: [u8; 12], header: &[u8], body: &mut [u8]) -> Option<[u8; TAG_LEN]> {
+    /// Encrypts in place. Returns the authentication tag, or `None` if the cipher fails, which it
+    /// does only for gigabytes.
+    pub(super) fn encrypt(
+        &self,
+        nonce: [u8; 12],
+        header: &[u8],
+        body: &mut [u8],
+    ) -> Option<[u8; TAG_LEN]> {
         let mut buf = [0; Self::AAD_LEN_MAX];
         let aad = self.associated_data(header, &mut buf);
         let tag = self.cipher.encrypt_inout_detached(&Nonce::from(nonce), aad, body.into());
         tag.ok().map(Into::into)
     }
 
-    /// Decrypts in place. Returns whether header and body are authentic. If not, the bytes are unchanged.
+    /// Decrypts in place. Returns whether header and body are authentic. If not, the bytes are
+    /// unchanged.
     pub(super) fn decrypt(
         &self,
         nonce: [u8; 12],
@@ -53,7 +61,9 @@ impl Key {
     ) -> bool {
         let mut buf = [0; Self::AAD_LEN_MAX];
         let aad = self.associated_data(header, &mut buf);
-        self.cipher.decrypt_inout_detached(&Nonce::from(nonce), aad, body.into(), &tag.into()).is_ok()
+        self.cipher
+            .decrypt_inout_detached(&Nonce::from(nonce), aad, body.into(), &tag.into())
+            .is_ok()
     }
 
     const AAD_LEN_MAX: usize = HEADER_LEN + NodeId::LEN_MAX;
@@ -86,8 +96,9 @@ mod tests {
         (key[0], nonce[0]) = (1, 3);
         let cipher = Aes256GcmSiv::from(Aes256::new(&key.into()));
         let mut text = [1, 0, 0, 0, 0, 0, 0, 0];
-        let tag =
-            cipher.encrypt_inout_detached(&nonce.into(), &[], text.as_mut_slice().into()).expect("short");
+        let tag = cipher
+            .encrypt_inout_detached(&nonce.into(), &[], text.as_mut_slice().into())
+            .expect("short");
         assert_eq!(text, [0xc2, 0xef, 0x32, 0x8e, 0x5c, 0x71, 0xc8, 0x3b]);
         let wanted = 0x8431_2213_0f73_64b7_61e0_b974_27e3_df28_u128.to_be_bytes();
         assert_eq!(<[u8; 16]>::from(tag), wanted);

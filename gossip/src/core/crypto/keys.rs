@@ -5,7 +5,8 @@ use std::fmt;
 use super::entry::Entry;
 use super::key::Key;
 
-/// The keys of a cluster, newest first. One of the entries may be plaintext, and there is at least one entry.
+/// The keys of a cluster, newest first. One of the entries may be plaintext, and there is at least
+/// one entry.
 ///
 /// ```
 /// use gossip::crypto::Keys;
@@ -42,7 +43,8 @@ impl Listed {
 impl Keys {
     /// The maximum number of entries.
     ///
-    /// A rotation needs two or three. The limit bounds the copies that a node sends to a peer whose keys it does not know yet.
+    /// A rotation needs two or three. The limit bounds the copies that a node sends to a peer whose
+    /// keys it does not know yet.
     pub const MAX: usize = 8;
 
     /// Returns `None` if `listed` is empty.

@@ -1,4 +1,5 @@
-//! Keys, and the encryption of datagrams with them. [`crate::crypto`] describes the format and the rules.
+//! Keys, and the encryption of datagrams with them. [`crate::crypto`] describes the format and the
+//! rules.
 
 mod entry;
 mod frame;

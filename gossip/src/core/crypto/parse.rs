@@ -1,4 +1,5 @@
-//! Parses a key file. Operators write it by hand, so the parser tolerates what common editors produce.
+//! Parses a key file. Operators write it by hand, so the parser tolerates what common editors
+//! produce.
 
 use base64ct::{Base64, Encoding};
 use zeroize::Zeroizing;
@@ -16,14 +17,16 @@ pub enum KeysError {
     #[error("it lists no key: write a line `key KEY`, with a KEY from `openssl rand -base64 32`")]
     Empty,
     /// The file is not UTF-8.
-    #[error("it is not UTF-8 text{}", if *wide { " but UTF-16, as some editors and shells write it: save it as UTF-8" } else { "" })]
+    #[error("it is not UTF-8 text{}", if *wide { " but UTF-16, as some editors and shells write \
+        it: save it as UTF-8" } else { "" })]
     Encoding {
         /// Whether it begins with a UTF-16 byte order mark.
         wide: bool,
     },
     /// A line begins with neither `key` nor `plain`.
     #[error(
-        "line {line} begins with a word of {found} characters: write `key KEY`, with a KEY from `openssl rand -base64 32`, or `plain`"
+        "line {line} begins with a word of {found} characters: write `key KEY`, with a KEY from \
+         `openssl rand -base64 32`, or `plain`"
     )]
     Word {
         /// The number of the line, from 1.
@@ -33,7 +36,8 @@ pub enum KeysError {
     },
     /// A line has too many words.
     #[error(
-        "line {line} has {found} words: write one entry a line, `key KEY` or `plain`, and `#` before a comment"
+        "line {line} has {found} words: write one entry a line, `key KEY` or `plain`, and `#` \
+         before a comment"
     )]
     Words {
         /// The number of the line, from 1.
@@ -43,8 +47,8 @@ pub enum KeysError {
     },
     /// A key has the wrong length.
     #[error(
-        "the key in line {line} has {found} characters instead of 44: it is 32 random bytes in base64, as from `openssl rand -base64 \
-         32`, not a password"
+        "the key in line {line} has {found} characters instead of 44: it is 32 random bytes in \
+         base64, as from `openssl rand -base64 32`, not a password"
     )]
     Length {
         /// The number of the line, from 1.
@@ -54,8 +58,8 @@ pub enum KeysError {
     },
     /// A key has the right length, but is not base64.
     #[error(
-        "the key in line {line} is not 32 bytes in base64 (letters, digits, + and /, then one =): copy it again, or make another with \
-         `openssl rand -base64 32`"
+        "the key in line {line} is not 32 bytes in base64 (letters, digits, + and /, then one =): \
+         copy it again, or make another with `openssl rand -base64 32`"
     )]
     Base64 {
         /// The number of the line, from 1.
@@ -71,14 +75,19 @@ pub enum KeysError {
     },
     /// A key's tag collides with that of another key, or with the tag reserved for plaintext.
     #[error(
-        "the key in line {line} happens to have a tag that is already taken: replace it on all nodes with a new key from `openssl rand -base64 32`"
+        "the key in line {line} happens to have a tag that is already taken: replace it on all \
+         nodes with a new key from `openssl rand -base64 32`"
     )]
     Tag {
         /// The number of the line, from 1.
         line: usize,
     },
     /// There are more than [`Keys::MAX`] entries.
-    #[error("line {line} is entry {}: list at most {}, and remove those that no node uses", Keys::MAX + 1, Keys::MAX)]
+    #[error(
+        "line {line} is entry {}: list at most {}, and remove those that no node uses",
+        Keys::MAX + 1,
+        Keys::MAX
+    )]
     Many {
         /// The number of the first line over the limit, from 1.
         line: usize,
@@ -93,11 +102,13 @@ type Bytes = Zeroizing<[u8; Key::LEN]>;
 impl Keys {
     /// Parses a key list, newest first, for the cluster with this name.
     ///
-    /// Each line is `key KEY`, where KEY is 32 bytes in base64, or `plain`. Blank lines and everything after a `#` are ignored.
+    /// Each line is `key KEY`, where KEY is 32 bytes in base64, or `plain`. Blank lines and
+    /// everything after a `#` are ignored.
     ///
     /// # Errors
     ///
-    /// [`KeysError`] names the line and says what to do. One invalid line invalidates the whole list.
+    /// [`KeysError`] names the line and says what to do. One invalid line invalidates the whole
+    /// list.
     pub fn parse(text: &[u8], cluster: &str) -> Result<Self, KeysError> {
         let cluster = NodeId::new(cluster)?;
         let wide = text.starts_with(&[0xff, 0xfe]) || text.starts_with(&[0xfe, 0xff]);
@@ -172,7 +183,8 @@ pub(super) fn check_tag(tag: [u8; 4], before: &[Listed]) -> Result<(), ()> {
 mod tests {
     use super::*;
 
-    /// Finding two keys with the same tag takes some four billion tries, so this tests the check directly.
+    /// Finding two keys with the same tag takes some four billion tries, so this tests the check
+    /// directly.
     #[test]
     fn tags_must_differ_from_each_other_and_from_plain_text() {
         let key = Key::new(&[1; 32], NodeId::new("golden").expect("a name"));

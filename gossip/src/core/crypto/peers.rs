@@ -1,4 +1,5 @@
-//! State per peer incarnation: which key entries it supports, and which of its datagrams have been seen.
+//! State per peer incarnation: which key entries it supports, and which of its datagrams have been
+//! seen.
 
 use std::collections::BTreeMap;
 
@@ -23,23 +24,27 @@ pub(super) struct Peer {
     pub(super) offer: KeyOffer,
     latest: u64,
     window: ReplayWindow,
-    /// When the peer last sent a datagram, on a logical clock that advances with each datagram received.
+    /// When the peer last sent a datagram, on a logical clock that advances with each datagram
+    /// received.
     heard: u64,
 }
 
-/// The peers that have addressed this node's current incarnation. Replaying traffic between other nodes adds no entry.
+/// The peers that have addressed this node's current incarnation. Replaying traffic between other
+/// nodes adds no entry.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Peers {
     by_id: BTreeMap<u64, Peer>,
     heard: u64,
-    /// The highest count that the previous process of this incarnation had from each peer. All counts up to it are replays.
+    /// The highest count that the previous process of this incarnation had from each peer. All
+    /// counts up to it are replays.
     floors: BTreeMap<u64, u64>,
 }
 
 impl Peers {
-    /// The most peer incarnations that are tracked. Beyond that, the least recently heard is dropped, and its old datagrams could
-    /// be replayed. A node has at most 192 peers at a time.
-    /// The limit is a round figure that leaves room for each of them to restart about twenty times, and takes about two megabytes.
+    /// The most peer incarnations that are tracked. Beyond that, the least recently heard is
+    /// dropped, and its old datagrams could be replayed. A node has at most 192 peers at a time.
+    /// The limit is a round figure that leaves room for each of them to restart about twenty times,
+    /// and takes about two megabytes.
     pub(super) const MAX: usize = 4096;
 
     pub(super) fn is_new(&self, id: InstanceId, count: u64) -> bool {
@@ -56,7 +61,8 @@ impl Peers {
     /// The floors for the next process.
     #[cfg(feature = "tokio")]
     pub(super) fn next_floors(&self) -> BTreeMap<u64, u64> {
-        let mut floors: BTreeMap<_, _> = self.by_id.iter().map(|(&id, peer)| (id, peer.latest)).collect();
+        let mut floors: BTreeMap<_, _> =
+            self.by_id.iter().map(|(&id, peer)| (id, peer.latest)).collect();
         // A peer that this process has not heard keeps the floor from the process before.
         for (&id, &floor) in &self.floors {
             if floors.len() < Self::MAX || floors.contains_key(&id) {
@@ -67,7 +73,8 @@ impl Peers {
         floors
     }
 
-    /// Records a datagram addressed to this node's current incarnation. A plaintext datagram has no count.
+    /// Records a datagram addressed to this node's current incarnation. A plaintext datagram has no
+    /// count.
     pub(super) fn record(&mut self, id: InstanceId, offer: KeyOffer, count: Option<u64>) {
         if self.by_id.len() >= Self::MAX && !self.by_id.contains_key(&id.0) {
             self.evict_least_recent();
@@ -85,7 +92,8 @@ impl Peers {
             peer.offer = offer;
             return;
         };
-        // A reordered datagram must not overwrite what a newer one revealed. Bulk counts are not in order with the others.
+        // A reordered datagram must not overwrite what a newer one revealed. Bulk counts are not in
+        // order with the others.
         if count > peer.latest && count < BULK_FROM {
             peer.offer = offer;
             peer.latest = count;

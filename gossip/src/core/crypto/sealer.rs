@@ -13,9 +13,11 @@ use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{self, Minor, Reject, Tag};
 
-/// Encrypts the datagrams that one node sends, and decrypts those that it receives. The [module](crate::crypto) has the rules.
+/// Encrypts the datagrams that one node sends, and decrypts those that it receives. The
+/// [module](crate::crypto) has the rules.
 ///
-/// The node must leave room for the overhead in its datagrams ([`ConfigBuilder::sealed`](crate::ConfigBuilder::sealed)).
+/// The node must leave room for the overhead in its datagrams
+/// ([`ConfigBuilder::sealed`](crate::ConfigBuilder::sealed)).
 ///
 /// ```
 /// use gossip::crypto::{Keys, Sealer};
@@ -33,7 +35,9 @@ use crate::wire::{self, Minor, Reject, Tag};
 ///     boot: BootId([7; 16]), // a real node uses random bytes
 /// });
 /// let (a, b) = (node("a")?, node("b")?);
-/// let (mut of_a, mut of_b) = (Sealer::new(&config, keys.clone(), &a), Sealer::new(&config, keys, &b));
+/// let (mut of_a, mut of_b) = (
+///     Sealer::new(&config, keys.clone(), &a), Sealer::new(&config, keys, &b)
+/// );
 ///
 /// let mut plain = [0; DATAGRAM_MAX]; // the node writes a datagram of `len` bytes here
 /// # let len = Encoder::new(&config, &mut plain, a.instance_id(), b.instance_id().tag(), &Head::Who).finish();
@@ -55,7 +59,8 @@ pub struct Sealer {
     /// The same for datagrams with key/value state, less [`BULK_FROM`].
     bulk_count: u64,
     peers: Peers,
-    /// Senders of pending requests that were not addressed to this incarnation, and the entry that each used.
+    /// Senders of pending requests that were not addressed to this incarnation, and the entry that
+    /// each used.
     requesters: BTreeMap<u64, Entry>,
     out: Box<[u8; DATAGRAM_MAX]>,
 }
@@ -105,7 +110,8 @@ impl Sealer {
         self.peers.iter().map(|(instance, peer)| (instance, peer.offer.used))
     }
 
-    /// The entry that a datagram's header claims, without authenticating it. `None` if the header is invalid.
+    /// The entry that a datagram's header claims, without authenticating it. `None` if the header
+    /// is invalid.
     pub fn entry_of(datagram: &[u8]) -> Option<Entry> {
         let header = Header::parse(datagram).ok()?;
         Some(if header.sealed { Entry::Key(header.key) } else { Entry::Plain })
@@ -135,26 +141,34 @@ impl Sealer {
 
 /// Receiving.
 impl Sealer {
-    /// Authenticates and decrypts a datagram in place. Returns the length of the resulting plaintext datagram, for
-    /// [`handle_datagram`](crate::core::Node::handle_datagram).
+    /// Authenticates and decrypts a datagram in place. Returns the length of the resulting
+    /// plaintext datagram, for [`handle_datagram`](crate::core::Node::handle_datagram).
     ///
     /// # Errors
     ///
-    /// `Reject` if the datagram is not authentic, or is a replay. The state of the `Sealer` is then unchanged.
+    /// `Reject` if the datagram is not authentic, or is a replay. The state of the `Sealer` is then
+    /// unchanged.
     pub fn open(&mut self, datagram: &mut [u8]) -> Result<usize, Reject> {
         let header = Header::parse(datagram)?;
         let (len, used, advertised) = if header.sealed {
             let key = self.keys.key(header.key).ok_or(Reject::Key)?;
-            // The count is looked at only once it is authentic, so that a forged datagram is never reported as a replay.
+            // The count is looked at only once it is authentic, so that a forged datagram is never
+            // reported as a replay.
             let (len, advertised) = frame::open(&self.cluster, key, &header, datagram)?;
             if !self.peers.is_new(header.from, header.count) {
-                // A machine restored from a snapshot reuses counts, and must still be able to send join requests. A replayed one
-                // is harmless, because a node trusts a join request only after its sender has replied.
-                return if frame::is_unaddressed_join(datagram) { Ok(len) } else { Err(Reject::Replay) };
+                // A machine restored from a snapshot reuses counts, and must still be able to send
+                // join requests. A replayed one is harmless, because a node trusts a join request
+                // only after its sender has replied.
+                return if frame::is_unaddressed_join(datagram) {
+                    Ok(len)
+                } else {
+                    Err(Reject::Replay)
+                };
             }
             (len, Entry::Key(header.key), advertised)
         } else {
-            // The frame is checked first, so that a stray or corrupt datagram is not reported as a missing key.
+            // The frame is checked first, so that a stray or corrupt datagram is not reported as a
+            // missing key.
             wire::frame::open(&self.cluster, datagram)?;
             if self.keys.is_closed() {
                 return Err(Reject::Key);
@@ -176,7 +190,8 @@ impl Sealer {
             self.peers.record(from, offer, count);
             return;
         }
-        // This may be a replay of traffic between other nodes, so it adds no peer. Only its reply needs to know the entry.
+        // This may be a replay of traffic between other nodes, so it adds no peer. Only its reply
+        // needs to know the entry.
         if let Some(count) = count {
             self.peers.record_misaddressed(from, count);
         }
@@ -195,7 +210,9 @@ impl Sealer {
         }
         let to = frame::receiver(plain);
         match self.choose(to) {
-            Choice::One { index, advertises } => self.seal_with(index, advertises, plain, &mut send),
+            Choice::One { index, advertises } => {
+                self.seal_with(index, advertises, plain, &mut send);
+            }
             // The newest entry is sent last, because the receiver goes by the latest datagram.
             Choice::Each => {
                 for index in (0..self.keys.listed().len()).rev() {
@@ -218,18 +235,22 @@ impl Sealer {
             return Choice::One { index, advertises: None };
         }
         let Some(peer) = self.peers.by_tag(to) else {
-            // If the table of requesters is full, this may be one of them: send a single copy, to avoid amplification.
+            // If the table of requesters is full, this may be one of them: send a single copy, to
+            // avoid amplification.
             let full = self.requesters.len() >= Self::REQUESTERS_MAX;
             return if full { Choice::One { index: 0, advertises: None } } else { Choice::Each };
         };
         let KeyOffer { used, advertised, reads } = peer.offer;
         // The list is ordered newest first, so this is the newest entry that both sides have.
-        let Some(index) = self.keys.entries().position(|entry| entry == used || Some(entry) == advertised)
+        let Some(index) =
+            self.keys.entries().position(|entry| entry == used || Some(entry) == advertised)
         else {
             return Choice::Each;
         };
-        // A peer that has the newest entry too switches to it once it is advertised. The first release would reject the flag.
-        let advertises = if index > 0 && reads >= Minor::MORE { self.keys.entries().next() } else { None };
+        // A peer that has the newest entry too switches to it once it is advertised. The first
+        // release would reject the flag.
+        let advertises =
+            if index > 0 && reads >= Minor::MORE { self.keys.entries().next() } else { None };
         Choice::One { index, advertises }
     }
 
@@ -242,7 +263,9 @@ impl Sealer {
     ) {
         let sealed = match (&self.keys.listed()[index], advertises) {
             (Listed::Plain, None) => return send(plain),
-            (Listed::Plain, Some(entry)) => frame::advertise(&self.cluster, plain, entry, &mut self.out),
+            (Listed::Plain, Some(entry)) => {
+                frame::advertise(&self.cluster, plain, entry, &mut self.out)
+            }
             (Listed::Key(key), advertises) => {
                 let is_bulk = wire::classify::is_state_message(plain);
                 let (count, first) =
@@ -252,7 +275,8 @@ impl Sealer {
                     return;
                 }
                 *count += 1;
-                // Heartbeats get the even counts, so that a receiver can tell them apart without decrypting them.
+                // Heartbeats get the even counts, so that a receiver can tell them apart without
+                // decrypting them.
                 if count.is_multiple_of(2) != wire::looks_like_heartbeat(plain) {
                     *count += 1;
                 }

@@ -1,12 +1,12 @@
 //! The replay window: which datagrams of one peer incarnation have been seen.
 
-/// The counts of datagrams with key/value state start here. A transfer would otherwise use up a window in a tenth of a second, and a
-/// ballot that was delayed for so long would count as a replay.
-/// It divides the 48 bits of a count into two equal ranges.
+/// The counts of datagrams with key/value state start here. A transfer would otherwise use up a
+/// window in a tenth of a second, and a ballot that was delayed for so long would count as a
+/// replay. It divides the 48 bits of a count into two equal ranges.
 pub(super) const BULK_FROM: u64 = 1 << 47;
 
-/// Separate windows for even and odd counts, because after a pause a node reads all queued heartbeats before other datagrams. The
-/// third is for counts from [`BULK_FROM`].
+/// Separate windows for even and odd counts, because after a pause a node reads all queued
+/// heartbeats before other datagrams. The third is for counts from [`BULK_FROM`].
 #[derive(Debug, Clone)]
 pub(super) struct ReplayWindow([Window; 3]);
 
@@ -20,7 +20,8 @@ impl ReplayWindow {
     }
 
     pub(super) fn is_new(&self, count: u64) -> bool {
-        // Halving makes the even counts consecutive, and the odd ones too, so that no bit of a window is wasted.
+        // Halving makes the even counts consecutive, and the odd ones too, so that no bit of a
+        // window is wasted.
         self.0[Self::class(count)].is_new(count.div_ceil(2))
     }
 
@@ -30,18 +31,22 @@ impl ReplayWindow {
     }
 }
 
-/// The highest count so far, and which of the last 1,024 counts were seen. All older ones count as seen.
+/// The highest count so far, and which of the last 1,024 counts were seen. All older ones count as
+/// seen.
 ///
-/// A sender has one counter for all receivers, so each sees few of the numbers: with 192 peers, 1,024 span half a second.
+/// A sender has one counter for all receivers, so each sees few of the numbers: with 192 peers,
+/// 1,024 span half a second.
 #[derive(Debug, Clone)]
 struct Window {
     highest: u64,
-    /// A ring of bitmap words, one more than the window needs, so that a word can be cleared as a whole.
+    /// A ring of bitmap words, one more than the window needs, so that a word can be cleared as a
+    /// whole.
     words: [u64; Self::WORDS],
 }
 
 impl Window {
-    /// With a shorter window, delayed datagrams would count as replays. A longer one takes more memory for each peer.
+    /// With a shorter window, delayed datagrams would count as replays. A longer one takes more
+    /// memory for each peer.
     const LEN: u64 = 1024;
     const WORDS: usize = Self::LEN as usize / 64 + 1;
 
@@ -54,13 +59,15 @@ impl Window {
 
     fn is_new(&self, count: u64) -> bool {
         count > self.highest
-            || (self.highest - count < Self::LEN && self.words[Self::word(count)] & Self::bit(count) == 0)
+            || (self.highest - count < Self::LEN
+                && self.words[Self::word(count)] & Self::bit(count) == 0)
     }
 
     fn mark(&mut self, count: u64) {
         let last = self.highest / 64;
         let word = count / 64;
-        // The words that the window moves onto still hold older counts. After a long jump, each is cleared only once.
+        // The words that the window moves onto still hold older counts. After a long jump, each is
+        // cleared only once.
         for emptied in (last + 1..=word).rev().take(Self::WORDS) {
             self.words[Self::word(emptied * 64)] = 0;
         }

@@ -12,7 +12,8 @@ pub(crate) struct Detector {
     phi: ProbingDetector,
     interval: Duration,
     heartbeats: u32,
-    /// The total time of skipped heartbeats. The detector's clock lags by this much, so it learns lateness at any heartbeat rate.
+    /// The total time of skipped heartbeats. The detector's clock lags by this much, so it learns
+    /// lateness at any heartbeat rate.
     skipped: Duration,
     /// The part of `skipped` that follows the newest heartbeat.
     skip: Duration,
@@ -23,8 +24,12 @@ pub(crate) struct Detector {
 pub(crate) struct Prior(Learnt, LearntAnswers);
 
 impl Prior {
-    /// Pools the detectors that have this heartbeat interval. `None` if none of them has had a heartbeat.
-    pub(crate) fn of<'a>(detectors: impl Iterator<Item = &'a Detector>, interval: Duration) -> Option<Self> {
+    /// Pools the detectors that have this heartbeat interval. `None` if none of them has had a
+    /// heartbeat.
+    pub(crate) fn of<'a>(
+        detectors: impl Iterator<Item = &'a Detector>,
+        interval: Duration,
+    ) -> Option<Self> {
         let mut pooled: Option<Self> = None;
         for detector in detectors {
             if detector.interval != interval || detector.heartbeats == 0 {
@@ -45,7 +50,8 @@ impl Prior {
 
 impl Detector {
     pub(crate) fn new(interval: Duration, prior: Option<&Prior>) -> Self {
-        // A node replies once it gets a CPU. With a quarter instead of a third, new detectors err twice as often under loss.
+        // A node replies once it gets a CPU. With a quarter instead of a third, new detectors err
+        // twice as often under loss.
         let (config, first_answer) = (Config::new(interval), read_delay_max(interval) / 3);
         let phi = match prior {
             Some(Prior(heartbeats, answers)) => {
@@ -53,7 +59,8 @@ impl Detector {
             }
             None => ProbingDetector::new(config, first_answer),
         };
-        // The configuration and the decoder both limit intervals to between 10 ms and 60 s. The other settings are defaults.
+        // The configuration and the decoder both limit intervals to between 10 ms and 60 s. The
+        // other settings are defaults.
         #[expect(clippy::expect_used, reason = "invariant: intervals are checked")]
         let phi = phi.expect("a valid interval");
         Self { phi, interval, heartbeats: 0, skipped: Duration::ZERO, skip: Duration::ZERO }
@@ -94,7 +101,8 @@ impl Detector {
         self.phi.asked(self.clock(now));
     }
 
-    /// Records a probe that another observer's suspicion caused, and the level that this suspicion is worth.
+    /// Records a probe that another observer's suspicion caused, and the level that this suspicion
+    /// is worth.
     pub(crate) fn on_probe_after_suspicion(&mut self, now: Duration, level: f64) {
         self.phi.asked_on_suspicion(self.clock(now), level);
     }
@@ -104,7 +112,8 @@ impl Detector {
         self.phi.answered(self.clock(now));
     }
 
-    /// Restarts a detector that has had few heartbeats from `prior`. `last` is the number and arrival time of the newest heartbeat.
+    /// Restarts a detector that has had few heartbeats from `prior`. `last` is the number and
+    /// arrival time of the newest heartbeat.
     pub(crate) fn learn_from(&mut self, prior: &Prior, last: (u64, Duration)) {
         if self.heartbeats < Self::TRAINED_HEARTBEATS {
             let mut primed = Self::new(self.interval, Some(prior));

@@ -1,11 +1,14 @@
 //! The heartbeat rate of a link: which heartbeats to skip.
 //!
-//! Vouchers need a heartbeat every interval; detection does not, since neighbours' heartbeats are staggered. So a link without
-//! vouchers runs at a reduced rate while both ends find it healthy. Each heartbeat says how many will be skipped after it.
+//! Vouchers need a heartbeat every interval; detection does not, since neighbours' heartbeats are
+//! staggered. So a link without vouchers runs at a reduced rate while both ends find it healthy.
+//! Each heartbeat says how many will be skipped after it.
 
 use crate::wire::Pace;
 
-/// How long a link stays at the full rate after it was created or had a fault. Its detector gets that many samples quickly, and a second fault is seen without delay. The value is a round figure.
+/// How long a link stays at the full rate after it was created or had a fault. Its detector gets
+/// that many samples quickly, and a second fault is seen without delay. The value is a round
+/// figure.
 const FULL_RATE_INTERVALS: u64 = 20;
 
 /// One end of a link. Times are this node's heartbeat numbers.
@@ -15,7 +18,8 @@ pub(crate) struct HeartbeatRate {
     vouchers: bool,
     /// The offset that staggers this link's heartbeats at the reduced rate.
     round: u8,
-    /// The pace in the peer's newest heartbeat. `None` if the peer wants every heartbeat, with vouchers.
+    /// The pace in the peer's newest heartbeat. `None` if the peer wants every heartbeat, with
+    /// vouchers.
     heard: Option<Pace>,
     /// The pace in this node's newest heartbeat.
     announced: Option<Pace>,
@@ -46,8 +50,15 @@ impl HeartbeatRate {
         self.full_rate_until = 0;
     }
 
-    /// Decides whether to send heartbeat `seq`, and when the next is due, if this node may skip `spares` in a row. An `urgent` one is always sent and shifts no other.
-    pub(super) fn schedule(&mut self, seq: u64, wall_offset: u8, spares: Option<u8>, urgent: bool) -> bool {
+    /// Decides whether to send heartbeat `seq`, and when the next is due, if this node may skip
+    /// `spares` in a row. An `urgent` one is always sent and shifts no other.
+    pub(super) fn schedule(
+        &mut self,
+        seq: u64,
+        wall_offset: u8,
+        spares: Option<u8>,
+        urgent: bool,
+    ) -> bool {
         let spares = match spares {
             // Without a pace, the peer knows that this node relies on its vouchers.
             _ if self.vouchers => None,
@@ -59,7 +70,8 @@ impl HeartbeatRate {
             return false;
         }
         // The next heartbeat goes out in this link's round.
-        let skips = agreed - ((seq + u64::from(wall_offset + self.round)) % u64::from(agreed + 1)) as u8;
+        let skips =
+            agreed - ((seq + u64::from(wall_offset + self.round)) % u64::from(agreed + 1)) as u8;
         self.due = seq + 1 + u64::from(skips);
         self.announced = spares.map(|spares| Pace::new(skips, spares));
         true
@@ -70,7 +82,8 @@ impl HeartbeatRate {
         self.announced
     }
 
-    /// Records a heartbeat whose number is `steps` above the previous one. Returns a lower bound on the heartbeats lost.
+    /// Records a heartbeat whose number is `steps` above the previous one. Returns a lower bound on
+    /// the heartbeats lost.
     pub(super) fn record(&mut self, pace: Option<Pace>, steps: u64) -> u64 {
         let skipped = std::mem::replace(&mut self.heard, pace).map_or(0, Pace::skips);
         let apart = 1 + u64::from(skipped.max(pace.map_or(0, Pace::skips)));
@@ -104,7 +117,10 @@ mod tests {
     fn heartbeats_are_skipped_only_if_both_ends_agree() {
         assert_eq!(sent(&mut reduced(), 2..13), [2, 4, 8, 12]);
         assert_eq!(sent(&mut HeartbeatRate { round: 1, ..reduced() }, 2..13), [2, 3, 7, 11]);
-        assert_eq!(sent(&mut HeartbeatRate { heard: Some(Pace::new(0, 1)), ..reduced() }, 2..7), [2, 4, 6]);
+        assert_eq!(
+            sent(&mut HeartbeatRate { heard: Some(Pace::new(0, 1)), ..reduced() }, 2..7),
+            [2, 4, 6]
+        );
         assert_eq!(sent(&mut HeartbeatRate { heard: None, ..reduced() }, 4..7), [4, 5, 6]);
         let mut vouching = HeartbeatRate { vouchers: true, ..reduced() };
         assert_eq!((sent(&mut vouching, 4..7), vouching.announced()), (vec![4, 5, 6], None));

@@ -1,4 +1,5 @@
-//! Receiving heartbeats: arrival times, loss, acknowledgements, round-trip time and the return of trust.
+//! Receiving heartbeats: arrival times, loss, acknowledgements, round-trip time and the return of
+//! trust.
 
 use std::time::Duration;
 
@@ -62,7 +63,8 @@ impl Detection {
         true
     }
 
-    /// Whether a heartbeat acknowledges one that this node has not sent yet: its machine was then restored from a snapshot.
+    /// Whether a heartbeat acknowledges one that this node has not sent yet: its machine was then
+    /// restored from a snapshot.
     pub(crate) fn is_rolled_back(&self, beat: &Heartbeat) -> bool {
         beat.ack.is_some_and(|ack| ack.seq.get() > self.schedule.seq())
     }
@@ -75,7 +77,8 @@ impl Detection {
         peer.isolation.set_isolated(beat.standing == QuorumStatus::Isolated, cx.now.boot);
     }
 
-    /// Records an acknowledgement and the round-trip time, less the hold time. Returns when the acknowledged heartbeat was sent.
+    /// Records an acknowledgement and the round-trip time, less the hold time. Returns when the
+    /// acknowledged heartbeat was sent.
     pub(crate) fn note_ack(&mut self, cx: &Context, at: usize, beat: &Heartbeat) -> Option<Moment> {
         let peer = &mut self.peers[at];
         let ack = beat.ack?;
@@ -85,7 +88,8 @@ impl Detection {
             let held = Duration::from_micros(u64::from(ack.held));
             peer.acks.record(seq, cx.arrived.saturating_sub(sent.boot).saturating_sub(held));
         }
-        // An earlier entry for this peer may have sent that heartbeat in another turn, and no turn is earlier than the first (V4).
+        // An earlier entry for this peer may have sent that heartbeat in another turn, and no turn
+        // is earlier than the first (V4).
         if seq <= peer.acks.added_at_seq() {
             return self.schedule.sent_at(seq, Turn::default(), cx.config.interval);
         }
@@ -121,19 +125,24 @@ impl Detection {
         Some(self.schedule.sent_at(peer.acks.newest()?, peer.turn, interval)?.boot)
     }
 
-    /// Whether a peer that is heard has long acknowledged nothing, although it was sent enough heartbeats (T4).
+    /// Whether a peer that is heard has long acknowledged nothing, although it was sent enough
+    /// heartbeats (T4).
     pub(crate) fn is_deaf(&self, cx: &Context, peer: &Peer) -> bool {
-        // The peer may acknowledge a heartbeat from before it was last added. Nothing was sent to it in between.
+        // The peer may acknowledge a heartbeat from before it was last added. Nothing was sent to
+        // it in between.
         let acked = peer.acks.newest().unwrap_or_default().max(peer.acks.added_at_seq());
         let unacked = self.schedule.seq().saturating_sub(acked);
-        let sent_for = cx.config.interval.saturating_mul(u32::try_from(unacked).unwrap_or(u32::MAX));
-        // The peer's own count stops growing when its heartbeats stop, so a crashed peer is not deaf.
+        let sent_for =
+            cx.config.interval.saturating_mul(u32::try_from(unacked).unwrap_or(u32::MAX));
+        // The peer's own count stops growing when its heartbeats stop, so a crashed peer is not
+        // deaf.
         let reported = peer.silence.detector.interval().saturating_mul(u32::from(peer.acks.lag()));
         peer.isolation.is_deaf(cx.now.boot, sent_for.min(reported), cx.deaf_after)
     }
 }
 
-/// The earliest time at which the peer can have written `beat`, which acknowledges the heartbeat that this node `sent`.
+/// The earliest time at which the peer can have written `beat`, which acknowledges the heartbeat
+/// that this node `sent`.
 pub(crate) fn written_after(cx: &Context, beat: &Heartbeat, sent: Moment) -> Duration {
     let held = Duration::from_micros(beat.ack.map_or(0, |ack| ack.held.into()));
     // The peer's clock measured the hold time, and both clocks may be slewed by a tenth.

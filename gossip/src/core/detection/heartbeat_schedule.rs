@@ -1,6 +1,8 @@
-//! The numbers and send times of this node's heartbeats, and the limits on replies to unknown nodes in each interval.
+//! The numbers and send times of this node's heartbeats, and the limits on replies to unknown nodes
+//! in each interval.
 //!
-//! A long interval has several *turns*, each for some of the peers, so that one of them always detects a crash early.
+//! A long interval has several *turns*, each for some of the peers, so that one of them always
+//! detects a crash early.
 
 use std::time::Duration;
 
@@ -9,7 +11,8 @@ use crate::core::types::time::Moment;
 
 /// The most turns in one interval. Each wakes the process, which is the main cost of an idle node.
 const TURNS_MAX: usize = 3;
-/// Turns closer together than the default interval would wake the process more often than the default profile does.
+/// Turns closer together than the default interval would wake the process more often than the
+/// default profile does.
 const TURN_GAP_MIN: Duration = Duration::from_millis(100);
 
 /// The index of a turn within the interval.
@@ -70,18 +73,24 @@ impl Offset {
 }
 
 impl Schedule {
-    /// How many send times are kept. An acknowledgement of an older heartbeat is ignored, so this bounds the round trip: 1.3 s at the shortest interval.
+    /// How many send times are kept. An acknowledgement of an older heartbeat is ignored, so this
+    /// bounds the round trip: 1.3 s at the shortest interval.
     const KEPT_BEATS: usize = 128;
-    /// How many unknown nodes are asked to identify themselves per interval, so that a flood of heartbeats causes no flood of replies.
+    /// How many unknown nodes are asked to identify themselves per interval, so that a flood of
+    /// heartbeats causes no flood of replies.
     const WHO_MAX: usize = 8;
-    /// How many join requests of unknown nodes are answered per interval. The others retry. A welcome can fill a datagram, so this bounds the traffic that forged requests cause.
+    /// How many join requests of unknown nodes are answered per interval. The others retry. A
+    /// welcome can fill a datagram, so this bounds the traffic that forged requests cause.
     const WELCOMES_MAX: u32 = 64;
-    /// One heartbeat in this many carries a survey. A difference is acted on only after three intervals, so more surveys would not repair it sooner.
+    /// One heartbeat in this many carries a survey. A difference is acted on only after three
+    /// intervals, so more surveys would not repair it sooner.
     const SURVEY_EVERY: u64 = 4;
-    /// The heartbeat numbers at which a node's detectors pool their statistics: whenever the samples have doubled, until each has enough of its own.
+    /// The heartbeat numbers at which a node's detectors pool their statistics: whenever the
+    /// samples have doubled, until each has enough of its own.
     const POOLING_SEQS: [u64; 4] = [15, 30, 60, 120];
 
-    /// Starts an interval and returns when the next is due: an interval after this one was due or, if that has passed, from now.
+    /// Starts an interval and returns when the next is due: an interval after this one was due or,
+    /// if that has passed, from now.
     pub(crate) fn next(&mut self, sent: Moment, interval: Duration) -> Duration {
         let now = sent.boot;
         self.seq += 1;
@@ -133,7 +142,8 @@ impl Schedule {
         self.turn < turns(interval)
     }
 
-    /// Continues the heartbeat numbers of the previous process. Acknowledgements of its heartbeats are ignored.
+    /// Continues the heartbeat numbers of the previous process. Acknowledgements of its heartbeats
+    /// are ignored.
     pub(crate) fn continue_after(&mut self, seq: u64) {
         self.seq = seq;
     }
@@ -142,7 +152,8 @@ impl Schedule {
         self.seq
     }
 
-    /// A close lower bound on when heartbeat `seq` was sent in this turn. `None` if it was not sent, or too long ago.
+    /// A close lower bound on when heartbeat `seq` was sent in this turn. `None` if it was not
+    /// sent, or too long ago.
     pub(crate) fn sent_at(&self, seq: u64, turn: Turn, interval: Duration) -> Option<Moment> {
         if seq == 0 || seq > self.seq || self.seq - seq >= Self::KEPT_BEATS as u64 {
             return None;
@@ -156,7 +167,8 @@ impl Schedule {
         Some(Moment { boot: begun.boot + offset, raw: begun.raw + offset })
     }
 
-    /// Whether the newest heartbeat to this peer, after which `skips` are skipped, carries a survey. Surveys to peers are staggered.
+    /// Whether the newest heartbeat to this peer, after which `skips` are skipped, carries a
+    /// survey. Surveys to peers are staggered.
     pub(crate) fn surveys(&self, peer: InstanceId, skips: u8) -> bool {
         (self.seq + u64::from(skips)).wrapping_add(peer.0) % Self::SURVEY_EVERY <= skips.into()
     }
@@ -173,9 +185,11 @@ impl Schedule {
         left
     }
 
-    /// Uses up one of this interval's identity requests, if one is left. A node gets only one, so replays cannot exhaust them.
+    /// Uses up one of this interval's identity requests, if one is left. A node gets only one, so
+    /// replays cannot exhaust them.
     pub(crate) fn may_request_identity(&mut self, stranger: InstanceId) -> bool {
-        let new = self.asked_count < Self::WHO_MAX && !self.asked[..self.asked_count].contains(&stranger);
+        let new =
+            self.asked_count < Self::WHO_MAX && !self.asked[..self.asked_count].contains(&stranger);
         if new {
             self.asked[self.asked_count] = stranger;
             self.asked_count += 1;
@@ -229,7 +243,9 @@ mod tests {
         }
         beat.next(moment(2 * INTERVAL), INTERVAL);
         let last = Turn(2);
-        assert!(beat.sent_at(1, last, INTERVAL).is_some() && beat.sent_at(2, last, INTERVAL).is_none());
+        assert!(
+            beat.sent_at(1, last, INTERVAL).is_some() && beat.sent_at(2, last, INTERVAL).is_none()
+        );
     }
 
     #[test]

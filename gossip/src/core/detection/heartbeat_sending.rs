@@ -11,17 +11,23 @@ use crate::core::context::timers::Timer;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
-/// The time between two heartbeats to a neighbour that was never heard, and that two observers have reported. If it is alive after all, it gets one before it would report this node as never heard, after ten intervals.
+/// The time between two heartbeats to a neighbour that was never heard, and that two observers have
+/// reported. If it is alive after all, it gets one before it would report this node as never heard,
+/// after ten intervals.
 const REPORTED_GAP_INTERVALS: u64 = 8;
-/// A heartbeat is overdue after one interval and this part of another. The margin keeps ordinary jitter from causing extra heartbeats.
+/// A heartbeat is overdue after one interval and this part of another. The margin keeps ordinary
+/// jitter from causing extra heartbeats.
 const OVERDUE_DIVISOR: u32 = 50;
-/// How often the rounds follow the wall clock. At every tick, a tick close to the start of a round would shift them back and forth. Clocks drift apart far more slowly than this.
+/// How often the rounds follow the wall clock. At every tick, a tick close to the start of a round
+/// would shift them back and forth. Clocks drift apart far more slowly than this.
 const ALIGN_INTERVALS: u64 = 32;
-/// For how long a link keeps the full rate after the node has stopped relying on vouchers. That is ten default lease lengths, because a node that has held a lease may soon want it again.
+/// For how long a link keeps the full rate after the node has stopped relying on vouchers. That is
+/// ten default lease lengths, because a node that has held a lease may soon want it again.
 const VOUCHER_LINK_KEPT_INTERVALS: u64 = 100;
 
 impl Detection {
-    /// Queues the heartbeats of the current turn, finds late peers and schedules the next turn. If `is_urgent`, it skips no heartbeat.
+    /// Queues the heartbeats of the current turn, finds late peers and schedules the next turn. If
+    /// `is_urgent`, it skips no heartbeat.
     pub(crate) fn send_heartbeats(&mut self, cx: &mut Context, is_urgent: bool) {
         if let Some(turn) = self.schedule.take_turn(cx.now.into(), cx.config.interval) {
             self.send_turn(cx, turn, is_urgent);
@@ -52,7 +58,8 @@ impl Detection {
             // Skips are counted in intervals, so both ends must have the same.
             let may_skip = skips_max > 0 && peer.silence.detector.interval() == interval;
             let must_send = is_urgent || is_overdue(peer, overdue_since);
-            let is_due = peer.rate.schedule(seq, self.wall_offset, may_skip.then_some(skips_max), must_send);
+            let is_due =
+                peer.rate.schedule(seq, self.wall_offset, may_skip.then_some(skips_max), must_send);
             if is_due {
                 cx.outbox.push(Outgoing::Heartbeat(peer.instance, seq));
             }
@@ -61,7 +68,9 @@ impl Detection {
 
     /// Whether this node has too few healthy links to skip heartbeats on them.
     fn has_few_links(&self, skips_max: u8) -> bool {
-        // Some neighbour must expect a heartbeat in every interval, or a crash would be detected later. That is given up while many members fail, when the full rate would be a large part of the traffic.
+        // Some neighbour must expect a heartbeat in every interval, or a crash would be detected
+        // later. That is given up while many members fail, when the full rate would be a large part
+        // of the traffic.
         let links_per_skip = if self.expects_failures { 1 } else { 2 };
         self.trusted().count() < links_per_skip * usize::from(skips_max)
     }
@@ -76,7 +85,8 @@ impl Detection {
         }
     }
 
-    /// Marks the links that carry vouchers, and staggers the reduced-rate heartbeats to all other neighbours by their `place` on the rings.
+    /// Marks the links that carry vouchers, and staggers the reduced-rate heartbeats to all other
+    /// neighbours by their `place` on the rings.
     pub(crate) fn assign_rates(
         &mut self,
         cx: &Context,
@@ -94,7 +104,8 @@ impl Detection {
         reduced.sort_by_key(|(place, peer)| (peer.turn, *place));
         for turn in reduced.chunk_by_mut(|(_, one), (_, other)| one.turn == other.turn) {
             let places: Vec<_> = turn.iter().map(|(place, _)| *place).collect();
-            let rounds = heartbeat_rounds::assign(&places, usize::from(cx.config.heartbeats_spared()) + 1);
+            let rounds =
+                heartbeat_rounds::assign(&places, usize::from(cx.config.heartbeats_spared()) + 1);
             for ((_, peer), round) in turn.iter_mut().zip(rounds) {
                 peer.rate.set_round(round);
             }
@@ -113,18 +124,21 @@ fn gets_heartbeats(peer: &Peer, seq: u64) -> bool {
     if peer.is_heard() {
         return true;
     }
-    // A new neighbour that is reported already would never agree to the reduced rate. It gets a heartbeat now and then.
+    // A new neighbour that is reported already would never agree to the reduced rate. It gets a
+    // heartbeat now and then.
     if peer.is_reported_twice()
         && !peer.rate.carries_vouchers()
         && !seq.is_multiple_of(REPORTED_GAP_INTERVALS)
     {
         return false;
     }
-    // Most guests have only sent or answered a join request. One that regards this node as a neighbour soon sends heartbeats.
+    // Most guests have only sent or answered a join request. One that regards this node as a
+    // neighbour soon sends heartbeats.
     peer.neighbour || seq <= peer.acks.added_at_seq() + 1
 }
 
-/// Puts a link at the full rate if it is in trouble, unless other observers have already found its peer to be down.
+/// Puts a link at the full rate if it is in trouble, unless other observers have already found its
+/// peer to be down.
 fn choose_rate(peer: &mut Peer, seq: u64, has_few_links: bool, expects_failures: bool) {
     if has_few_links {
         peer.rate.use_full_rate(seq);
@@ -137,7 +151,8 @@ fn choose_rate(peer: &mut Peer, seq: u64, has_few_links: bool, expects_failures:
     }
 }
 
-/// Whether a trusted peer has been silent `since` then. If its process has ended, a heartbeat is refused, which shows that at once. A probe would wait until the lateness is unusual.
+/// Whether a trusted peer has been silent `since` then. If its process has ended, a heartbeat is
+/// refused, which shows that at once. A probe would wait until the lateness is unusual.
 fn is_overdue(peer: &Peer, since: Option<Duration>) -> bool {
     let Some(since) = since else { return false };
     peer.silence.began_by(since) && peer.judgement.stated() == Opinion::Trust && !peer.is_reported()

@@ -1,10 +1,12 @@
 //! Local pauses and local health, as in Lifeguard.
 //!
-//! A paused process hears nothing, so the core measures how late it is woken and subtracts that from every peer's silence.
+//! A paused process hears nothing, so the core measures how late it is woken and subtracts that
+//! from every peer's silence.
 
 use std::time::Duration;
 
-/// The longest time for which a driver may leave datagrams other than heartbeats unread. Replies to other nodes may be that late.
+/// The longest time for which a driver may leave datagrams other than heartbeats unread. Replies to
+/// other nodes may be that late.
 pub fn read_delay_max(interval: Duration) -> Duration {
     (interval / 2).min(Duration::from_millis(50))
 }
@@ -16,25 +18,36 @@ pub(crate) struct LocalHealth {
     accounted: Duration,
     /// No peer is judged until then, because datagrams sent during a pause may still be queued.
     quiet_until: Duration,
-    /// From 0 while this process is punctual to [`LocalHealth::SCORE_MAX`] while it is almost always late.
+    /// From 0 while this process is punctual to [`LocalHealth::SCORE_MAX`] while it is almost
+    /// always late.
     score: u32,
 }
 
 impl LocalHealth {
-    /// As in Lifeguard. A process that has become punctual again has its normal threshold back after so many intervals.
+    /// As in Lifeguard. A process that has become punctual again has its normal threshold back
+    /// after so many intervals.
     const SCORE_MAX: u32 = 8;
-    /// What a pause adds to the score. Each tick takes one off, so the score rises only if more than half of the intervals have a pause.
+    /// What a pause adds to the score. Each tick takes one off, so the score rises only if more
+    /// than half of the intervals have a pause.
     const SCORE_PER_PAUSE: u32 = 2;
-    /// The least time between two quiet periods, so that a slow process still judges most of the time.
+    /// The least time between two quiet periods, so that a slow process still judges most of the
+    /// time.
     const QUIET_GAP_INTERVALS: u32 = 4;
 
-    /// How long after `due` this process was woken, if that exceeds normal scheduling delay and so could affect an opinion.
-    pub(crate) fn lateness(&self, due: Duration, now: Duration, interval: Duration) -> Option<Duration> {
+    /// How long after `due` this process was woken, if that exceeds normal scheduling delay and so
+    /// could affect an opinion.
+    pub(crate) fn lateness(
+        &self,
+        due: Duration,
+        now: Duration,
+        interval: Duration,
+    ) -> Option<Duration> {
         let late = now.saturating_sub(due.max(self.accounted));
         (late > read_delay_max(interval)).then_some(late)
     }
 
-    /// Records a pause. A long one suspends judging for an interval, but not twice in a row, or a slow process would never judge.
+    /// Records a pause. A long one suspends judging for an interval, but not twice in a row, or a
+    /// slow process would never judge.
     pub(super) fn handle_local_pause(&mut self, now: Duration, late: Duration, interval: Duration) {
         self.accounted = now;
         if late >= interval && now >= self.quiet_until + Self::QUIET_GAP_INTERVALS * interval {

@@ -1,10 +1,14 @@
-//! The datagram loss rate, estimated from gaps in heartbeat numbers. One link gives too few samples, so all links share one estimate.
+//! The datagram loss rate, estimated from gaps in heartbeat numbers. One link gives too few
+//! samples, so all links share one estimate.
 
-/// The weight of one heartbeat in the moving average. With ten neighbours, the estimate follows a change within a few seconds.
+/// The weight of one heartbeat in the moving average. With ten neighbours, the estimate follows a
+/// change within a few seconds.
 const GAIN: f64 = 1.0 / 64.0;
-/// A longer gap is an outage rather than loss, and counts as this many lost heartbeats, so that one outage raises the estimate by a fifth at most.
+/// A longer gap is an outage rather than loss, and counts as this many lost heartbeats, so that one
+/// outage raises the estimate by a fifth at most.
 const GAP_MAX: u64 = 16;
-/// The highest assumed probability that a relay reaches a live neighbour. The relay may have crashed too. With this value, a failed relay counts as a factor of ten.
+/// The highest assumed probability that a relay reaches a live neighbour. The relay may have
+/// crashed too. With this value, a failed relay counts as a factor of ten.
 const REACH_MAX: f64 = 0.9;
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -19,7 +23,8 @@ impl LossRate {
         self.0 -= GAIN * self.0;
     }
 
-    /// The evidence, in units of φ, that one failed indirect probe gives. The probe and its reply take four datagrams.
+    /// The evidence, in units of φ, that one failed indirect probe gives. The probe and its reply
+    /// take four datagrams.
     pub(super) fn relay_evidence(self) -> f64 {
         let reach = (1.0 - self.0).powi(4).min(REACH_MAX);
         -(1.0 - reach).log10()

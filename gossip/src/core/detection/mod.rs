@@ -1,7 +1,8 @@
 //! Failure detection: heartbeats, when to probe, and this node's opinion of each neighbour.
 //!
-//! [`Detection`] keeps a [`Peer`] with a φ detector for each node with which this node exchanges heartbeats, and outputs changes of
-//! opinion ([`Detection::poll`]). It holds neither other observers' opinions nor verdicts. Handling a heartbeat must not allocate.
+//! [`Detection`] keeps a [`Peer`] with a φ detector for each node with which this node exchanges
+//! heartbeats, and outputs changes of opinion ([`Detection::poll`]). It holds neither other
+//! observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
 mod detector;
 mod heartbeat_rate;
@@ -38,7 +39,9 @@ use self::suspicion_broadcast::SuspicionBroadcast;
 use super::context::{Context, Route};
 use crate::core::types::identity::{InstanceId, Key, Version};
 
-/// The catch-up requests per interval that a node answers for members that are not its peers. Each costs a few datagrams, and a voter must keep time for its evictions when hundreds of nodes ask at once.
+/// The catch-up requests per interval that a node answers for members that are not its peers. Each
+/// costs a few datagrams, and a voter must keep time for its evictions when hundreds of nodes ask
+/// at once.
 const CATCH_UPS_MAX: usize = 128;
 
 #[derive(Debug, Clone, Default)]
@@ -50,7 +53,8 @@ pub(crate) struct Detection {
     lateness: RecentLateness,
     loss: LossRate,
     suspicions: SuspicionBroadcast,
-    /// Whether many neighbours are expected to fail, and to be replaced by new ones. Heartbeats are then sent sparingly.
+    /// Whether many neighbours are expected to fail, and to be replaced by new ones. Heartbeats are
+    /// then sent sparingly.
     expects_failures: bool,
     /// The heartbeat number at the last call of [`assign_rates`](Self::assign_rates).
     rates_seq: u64,
@@ -58,7 +62,8 @@ pub(crate) struct Detection {
     wall_offset: u8,
     /// The catch-up requests that were answered in this interval.
     catch_ups: usize,
-    /// A version of this node's opinions that another node claims to have. The next published version exceeds it.
+    /// A version of this node's opinions that another node claims to have. The next published
+    /// version exceeds it.
     claimed: Option<Version>,
     changes: VecDeque<OpinionChange>,
 }
@@ -88,15 +93,21 @@ impl Detection {
         }
     }
 
-    /// Takes note of how many observers have reported each peer, and of whether further failures are to be expected.
-    pub(crate) fn set_reports(&mut self, reports_about: impl Fn(Key) -> u8, expects_failures: bool) {
+    /// Takes note of how many observers have reported each peer, and of whether further failures
+    /// are to be expected.
+    pub(crate) fn set_reports(
+        &mut self,
+        reports_about: impl Fn(Key) -> u8,
+        expects_failures: bool,
+    ) {
         self.expects_failures = expects_failures;
         for peer in self.peers.iter_mut() {
             peer.reports = reports_about(peer.key);
         }
     }
 
-    /// Whether to answer a catch-up request, which is then counted. Peers are always answered, and other nodes are rate-limited.
+    /// Whether to answer a catch-up request, which is then counted. Peers are always answered, and
+    /// other nodes are rate-limited.
     pub(crate) fn admit_catch_up(&mut self, instance: InstanceId) -> bool {
         if self.peers.position(instance).is_some() {
             return true;
@@ -146,7 +157,8 @@ impl Detection {
 
     /// Whether this node has lost nearly all its neighbours, so that updates may not reach it.
     pub(crate) fn lacks_neighbours(&self) -> bool {
-        self.trusted().count() < 2 && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
+        self.trusted().count() < 2
+            && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
     }
 
     /// Whether this node trusts no neighbour and has timed out on at least one.

@@ -7,11 +7,15 @@ use crate::core::context::Context;
 use crate::core::probing::{NO_NONCE, Prober};
 use crate::core::types::identity::InstanceId;
 
-/// A known process that answers no probe for this long has ended. Twenty probes outlast heavy loss and short pauses, and a process that restarts at another address waits only two seconds by default.
+/// A known process that answers no probe for this long has ended. Twenty probes outlast heavy loss
+/// and short pauses, and a process that restarts at another address waits only two seconds by
+/// default.
 const TIMEOUT_INTERVALS: u32 = 20;
-/// A probe is dropped after this long without a new claim. The result must outlast the backoff between the claimant's join requests, or each would start over.
+/// A probe is dropped after this long without a new claim. The result must outlast the backoff
+/// between the claimant's join requests, or each would start over.
 const KEPT_INTERVALS: u32 = 200;
-/// The most processes probed at a time, which bounds the traffic that false claims can cause. Further claims wait.
+/// The most processes probed at a time, which bounds the traffic that false claims can cause.
+/// Further claims wait.
 const PROBES_MAX: usize = 64;
 
 #[derive(Debug, Clone, Default)]
@@ -38,8 +42,14 @@ pub(crate) enum Liveness {
 }
 
 impl NameProbes {
-    /// The result of probing the known process of a claimed name. It is probed now, and once per interval until the claims end.
-    pub(crate) fn on_claim(&mut self, cx: &mut Context, instance: InstanceId, addr: SocketAddr) -> Liveness {
+    /// The result of probing the known process of a claimed name. It is probed now, and once per
+    /// interval until the claims end.
+    pub(crate) fn on_claim(
+        &mut self,
+        cx: &mut Context,
+        instance: InstanceId,
+        addr: SocketAddr,
+    ) -> Liveness {
         let now = cx.now.boot;
         if let Some(probe) = self.find(instance) {
             probe.claimed = now;

@@ -12,7 +12,8 @@ use crate::core::context::{Context, is_same_addr};
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
-/// A guest that has sent nothing for this long is removed. Ten lost heartbeats in a row are rare, and a guest that was removed by mistake is added again by its next one.
+/// A guest that has sent nothing for this long is removed. Ten lost heartbeats in a row are rare,
+/// and a guest that was removed by mistake is added again by its next one.
 const GUEST_KEPT_INTERVALS: u32 = 10;
 
 impl Detection {
@@ -52,11 +53,17 @@ impl Detection {
                 former.resume(record.addr, neighbour, now, interval);
                 former
             }
-            None => Peer::new(record, neighbour, Detector::new(interval, self.prior(interval).as_ref()), now),
+            None => Peer::new(
+                record,
+                neighbour,
+                Detector::new(interval, self.prior(interval).as_ref()),
+                now,
+            ),
         };
         peer.acks.start(self.schedule.seq());
         peer.turn = Turn::rarest(self.peers.iter().map(|peer| peer.turn), interval);
-        // When many members fail, every node gets several new links. Their detectors then rely on the pooled statistics.
+        // When many members fail, every node gets several new links. Their detectors then rely on
+        // the pooled statistics.
         if !self.expects_failures {
             peer.rate.use_full_rate(self.schedule.seq());
         }
@@ -82,7 +89,8 @@ impl Detection {
         }
     }
 
-    /// Records that the peer at position `at` was heard at `addr`. Returns whether that is another address.
+    /// Records that the peer at position `at` was heard at `addr`. Returns whether that is another
+    /// address.
     pub(crate) fn move_peer(&mut self, at: usize, addr: SocketAddr) -> bool {
         let before = std::mem::replace(&mut self.peers[at].addr, addr);
         !is_same_addr(before, addr)
@@ -95,7 +103,8 @@ impl Detection {
         }
     }
 
-    /// Stops presuming that a peer runs before it is heard or, with `None`, that any does. For members that are new to this node.
+    /// Stops presuming that a peer runs before it is heard or, with `None`, that any does. For
+    /// members that are new to this node.
     pub(crate) fn end_presumption(&mut self, key: Option<Key>) {
         for peer in self.peers.iter_mut() {
             if key.is_none() || key == Some(peer.key) {
@@ -121,7 +130,8 @@ impl Detection {
             let Peer { key, neighbour, ref silence, .. } = self.peers[at];
             if !neighbour
                 && cx.now.boot
-                    > silence.skip_end().max(silence.added_at()) + GUEST_KEPT_INTERVALS * cx.config.interval
+                    > silence.skip_end().max(silence.added_at())
+                        + GUEST_KEPT_INTERVALS * cx.config.interval
             {
                 // The last peer takes this position, and is looked at next.
                 self.peers.remove(key);

@@ -21,7 +21,12 @@ pub(crate) enum OpinionChange {
 
 impl OpinionChange {
     pub(super) fn of(peer: &Peer, phi: f64) -> Self {
-        Self::Opinion { key: peer.key, incarnation: peer.incarnation, opinion: peer.judgement.stated(), phi }
+        Self::Opinion {
+            key: peer.key,
+            incarnation: peer.incarnation,
+            opinion: peer.judgement.stated(),
+            phi,
+        }
     }
 }
 
@@ -42,14 +47,17 @@ impl Detection {
         }
     }
 
-    /// Suspects a neighbour at once, for a reason other than silence. What the quorum sees does not change.
+    /// Suspects a neighbour at once, for a reason other than silence. What the quorum sees does not
+    /// change.
     pub(super) fn suspect_for(&mut self, cx: &mut Context, at: usize, reason: SuspicionReason) {
         let peer = &mut self.peers[at];
-        if !peer.neighbour || matches!(peer.judgement.reason(), Some((known, _)) if known == reason) {
+        if !peer.neighbour || matches!(peer.judgement.reason(), Some((known, _)) if known == reason)
+        {
             return;
         }
         let is_new = peer.judgement.stated() != Opinion::Suspect;
-        // Applications compare the level with the threshold, so a suspicion is never stated below it.
+        // Applications compare the level with the threshold, so a suspicion is never stated below
+        // it.
         let phi = peer.silence.level(cx.now.boot).max(cx.config.threshold);
         peer.judgement.set_reason(reason, phi);
         let change = OpinionChange::Reason { key: peer.key, incarnation: peer.incarnation, reason };
@@ -78,7 +86,8 @@ impl Detection {
         }
     }
 
-    /// Suspects a peer for good, because its host has sent an exit notice. Its datagrams that are still under way no longer count.
+    /// Suspects a peer for good, because its host has sent an exit notice. Its datagrams that are
+    /// still under way no longer count.
     pub(crate) fn on_exit(&mut self, cx: &mut Context, process: InstanceId) {
         let Some(at) = self.peers.position(process) else { return };
         let peer = &mut self.peers[at];
@@ -117,13 +126,18 @@ impl Detection {
         self.retired.doubts().next().is_some() || self.peers.iter().any(Peer::is_doubted)
     }
 
-    /// Makes the next version of this node's opinions exceed one that another node claims to have: the owner must have the newest.
+    /// Makes the next version of this node's opinions exceed one that another node claims to have:
+    /// the owner must have the newest.
     pub(crate) fn exceed(&mut self, version: Version) {
         self.claimed = Some(version);
     }
 
     /// The opinions to publish, if they differ from the last `published` ones.
-    pub(crate) fn opinions(&mut self, cx: &Context, published: Option<&Opinions>) -> Option<Arc<Opinions>> {
+    pub(crate) fn opinions(
+        &mut self,
+        cx: &Context,
+        published: Option<&Opinions>,
+    ) -> Option<Arc<Opinions>> {
         let claimed = self.claimed.take();
         // In a healthy cluster there is nothing to compare, and this path must not allocate.
         let has_published_doubts = published.is_some_and(|set| set.doubts.iter().len() > 0);
@@ -140,6 +154,11 @@ impl Detection {
             highest = highest.max(Some(published.version));
         }
         let version = highest.map_or(Version::FIRST, Version::next);
-        Some(Arc::new(Opinions { observer: cx.key, incarnation: cx.identity.incarnation, version, doubts }))
+        Some(Arc::new(Opinions {
+            observer: cx.key,
+            incarnation: cx.identity.incarnation,
+            version,
+            doubts,
+        }))
     }
 }

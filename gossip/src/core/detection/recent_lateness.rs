@@ -1,12 +1,15 @@
 //! The worst recent lateness of any neighbour.
 //!
-//! When all links of a node slow down, its neighbours become late one by one. So none is suspected for being as late as another.
+//! When all links of a node slow down, its neighbours become late one by one. So none is suspected
+//! for being as late as another.
 
 use std::time::Duration;
 
-/// How long one neighbour's lateness excuses the others. Congestion comes in bursts, and this bridges gaps of a few seconds. A crash in that time is detected later.
+/// How long one neighbour's lateness excuses the others. Congestion comes in bursts, and this
+/// bridges gaps of a few seconds. A crash in that time is detected later.
 const KEPT_INTERVALS: u32 = 40;
-/// Greater lateness is an outage of that peer, and says nothing about the others. This also bounds by how much one peer can delay the suspicion of another.
+/// Greater lateness is an outage of that peer, and says nothing about the others. This also bounds
+/// by how much one peer can delay the suspicion of another.
 const LATENESS_MAX: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -23,7 +26,8 @@ impl RecentLateness {
         }
     }
 
-    /// How late a neighbour may be without suspicion: a quarter more than the worst, because lateness that grows is not yet at its peak.
+    /// How late a neighbour may be without suspicion: a quarter more than the worst, because
+    /// lateness that grows is not yet at its peak.
     pub(super) fn allows(&self, now: Duration) -> Duration {
         if now < self.until { self.worst * 5 / 4 } else { Duration::ZERO }
     }

@@ -1,9 +1,10 @@
 //! Refusals: ICMP "port unreachable" as evidence that a neighbour's process has ended.
 //!
-//! An observer whose datagram is refused makes one *check*: a direct probe, and indirect probes through relays that report their own
-//! refusals. If the probes are refused and none is answered, it suspects the neighbour at once. Firewalls also refuse datagrams for live
-//! nodes, so the check has a nonce of its own and does not change [`Peer::opinion`]: the voters act only on silence. Its one
-//! effect on that is to end a skip of heartbeats, and links that carry vouchers have none.
+//! An observer whose datagram is refused makes one *check*: a direct probe, and indirect probes
+//! through relays that report their own refusals. If the probes are refused and none is answered,
+//! it suspects the neighbour at once. Firewalls also refuse datagrams for live nodes, so the check
+//! has a nonce of its own and does not change [`Peer::opinion`]: the voters act only on silence.
+//! Its one effect on that is to end a skip of heartbeats, and links that carry vouchers have none.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -18,7 +19,8 @@ use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::wire::{Minor, Tag};
 
 impl Detection {
-    /// Handles the refusal of a datagram that this node `sent` to `to`. Returns false if refusals from there are not believed.
+    /// Handles the refusal of a datagram that this node `sent` to `to`. Returns false if refusals
+    /// from there are not believed.
     pub(crate) fn on_refusal(
         &mut self,
         cx: &mut Context,
@@ -27,7 +29,8 @@ impl Detection {
         sent: Duration,
     ) -> bool {
         let mut is_believed = true;
-        // A process that was replaced at its address stays a peer until it is evicted, so there may be several.
+        // A process that was replaced at its address stays a peer until it is evicted, so there may
+        // be several.
         for at in 0..self.peers.len() {
             let peer = &mut self.peers[at];
             if !is_same_addr(peer.addr, to) {
@@ -47,7 +50,8 @@ impl Detection {
         is_believed
     }
 
-    /// Probes a trusted neighbour directly and through relays, unless that was done in this silence.
+    /// Probes a trusted neighbour directly and through relays, unless that was done in this
+    /// silence.
     pub(super) fn start_refusal_check(&mut self, cx: &mut Context, prober: &mut Prober, at: usize) {
         let (now, peer, peers) = (cx.now.boot, &self.peers[at], self.peers.len());
         if !cx.config.icmp
@@ -65,12 +69,16 @@ impl Detection {
         Prober::probe(cx, peer.route(), nonce);
 
         // The relays of the observer that reported the peer have been refused already.
-        let relays =
-            if peer.is_reported() { Vec::new() } else { self.pick_relays(cx, peer.instance, can_report).0 };
+        let relays = if peer.is_reported() {
+            Vec::new()
+        } else {
+            self.pick_relays(cx, peer.instance, can_report).0
+        };
         let needs_relay = !relays.is_empty();
         let mut pending = Vec::new();
         for relay in relays {
-            let is_sent = prober.probe_port_through(cx, (relay.route(), relay.reads), peer.key, nonce, peers);
+            let is_sent =
+                prober.probe_port_through(cx, (relay.route(), relay.reads), peer.key, nonce, peers);
             if is_sent {
                 pending.push(relay.instance);
             }
@@ -107,7 +115,8 @@ fn heeds_refusals(peer: &Peer, now: Duration) -> bool {
     is_trusted && !peer.silence.is_pausing(now) && !peer.refusals.are_ignored(now)
 }
 
-/// Whether a relay is likely to report a refusal: its release can, and its own process does not seem to have ended.
+/// Whether a relay is likely to report a refusal: its release can, and its own process does not
+/// seem to have ended.
 fn can_report(relay: &Peer) -> bool {
     relay.reads >= Minor::REFUSALS && relay.refusals.nonce().is_none()
 }

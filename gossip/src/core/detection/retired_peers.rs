@@ -1,10 +1,12 @@
 //! Former peers that have become unreachable.
 //!
-//! They get no heartbeats. Their state is kept, so that a member that returns still has its detector, its count of recent suspicions and
-//! its newest sequence number. The doubt about each stays published until the other members have made their own checks.
+//! They get no heartbeats. Their state is kept, so that a member that returns still has its
+//! detector, its count of recent suspicions and its newest sequence number. The doubt about each
+//! stays published until the other members have made their own checks.
 //!
-//! The application keeps this node's last opinion of a retired peer. If the member returns and is no neighbour, no new opinion follows, so
-//! this node reports that it no longer observes the member.
+//! The application keeps this node's last opinion of a retired peer. If the member returns and is
+//! no neighbour, no new opinion follows, so this node reports that it no longer observes the
+//! member.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -55,9 +57,12 @@ impl Detection {
         self.retired.peers.push_back((peer, now));
     }
 
-    /// Withdraws the last opinion of each retired member that has returned and is no neighbour. `is_reachable` gives `None` for an
-    /// incarnation that is no longer listed.
-    pub(crate) fn withdraw_stale_opinions(&mut self, is_reachable: impl Fn(Key, InstanceId) -> Option<bool>) {
+    /// Withdraws the last opinion of each retired member that has returned and is no neighbour.
+    /// `is_reachable` gives `None` for an incarnation that is no longer listed.
+    pub(crate) fn withdraw_stale_opinions(
+        &mut self,
+        is_reachable: impl Fn(Key, InstanceId) -> Option<bool>,
+    ) {
         self.retired.stale_opinions.retain(|&key, &mut instance| {
             let Some(reachable) = is_reachable(key, instance) else { return false };
             let withdrawn = reachable && !self.peers.neighbours().any(|peer| peer.key == key);
@@ -68,9 +73,12 @@ impl Detection {
         });
     }
 
-    /// Withdraws the doubts about retired peers that are not `wanted` any more, given since when each is retired. Returns whether there
-    /// were any.
-    pub(crate) fn withdraw_doubts(&mut self, wanted: impl Fn(InstanceId, Duration) -> bool) -> bool {
+    /// Withdraws the doubts about retired peers that are not `wanted` any more, given since when
+    /// each is retired. Returns whether there were any.
+    pub(crate) fn withdraw_doubts(
+        &mut self,
+        wanted: impl Fn(InstanceId, Duration) -> bool,
+    ) -> bool {
         let mut has_withdrawn = false;
         for (peer, since) in &mut self.retired.peers {
             if peer.is_doubted() && !wanted(peer.instance, *since) {

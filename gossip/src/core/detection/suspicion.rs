@@ -1,8 +1,9 @@
 //! When silence becomes a suspicion.
 //!
-//! Punctual neighbours need no timer: the node looks for late ones whenever it sends heartbeats. For a late one, the detector gives
-//! the time of the next relevant level. The node probes it directly and then indirectly, so that a lost datagram or a bad link is not
-//! taken for a crash. At the threshold, the node forms and publishes an opinion.
+//! Punctual neighbours need no timer: the node looks for late ones whenever it sends heartbeats.
+//! For a late one, the detector gives the time of the next relevant level. The node probes it
+//! directly and then indirectly, so that a lost datagram or a bad link is not taken for a crash. At
+//! the threshold, the node forms and publishes an opinion.
 
 use std::time::Duration;
 
@@ -10,26 +11,35 @@ use super::Detection;
 use super::local_health::read_delay_max;
 use super::peer::Peer;
 use super::peer::probe_rounds::ProbeRounds;
-use super::silence_probes::{ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence};
+use super::silence_probes::{
+    ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence,
+};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::probing::Prober;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
-/// The time after which a neighbour that has never been heard is reported. It must first learn of this node or of the same ring change, which takes a few intervals.
+/// The time after which a neighbour that has never been heard is reported. It must first learn of
+/// this node or of the same ring change, which takes a few intervals.
 const UNHEARD_INTERVALS: u32 = 10;
-/// The level from which a neighbour is late and gets probed. One heartbeat in ten exceeds it, so probes add little traffic, and their replies are back before the threshold.
+/// The level from which a neighbour is late and gets probed. One heartbeat in ten exceeds it, so
+/// probes add little traffic, and their replies are back before the threshold.
 const LATE_PHI: f64 = 1.0;
-/// A peer that replies, or was not probed, is not doubted until a second heartbeat is half an interval overdue, so one lost heartbeat is never enough.
+/// A peer that replies, or was not probed, is not doubted until a second heartbeat is half an
+/// interval overdue, so one lost heartbeat is never enough.
 const MIN_HALF_INTERVALS: u32 = 5;
-/// How long a reply counts: a little more than two probe rounds of a doubted neighbour, so that one lost reply changes no opinion.
+/// How long a reply counts: a little more than two probe rounds of a doubted neighbour, so that one
+/// lost reply changes no opinion.
 const REPLY_VALID_INTERVALS: u32 = 10;
-/// The time between two examinations of a doubted neighbour. It equals the gap between its probes, and nothing changes in between.
+/// The time between two examinations of a doubted neighbour. It equals the gap between its probes,
+/// and nothing changes in between.
 const REEXAMINE_INTERVALS: u32 = 4;
-/// The most examinations of one peer in an interval. Time must advance between two, and each wakes the process.
+/// The most examinations of one peer in an interval. Time must advance between two, and each wakes
+/// the process.
 const EXAMINATIONS_PER_INTERVAL: u32 = 16;
-/// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a slow network is the likelier cause.
+/// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a
+/// slow network is the likelier cause.
 const SHARED_LATENESS_DELAYS: u32 = 6;
 
 /// Scheduling.
@@ -38,8 +48,10 @@ impl Detection {
     pub(super) fn find_late_peers(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let next_tick = now + interval;
-        // A peer whose silence began after this time is neither late now, nor silent for `silence_max` by the next tick.
-        let recent = now.saturating_sub(interval).max(next_tick.saturating_sub(cx.config.silence_max));
+        // A peer whose silence began after this time is neither late now, nor silent for
+        // `silence_max` by the next tick.
+        let recent =
+            now.saturating_sub(interval).max(next_tick.saturating_sub(cx.config.silence_max));
         for peer in self.peers.iter_mut() {
             if !peer.neighbour || peer.examine_at != Duration::MAX {
                 continue;
@@ -65,12 +77,14 @@ impl Detection {
     pub(super) fn set_timer(&self, cx: &mut Context) {
         let mut first = Duration::MAX;
         for peer in self.peers.neighbours() {
-            first = first.min(peer.examine_at).min(peer.refusals.deadline().unwrap_or(Duration::MAX));
+            first =
+                first.min(peer.examine_at).min(peer.refusals.deadline().unwrap_or(Duration::MAX));
         }
         if first == Duration::MAX {
             cx.timers.unset(Timer::Detection);
         } else {
-            cx.timers.set(Timer::Detection, first.max(self.local_health.quiet_until()).max(cx.now.boot));
+            cx.timers
+                .set(Timer::Detection, first.max(self.local_health.quiet_until()).max(cx.now.boot));
         }
     }
 
@@ -105,7 +119,9 @@ impl Detection {
         if !peer.is_heard() {
             return self.examine_unheard(cx, at);
         }
-        if peer.opinion() == Opinion::Suspect && peer.probes.as_ref().is_some_and(ProbeRounds::is_answered) {
+        if peer.opinion() == Opinion::Suspect
+            && peer.probes.as_ref().is_some_and(ProbeRounds::is_answered)
+        {
             // The process runs, although its heartbeats do not arrive.
             self.form_opinion(cx, at, Opinion::Unsure);
         }
@@ -125,7 +141,8 @@ impl Detection {
             // A peer that has just replied is late again an interval later.
             peer.silence.detector.deadline(LATE_PHI)
         } else if peer.is_reported_twice() && peer.opinion() == Opinion::Suspect {
-            // Hundreds of nodes would probe in vain until the verdict. If the peer is alive, its heartbeats refute the reports.
+            // Hundreds of nodes would probe in vain until the verdict. If the peer is alive, its
+            // heartbeats refute the reports.
             now + REEXAMINE_INTERVALS * interval
         } else {
             // A doubted peer may be reachable only through relays.
@@ -171,13 +188,15 @@ impl Detection {
     fn judgement_due(&self, cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
         let (detector, threshold) = (&peer.silence.detector, self.threshold(cx));
         let at_threshold = detector.deadline(threshold).min(detector.unheard_at(threshold));
-        // Whatever other observers report, the heartbeat must be late here too. A local pause may have been too short to notice.
+        // Whatever other observers report, the heartbeat must be late here too. A local pause may
+        // have been too short to notice.
         let late_here = peer.silence.reaches(shortest_silence(cx.config.interval));
         let later_than_others = peer.next_due() + self.lateness.allows(cx.now.boot);
         at_threshold.max(probes_fail_at(cx, peer, next_probe)).max(late_here).max(later_than_others)
     }
 
-    /// The opinion for a silence beyond the threshold. `None` while the network may still be the cause.
+    /// The opinion for a silence beyond the threshold. `None` while the network may still be the
+    /// cause.
     fn judge(&self, cx: &Context, peer: &Peer) -> Option<Opinion> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         if let Some(probes) = &peer.probes
@@ -190,8 +209,8 @@ impl Detection {
             let expects_heartbeat = self.trusted().any(|other| now < missed_at(other, interval));
             return if expects_heartbeat { None } else { Some(Opinion::Unsure) };
         }
-        let allowance =
-            (interval + SHARED_LATENESS_DELAYS * read_delay_max(interval)).min(cx.config.silence_max);
+        let allowance = (interval + SHARED_LATENESS_DELAYS * read_delay_max(interval))
+            .min(cx.config.silence_max);
         if !self.expects_failures && now < peer.silence.reaches(allowance) {
             for other in self.trusted() {
                 if other.instance != peer.instance
@@ -205,7 +224,8 @@ impl Detection {
         Some(Opinion::Suspect)
     }
 
-    /// Whether all neighbours have been silent `since` then, so that this node may be cut off itself.
+    /// Whether all neighbours have been silent `since` then, so that this node may be cut off
+    /// itself.
     fn seems_cut_off(&self, since: Duration) -> bool {
         let mut silent = self.retired.doubts().count();
         for peer in self.peers.neighbours().filter(|peer| peer.is_heard()) {
@@ -218,7 +238,8 @@ impl Detection {
         silent > 2
     }
 
-    /// Forms the opinion of a neighbour that has turned out to be unreachable. A node that hears no other may be cut off itself.
+    /// Forms the opinion of a neighbour that has turned out to be unreachable. A node that hears no
+    /// other may be cut off itself.
     pub(crate) fn give_up_on(&mut self, cx: &mut Context, key: Key) {
         let Some(at) = self.peers.position_of_key(key) else { return };
         let peer = &self.peers[at];
@@ -232,9 +253,14 @@ impl Detection {
         }
     }
 
-    /// The neighbours that have sent neither a heartbeat nor a reply for `length`, and are not trusted. Those count too whose suspicion
-    /// level is above the threshold, and that are only trusted because there is no relay left to ask.
-    pub(crate) fn silent_neighbours(&self, cx: &Context, length: Duration) -> impl Iterator<Item = Key> {
+    /// The neighbours that have sent neither a heartbeat nor a reply for `length`, and are not
+    /// trusted. Those count too whose suspicion level is above the threshold, and that are only
+    /// trusted because there is no relay left to ask.
+    pub(crate) fn silent_neighbours(
+        &self,
+        cx: &Context,
+        length: Duration,
+    ) -> impl Iterator<Item = Key> {
         let (now, threshold) = (cx.now.boot, self.threshold(cx));
         let since = now.saturating_sub(length);
         let silent = self.peers.neighbours().filter(move |peer| {
@@ -252,8 +278,11 @@ fn probes_fail_at(cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
     let interval = cx.config.interval;
     let probes = peer.probes.as_ref();
     let Some(since) = probes.and_then(ProbeRounds::unanswered_since) else {
-        // No probe is outstanding, so only missing heartbeats count. The peer may have announced a skip in a lost one.
-        return peer.silence.reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
+        // No probe is outstanding, so only missing heartbeats count. The peer may have announced a
+        // skip in a lost one.
+        return peer
+            .silence
+            .reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
     };
     let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
     if peer.is_reported() {

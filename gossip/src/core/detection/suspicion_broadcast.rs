@@ -1,6 +1,7 @@
 //! The suspicion broadcast, which does not wait for heartbeats.
 //!
-//! Each node forwards the first suspicion of a member to all its neighbours at once, and batches those that arrive together.
+//! Each node forwards the first suspicion of a member to all its neighbours at once, and batches
+//! those that arrive together.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,9 +14,11 @@ use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinions;
 use crate::wire::{Head, Item};
 
-/// The most queued suspicions: about as many as fit in one datagram. The excess is piggybacked on heartbeats.
+/// The most queued suspicions: about as many as fit in one datagram. The excess is piggybacked on
+/// heartbeats.
 const WAITING_MAX: usize = 32;
-/// The most broadcasts in a burst. The sustained rate is one per interval, which at worst doubles the node's datagrams. A few crashes in a row stay far below this.
+/// The most broadcasts in a burst. The sustained rate is one per interval, which at worst doubles
+/// the node's datagrams. A few crashes in a row stay far below this.
 const BURST_MAX: usize = 24;
 
 #[derive(Debug, Clone, Default)]
@@ -55,7 +58,8 @@ impl Detection {
 
     /// Records that a peer has sent these opinions, so that they are not sent back to it.
     pub(crate) fn note_sent_by(&mut self, peer: Key, opinions: &Opinions) {
-        let same = self.suspicions.waiting.iter_mut().find(|waiting| *waiting.opinions == *opinions);
+        let same =
+            self.suspicions.waiting.iter_mut().find(|waiting| *waiting.opinions == *opinions);
         if let Some(same) = same
             && !same.known_to.contains(&peer)
         {

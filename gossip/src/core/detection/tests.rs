@@ -117,9 +117,14 @@ fn a_silent_peer_is_suspected_and_trusted_again_when_it_returns() {
 
     (100..105).for_each(|seq| observer.pass(seq, 2..=4));
     assert_eq!(observer.changes(), [(key(5), Opinion::Suspect)]);
-    let opinions = observer.detection.opinions(&observer.cx, None).expect("the opinions have changed");
+    let opinions =
+        observer.detection.opinions(&observer.cx, None).expect("the opinions have changed");
     assert!(opinions.of(key(5)).is_some_and(|doubt| doubt.is_suspicion()));
-    assert_eq!(observer.detection.opinions(&observer.cx, Some(&opinions)), None, "they are published once");
+    assert_eq!(
+        observer.detection.opinions(&observer.cx, Some(&opinions)),
+        None,
+        "they are published once"
+    );
 
     observer.pass(105, 2..=5);
     assert_eq!(observer.changes(), [(key(5), Opinion::Trust)]);
@@ -144,7 +149,8 @@ fn a_peer_that_another_observer_suspects_is_probed_before_it_is_late() {
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
     observer.changes();
     let (accused, incarnation) = (identity(5).id.key(), identity(5).incarnation);
-    let doubt = Doubt { target: accused, incarnation, opinion: Opinion::Suspect, level: Level::of(5.0) };
+    let doubt =
+        Doubt { target: accused, incarnation, opinion: Opinion::Suspect, level: Level::of(5.0) };
     let opinions = Opinions {
         observer: identity(2).id.key(),
         incarnation,
@@ -182,7 +188,10 @@ fn no_peer_is_suspected_when_all_are_silent_at_once() {
     #[expect(clippy::reversed_empty_ranges, reason = "no peer sends")]
     (100..110).for_each(|seq| observer.pass(seq, 1..=0));
     let all = observer.changes();
-    assert!(all.len() == 4 && all.iter().all(|(_, opinion)| *opinion == Opinion::Unsure), "{all:?}");
+    assert!(
+        all.len() == 4 && all.iter().all(|(_, opinion)| *opinion == Opinion::Unsure),
+        "{all:?}"
+    );
 }
 
 #[test]
@@ -202,7 +211,9 @@ fn a_local_pause_does_not_count_as_silence() {
 #[test]
 fn late_and_repeated_heartbeats_count_as_stale() {
     let mut observer = Observer::of(2..=2);
-    assert!(observer.beat(2, 5) && !observer.beat(2, 5) && !observer.beat(2, 4) && observer.beat(2, 6));
+    assert!(
+        observer.beat(2, 5) && !observer.beat(2, 5) && !observer.beat(2, 4) && observer.beat(2, 6)
+    );
     assert_eq!((observer.cx.counters.heartbeats, observer.cx.counters.heartbeats_stale), (2, 2));
 }
 
@@ -217,7 +228,10 @@ fn a_guest_gives_way_to_a_neighbour_and_not_the_other_way_round() {
     observer.detection.add_peer(&observer.cx, &record(1), false);
     assert_eq!(observer.detection.route(first.instance_id()), None);
     observer.detection.add_peer(&observer.cx, &record(1), true);
-    assert_eq!(observer.detection.route(first.instance_id()), Some((addr(1), first.instance_id().tag())));
+    assert_eq!(
+        observer.detection.route(first.instance_id()),
+        Some((addr(1), first.instance_id().tag()))
+    );
     assert!(observer.detection.neighbour(identity(2).id.key()).is_some());
 }
 

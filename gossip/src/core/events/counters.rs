@@ -26,30 +26,37 @@ pub struct Counters {
     pub senseless: u64,
     /// Records rejected because the member table was full.
     pub members_refused: u64,
-    /// Records or join requests whose name is in use by another process, or has the same hash as another name.
+    /// Records or join requests whose name is in use by another process, or has the same hash as
+    /// another name.
     pub conflicts: u64,
     /// Anti-entropy exchanges that this node started.
     pub syncs: u64,
-    /// Direct probes that this node sent, for any purpose. The indirect probes of the same round do not count.
+    /// Direct probes that this node sent, for any purpose. The indirect probes of the same round do
+    /// not count.
     pub probes: u64,
     /// Local pauses that the node detected and subtracted from its peers' silence.
     pub pauses: u64,
-    /// Their total length in microseconds. Unexplained growth means an overloaded host, and delays suspicions as much.
+    /// Their total length in microseconds. Unexplained growth means an overloaded host, and delays
+    /// suspicions as much.
     pub paused_us: u64,
     /// Updates dropped because the dissemination queue was full. Anti-entropy delivers them later.
     #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,
     /// Datagrams dropped because the driver did not poll them in time.
     pub sends_dropped: u64,
-    /// Datagrams that the operating system refused (full buffer, no route, firewall). `sent` includes them.
+    /// Datagrams that the operating system refused (full buffer, no route, firewall). `sent`
+    /// includes them.
     pub send_errors: u64,
-    /// Datagrams to silent hosts that were dropped to keep send buffer space for live hosts. `sent` includes them.
+    /// Datagrams to silent hosts that were dropped to keep send buffer space for live hosts. `sent`
+    /// includes them.
     pub sends_throttled: u64,
     /// ICMP "port unreachable" messages for datagrams that this node sent.
     pub refusals: u64,
-    /// How often a neighbour proved to be alive after a refusal, which suggests a firewall that rejects datagrams.
+    /// How often a neighbour proved to be alive after a refusal, which suggests a firewall that
+    /// rejects datagrams.
     pub refusals_wrong: u64,
-    /// ICMP "port unreachable" messages that were ignored because they quote no datagram that this node has sent lately.
+    /// ICMP "port unreachable" messages that were ignored because they quote no datagram that this
+    /// node has sent lately.
     pub refusals_unmatched: u64,
     /// How often this node started to suspect another.
     pub suspicions: u64,
@@ -73,7 +80,9 @@ impl Counters {
 
     pub(crate) fn note(&mut self, event: &Event) {
         match event {
-            Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. } => self.leases_lost += 1,
+            Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. } => {
+                self.leases_lost += 1;
+            }
             Event::Standing { standing: QuorumStatus::Evicted, .. } => self.evictions += 1,
             _ => {}
         }

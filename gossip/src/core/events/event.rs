@@ -1,4 +1,5 @@
-//! Events and their bounded queue. A driver that polls too late loses the oldest events and gets [`Event::Lagged`].
+//! Events and their bounded queue. A driver that polls too late loses the oldest events and gets
+//! [`Event::Lagged`].
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -21,13 +22,15 @@ pub use crate::wire::membership::Refusal;
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Event {
-    /// This node has started an incarnation, at startup or by rejoining. Earlier events belong to the previous
-    /// incarnation. If the node has a stored view, the [`View`](Self::View) event follows.
+    /// This node has started an incarnation, at startup or by rejoining. Earlier events belong to
+    /// the previous incarnation. If the node has a stored view, the [`View`](Self::View) event
+    /// follows.
     Started {
         /// The new incarnation.
         incarnation: Incarnation,
     },
-    /// This node has the member list: it has caught up with another node, or it has no seeds and is the first member.
+    /// This node has the member list: it has caught up with another node, or it has no seeds and is
+    /// the first member.
     Ready,
     /// This node has learnt of a new member, or of a higher incarnation of a known one.
     Joined {
@@ -38,7 +41,8 @@ pub enum Event {
         /// Its address.
         addr: SocketAddr,
     },
-    /// A member changed its metadata or its status. The status changes when an announced pause begins or ends.
+    /// A member changed its metadata or its status. The status changes when an announced pause
+    /// begins or ends.
     Updated {
         /// The member.
         id: NodeId,
@@ -50,7 +54,8 @@ pub enum Event {
         /// The changes, sorted by key.
         changes: Arc<[MetadataChange]>,
     },
-    /// A broadcast has arrived ([`broadcast`](crate::core::Node::broadcast)). An incarnation gets each at most once.
+    /// A broadcast has arrived ([`broadcast`](crate::core::Node::broadcast)). An incarnation gets
+    /// each at most once.
     #[doc(alias = "Broadcast")]
     Told {
         /// The sender.
@@ -77,8 +82,9 @@ pub enum Event {
     /// A member answers neither direct nor indirect probes. It stays listed, but [takes no
     /// work](crate::Member::takes_work) until it is [`Reachable`](Self::Reachable) again.
     ///
-    /// This is a local observation, not a verdict: the member may be running beyond a partition. While a majority of
-    /// the voters is available, a crashed member gets a [`Verdict`](Self::Verdict) instead.
+    /// This is a local observation, not a verdict: the member may be running beyond a partition.
+    /// While a majority of the voters is available, a crashed member gets a
+    /// [`Verdict`](Self::Verdict) instead.
     Unreachable {
         /// The member.
         id: NodeId,
@@ -92,8 +98,9 @@ pub enum Event {
         /// Its incarnation.
         incarnation: Incarnation,
     },
-    /// An unreachable member is no longer listed ([`forget_after`](crate::ConfigBuilder::forget_after)). This happens
-    /// only without voters, and is not a verdict: a live member [joins](Self::Joined) again in the same incarnation.
+    /// An unreachable member is no longer listed
+    /// ([`forget_after`](crate::ConfigBuilder::forget_after)). This happens only without voters,
+    /// and is not a verdict: a live member [joins](Self::Joined) again in the same incarnation.
     Forgotten {
         /// The former member.
         id: NodeId,
@@ -113,8 +120,9 @@ pub enum Event {
         /// The suspicion level φ behind the opinion.
         phi: f64,
     },
-    /// An observer, possibly this node, has a reason other than silence to suspect a node. This event follows the
-    /// [`Opinion`](Self::Opinion) of *suspect*, whose level is then at least the threshold, however short the silence.
+    /// An observer, possibly this node, has a reason other than silence to suspect a node. This
+    /// event follows the [`Opinion`](Self::Opinion) of *suspect*, whose level is then at least the
+    /// threshold, however short the silence.
     SuspicionReason {
         /// The node that holds the suspicion.
         observer: NodeId,
@@ -125,33 +133,38 @@ pub enum Event {
         /// The reason.
         reason: SuspicionReason,
     },
-    /// This node no longer observes another, so its last opinion of that node is obsolete. The cluster has grown beyond
-    /// [`full_mesh_max`](crate::ConfigBuilder::full_mesh_max), or new members lie between the two on the rings.
-    /// This also follows [`Reachable`](Self::Reachable) if the member was a neighbour before, and is none now.
+    /// This node no longer observes another, so its last opinion of that node is obsolete. The
+    /// cluster has grown beyond [`full_mesh_max`](crate::ConfigBuilder::full_mesh_max), or new
+    /// members lie between the two on the rings. This also follows [`Reachable`](Self::Reachable)
+    /// if the member was a neighbour before, and is none now.
     Unobserved {
         /// The node that is no longer observed.
         id: NodeId,
         /// Its incarnation.
         incarnation: Incarnation,
     },
-    /// A local pause: this process did not run for a while. The node subtracts the pause from every peer's silence.
+    /// A local pause: this process did not run for a while. The node subtracts the pause from every
+    /// peer's silence.
     ProcessPaused {
         /// The length of the pause.
         length: Duration,
     },
-    /// No seed has answered the join requests yet. This is a good moment to resolve the seeds' names again.
+    /// No seed has answered the join requests yet. This is a good moment to resolve the seeds'
+    /// names again.
     SeedsSilent {
         /// The number of rounds of join requests so far.
         rounds: u32,
     },
-    /// A seed belongs to a cluster with another name, so the nodes cannot communicate. Check the cluster names.
+    /// A seed belongs to a cluster with another name, so the nodes cannot communicate. Check the
+    /// cluster names.
     SeedOfOtherCluster {
         /// The seed's address.
         addr: SocketAddr,
     },
     /// Another node refuses to admit this node.
     Refused {
-        /// The address of the refusing node, or this node's own if it has detected the problem itself.
+        /// The address of the refusing node, or this node's own if it has detected the problem
+        /// itself.
         by: SocketAddr,
         /// The reason.
         reason: Refusal,
@@ -180,7 +193,8 @@ pub enum Event {
         #[doc(alias = "notified")]
         told: usize,
     },
-    /// The verdict on a member has changed, by a decision of the voters or in this node's assessment of their opinions.
+    /// The verdict on a member has changed, by a decision of the voters or in this node's
+    /// assessment of their opinions.
     Verdict {
         /// The member.
         id: NodeId,
@@ -212,30 +226,34 @@ pub enum Event {
         /// The new state.
         state: LeaseState,
     },
-    /// An [`Endangered`](LeaseState::Endangered) lease is safe again, because a majority has renewed its vouchers.
+    /// An [`Endangered`](LeaseState::Endangered) lease is safe again, because a majority has
+    /// renewed its vouchers.
     LeaseSafe {
         /// The name of the lease.
         lease: LeaseName,
         /// Its fencing token.
         token: Epoch,
     },
-    /// The health of the voters has changed: one is silent, has lost its storage, or has recovered. A node that has
-    /// just started reports nothing while all voters are healthy.
+    /// The health of the voters has changed: one is silent, has lost its storage, or has recovered.
+    /// A node that has just started reports nothing while all voters are healthy.
     #[doc(alias = "VoterHealth")]
     Votes {
         /// The voter health: the condition of each voter, and how many more may fail.
         #[doc(alias = "voter_health")]
         votes: Arc<VoterHealth>,
     },
-    /// The cluster is discarded: this node has dropped its cluster state, as [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
+    /// The cluster is discarded: this node has dropped its cluster state, as
+    /// [`abandon_history`](crate::ConfigBuilder::abandon_history) asks.
     #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned {
-        /// The last stored view of the discarded cluster. Its leases and tombstones no longer apply.
+        /// The last stored view of the discarded cluster. Its leases and tombstones no longer
+        /// apply.
         view: Arc<View>,
     },
-    /// Datagrams arrive that are encrypted with an unknown key, or unencrypted although this node requires encryption.
-    /// The sender has other keys or is in another cluster. The node rejects and counts them
-    /// ([`Reject::Key`](crate::core::Reject::Key)), and reports this at most once a minute in total.
+    /// Datagrams arrive that are encrypted with an unknown key, or unencrypted although this node
+    /// requires encryption. The sender has other keys or is in another cluster. The node rejects
+    /// and counts them ([`Reject::Key`](crate::core::Reject::Key)), and reports this at most once a
+    /// minute in total.
     #[cfg(feature = "seal")]
     KeyUnknown {
         /// The source address of one such datagram.
@@ -243,72 +261,85 @@ pub enum Event {
         /// The key with which it was encrypted.
         entry: crate::crypto::Entry,
     },
-    /// This node has requested a reconfiguration, but some proposed voters are absent or have no data directory. The
-    /// change starts when all are available. The request times out after a minute ([`Denial::Lapsed`]).
+    /// This node has requested a reconfiguration, but some proposed voters are absent or have no
+    /// data directory. The change starts when all are available. The request times out after a
+    /// minute ([`Denial::Lapsed`]).
     VotersAwaited {
         /// The names of the missing voters, sorted.
         names: Vec<NodeId>,
     },
-    /// The view is awaited: another node has shown that the cluster is bootstrapped, but no view has arrived for ten seconds or more. Until
-    /// one does, this node knows no voters, does not bootstrap and holds no lease.
+    /// The view is awaited: another node has shown that the cluster is bootstrapped, but no view
+    /// has arrived for ten seconds or more. Until one does, this node knows no voters, does not
+    /// bootstrap and holds no lease.
     #[doc(alias = "ViewAwaited")]
     HistoryAwaited,
-    /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as a voter. Most
-    /// likely it has lost its data directory, and was started with the options that once created that other cluster.
+    /// This node has bootstrapped a cluster alone, and another cluster of the same name lists it as
+    /// a voter. Most likely it has lost its data directory, and was started with the options that
+    /// once created that other cluster.
     ///
-    /// The node has ended its leases, and neither votes nor vouches until a restart. Stop it, delete its data
-    /// directory, and start it without [`voters`](crate::ConfigBuilder::voters) and with a seed of that cluster.
+    /// The node has ended its leases, and neither votes nor vouches until a restart. Stop it,
+    /// delete its data directory, and start it without [`voters`](crate::ConfigBuilder::voters) and
+    /// with a seed of that cluster.
     DuplicateCluster {
         /// The cluster id of the other cluster.
         #[doc(alias = "cluster_id")]
         genesis: ClusterId,
     },
-    /// A member's release is older than the cluster version ([`View::cluster_version`]), so it cannot follow the views: upgrade
-    /// it. It remains a member, is observed and gets verdicts, but gets neither a vote nor a new lease.
+    /// A member's release is older than the cluster version ([`View::cluster_version`]), so it
+    /// cannot follow the views: upgrade it. It remains a member, is observed and gets verdicts, but
+    /// gets neither a vote nor a new lease.
     ///
-    /// Its neighbours report this once per incarnation. If the member is this node, it learns no further decisions.
+    /// Its neighbours report this once per incarnation. If the member is this node, it learns no
+    /// further decisions.
     Outdated {
         /// The member.
         id: NodeId,
         /// The highest cluster version that it supports.
         reads: Minor,
     },
-    /// Initial voters are missing, so the bootstrap is incomplete, nothing is decided and no lease is granted. This node has waited
-    /// ten seconds or more for them. The event repeats when the set of missing voters changes.
+    /// Initial voters are missing, so the bootstrap is incomplete, nothing is decided and no lease
+    /// is granted. This node has waited ten seconds or more for them. The event repeats when the
+    /// set of missing voters changes.
     ///
-    /// All [`voters`](crate::ConfigBuilder::voters) must once run at the same time, each with a data directory, and
-    /// reach each other. Any other node emits this event only if it requests a lease, and then names all initial voters
-    /// that it knows of. If it names none, check the initial voters' events, or configure some nodes as initial voters.
+    /// All [`voters`](crate::ConfigBuilder::voters) must once run at the same time, each with a
+    /// data directory, and reach each other. Any other node emits this event only if it requests a
+    /// lease, and then names all initial voters that it knows of. If it names none, check the
+    /// initial voters' events, or configure some nodes as initial voters.
     #[doc(alias = "InitialVotersMissing")]
     FoundersMissing {
         /// The names of the missing initial voters, sorted.
         names: Vec<NodeId>,
     },
-    /// The initial voters differ: another node tries to bootstrap this cluster with a different list, stored or configured. The
-    /// lists differ in their names, lease length or storage ids.
+    /// The initial voters differ: another node tries to bootstrap this cluster with a different
+    /// list, stored or configured. The lists differ in their names, lease length or storage ids.
     ///
     /// No node votes until all initial voters have stored the same list, so give them all the same
-    /// [`voters`](crate::ConfigBuilder::voters) and [`lease`](crate::ConfigBuilder::lease). A stored list overrides
-    /// later configuration, and is complete only when every storage id on it has agreed. If this event recurs, abort
-    /// the bootstrap on every initial voter (`Builder::abandon_founding`).
+    /// [`voters`](crate::ConfigBuilder::voters) and [`lease`](crate::ConfigBuilder::lease). A
+    /// stored list overrides later configuration, and is complete only when every storage id on it
+    /// has agreed. If this event recurs, abort the bootstrap on every initial voter
+    /// (`Builder::abandon_founding`).
     #[doc(alias = "InitialVotersDiffer")]
     FoundersDiffer {
         /// The storage id of the other node.
         by: StorageId,
         /// The names on the other node's list, sorted.
         theirs: Vec<NodeId>,
-        /// The names on this node's list, sorted. If they equal `theirs`, the lease lengths or the storage ids differ.
+        /// The names on this node's list, sorted. If they equal `theirs`, the lease lengths or the
+        /// storage ids differ.
         ours: Vec<NodeId>,
-        /// The lease length on the other node's list, or `None` if that node has sent only the names so far. If the
-        /// names agree, the event repeats when it sends the rest.
+        /// The lease length on the other node's list, or `None` if that node has sent only the
+        /// names so far. If the names agree, the event repeats when it sends the rest.
         their_lease: Option<Duration>,
-        /// The lease length on this node's list. If names and lease lengths agree, a voter's storage id differs.
+        /// The lease length on this node's list. If names and lease lengths agree, a voter's
+        /// storage id differs.
         our_lease: Duration,
     },
-    /// The lease length in the view does not fit this node's configuration, so its leases may expire without any fault.
+    /// The lease length in the view does not fit this node's configuration, so its leases may
+    /// expire without any fault.
     ///
-    /// Usually the node's [`interval`](crate::ConfigBuilder::interval) was raised after the bootstrap. Restore it, or
-    /// call [`change_lease_length`](crate::core::Node::change_lease_length), which affects all nodes.
+    /// Usually the node's [`interval`](crate::ConfigBuilder::interval) was raised after the
+    /// bootstrap. Restore it, or call
+    /// [`change_lease_length`](crate::core::Node::change_lease_length), which affects all nodes.
     LeaseLengthUnfit {
         /// The lease length in the view.
         length: Duration,
@@ -322,11 +353,12 @@ pub enum Event {
     },
     /// Stable storage has failed, so this node neither votes nor vouches until it restarts.
     ///
-    /// Later views are not persisted, nor is the preceding one if its write was still pending. The event occurs once;
-    /// [`Node::storage`](crate::Node::storage) reports the failure for as long as it lasts.
+    /// Later views are not persisted, nor is the preceding one if its write was still pending. The
+    /// event occurs once; [`Node::storage`](crate::Node::storage) reports the failure for as long
+    /// as it lasts.
     StorageFailed,
-    /// In three consecutive surveys, the wall clock of this node or a neighbour was certainly more than
-    /// [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) away from cluster time.
+    /// In three consecutive surveys, the wall clock of this node or a neighbour was certainly more
+    /// than [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) away from cluster time.
     ClockOff {
         /// The node whose clock is wrong.
         id: NodeId,
@@ -334,7 +366,8 @@ pub enum Event {
         #[doc(alias = "offset")]
         ahead: ClockOffset,
     },
-    /// A wall clock that was [off](Self::ClockOff) is certainly within four fifths of the limit again.
+    /// A wall clock that was [off](Self::ClockOff) is certainly within four fifths of the limit
+    /// again.
     ClockGood {
         /// The node whose clock is correct again.
         id: NodeId,
@@ -346,13 +379,16 @@ pub enum Event {
         /// The step in microseconds, negative if the clock was set back.
         by: i64,
     },
-    /// No majority of the voters' clocks is within [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) of
-    /// cluster time, so the wrong clocks cannot be identified. [`ClockOff`](Self::ClockOff) is suppressed until
+    /// No majority of the voters' clocks is within
+    /// [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) of cluster time, so the wrong
+    /// clocks cannot be identified. [`ClockOff`](Self::ClockOff) is suppressed until
     /// [`ClocksAgree`](Self::ClocksAgree).
     ClocksDisagree,
-    /// A majority of the voters' clocks may be correct again, after they [disagreed](Self::ClocksDisagree).
+    /// A majority of the voters' clocks may be correct again, after they
+    /// [disagreed](Self::ClocksDisagree).
     ClocksAgree,
-    /// A request to the [store](crate::store) has failed. Reported once, until [`StoreRecovered`](Self::StoreRecovered).
+    /// A request to the [store](crate::store) has failed. Reported once, until
+    /// [`StoreRecovered`](Self::StoreRecovered).
     StoreFailed {
         /// What failed, and what to fix.
         error: StoreError,
@@ -365,7 +401,8 @@ pub enum Event {
         by: NodeId,
         /// How long this node waits before it takes over. `None` if it waits for an operator.
         wait: Option<Duration>,
-        /// Whether the cause is a deleted or restored record. Otherwise `by` hears no majority of the voters.
+        /// Whether the cause is a deleted or restored record. Otherwise `by` hears no majority of
+        /// the voters.
         record_lost: bool,
     },
     /// The voters are running, and have cancelled a [pending takeover](Self::TakeoverPending).
@@ -373,18 +410,22 @@ pub enum Event {
         /// The node that announced it.
         by: NodeId,
     },
-    /// This node has made itself the only voter, at the first start of the cluster or after the voters were lost. All leases are free.
+    /// This node has made itself the only voter, at the first start of the cluster or after the
+    /// voters were lost. All leases are free.
     TakenOver {
         /// The epoch of the new view.
         epoch: Epoch,
     },
-    /// This node is leaving as an automatically chosen voter, and no other member has taken its vote.
+    /// This node is leaving as an automatically chosen voter, and no other member has taken its
+    /// vote.
     VoteNotHandedOver {
-        /// With a [store](crate::store), the vote is retired instead, and a new node can take over at once if no majority is left.
-        /// Without one, the vote stays with this node's storage, and counts as missing until the node returns or is replaced.
+        /// With a [store](crate::store), the vote is retired instead, and a new node can take over
+        /// at once if no majority is left. Without one, the vote stays with this node's storage,
+        /// and counts as missing until the node returns or is replaced.
         has_store: bool,
     },
-    /// Events were dropped at this point because they were not polled in time. Query the current state again.
+    /// Events were dropped at this point because they were not polled in time. Query the current
+    /// state again.
     Lagged {
         /// The number of dropped events.
         lost: u64,
@@ -394,9 +435,11 @@ pub enum Event {
 /// The status of one incarnation of a member according to the voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// A majority of the voters, each heard from recently, trusts the node. This is a local assessment, not a decision.
+    /// A majority of the voters, each heard from recently, trusts the node. This is a local
+    /// assessment, not a decision.
     Alive,
-    /// The voters have decided to stop vouching for the node: give it no work. They will restore or evict it.
+    /// The voters have decided to stop vouching for the node: give it no work. They will restore or
+    /// evict it.
     Suspended {
         /// The epoch of the view that suspended the node.
         epoch: Epoch,
@@ -423,8 +466,9 @@ pub(crate) struct Events {
 }
 
 impl Events {
-    /// An empty queue frees its buffer if that holds more events than this. With less, ordinary bursts would allocate each time.
-    /// With more, an idle node would keep the memory of its largest burst.
+    /// An empty queue frees its buffer if that holds more events than this. With less, ordinary
+    /// bursts would allocate each time. With more, an idle node would keep the memory of its
+    /// largest burst.
     const IDLE_CAPACITY_MAX: usize = 64;
 
     pub(crate) fn new(max: usize) -> Self {

@@ -14,9 +14,11 @@ pub enum VoterCondition {
     Well,
     /// This node does not hear from the voter.
     Silent,
-    /// Storage lost: the node has a new storage id. Calling `change_voters` with the same names restores its vote.
+    /// Storage lost: the node has a new storage id. Calling `change_voters` with the same names
+    /// restores its vote.
     DiskLost,
-    /// Storage failed: the voter is reachable but cannot persist its state, so it neither votes nor vouches.
+    /// Storage failed: the voter is reachable but cannot persist its state, so it neither votes nor
+    /// vouches.
     DiskFailed,
 }
 
@@ -32,12 +34,14 @@ pub struct VoterHealth {
 }
 
 impl VoterHealth {
-    /// How many more voters may fail without losing the majority. `None` if the majority is already lost.
+    /// How many more voters may fail without losing the majority. `None` if the majority is already
+    /// lost.
     pub fn may_fail(&self) -> Option<usize> {
         self.count(VoterCondition::Well).checked_sub(self.voters.len() / 2 + 1)
     }
 
-    /// Whether the majority is lost permanently, because at least half of the voters have lost their storage.
+    /// Whether the majority is lost permanently, because at least half of the voters have lost
+    /// their storage.
     pub fn is_lost(&self) -> bool {
         2 * (self.voters.len() - self.count(VoterCondition::DiskLost)) <= self.voters.len()
     }
@@ -69,7 +73,8 @@ impl fmt::Display for VoterHealth {
             (Silent, "not heard"),
             (
                 DiskFailed,
-                "reachable, but cannot write its state: free some space or replace the disk, and restart",
+                "reachable, but cannot write its state: free some space or replace the disk, and \
+                 restart",
             ),
             (DiskLost, "has no vote, because its data directory has changed"),
         ] {
@@ -80,12 +85,14 @@ impl fmt::Display for VoterHealth {
         match self.may_fail() {
             _ if self.is_lost() => write!(
                 f,
-                "the voters of cluster {} have lost too many data directories to decide anything: restore the disks, or \
-                 start all nodes with abandon_history, which discards the cluster's leases, tokens and tombstones",
+                "the voters of cluster {} have lost too many data directories to decide anything: \
+                 restore the disks, or start all nodes with abandon_history, which discards the \
+                 cluster's leases, tokens and tombstones",
                 self.genesis
             ),
             None => f.write_str(
-                "nothing can be decided, and no lease is granted, before a majority of the voters is back",
+                "nothing can be decided, and no lease is granted, before a majority of the voters \
+                 is back",
             ),
             Some(_) if self.count(DiskLost) > 0 => {
                 f.write_str("change_voters, with the same names as before, restores the vote")

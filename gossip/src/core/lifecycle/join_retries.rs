@@ -1,4 +1,5 @@
-//! Schedules join requests: to the seeds until one answers, then periodically to lost members, so that partitions heal.
+//! Schedules join requests: to the seeds until one answers, then periodically to lost members, so
+//! that partitions heal.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -24,7 +25,8 @@ pub(crate) struct Seeds {
     round: u64,
     rounds: u32,
     answered: bool,
-    /// Whether a node has refused this one since the last round, which shows that the cluster is reachable.
+    /// Whether a node has refused this one since the last round, which shows that the cluster is
+    /// reachable.
     refused: bool,
     /// Whether a member is missing, so that the driver should resolve the seeds' names again.
     outdated: bool,
@@ -42,19 +44,21 @@ struct DeadAddr {
 }
 
 impl Seeds {
-    /// Seeds beyond this number are ignored.
-    /// It is a round figure far above what a cluster needs. It bounds the burst of padded requests in a round that contacts all seeds.
+    /// Seeds beyond this number are ignored. It is a round figure far above what a cluster needs.
+    /// It bounds the burst of padded requests in a round that contacts all seeds.
     const SEEDS_MAX: usize = 64;
-    /// Only the latest addresses are kept. One answer merges a partition, so a sample is enough, and each round contacts only one of them.
+    /// Only the latest addresses are kept. One answer merges a partition, so a sample is enough,
+    /// and each round contacts only one of them.
     const DEAD_ADDRS_MAX: usize = 32;
-    /// The gap between attempts doubles, so at 10 s a round the last is after a week. With fewer, a long partition would never heal.
+    /// The gap between attempts doubles, so at 10 s a round the last is after a week. With fewer, a
+    /// long partition would never heal.
     const DEAD_ATTEMPTS_MAX: u32 = 16;
-    /// The average for the whole cluster, while no member is missing.
-    /// With fewer, a small side of a healed partition would wait many rounds for a request to cross. More only load the seeds.
+    /// The average for the whole cluster, while no member is missing. With fewer, a small side of a
+    /// healed partition would wait many rounds for a request to cross. More only load the seeds.
     const SEED_REQUESTS_PER_ROUND: usize = 8;
-    /// A new node waits this many times `seed_retry_max` for its seeds. After that any cluster may admit it, because
-    /// its seeds may be gone while it is a seed of the others.
-    /// With fewer, a few lost requests could put it into a foreign cluster. With more, it stays alone for longer.
+    /// A new node waits this many times `seed_retry_max` for its seeds. After that any cluster may
+    /// admit it, because its seeds may be gone while it is a seed of the others. With fewer, a few
+    /// lost requests could put it into a foreign cluster. With more, it stays alone for longer.
     pub(crate) const AWAITED_RETRIES: u32 = 3;
 
     pub(crate) fn new(addrs: Vec<SocketAddr>) -> Self {
@@ -63,7 +67,8 @@ impl Seeds {
         seeds
     }
 
-    /// Notes that a node has welcomed this one. From now on, requests only serve to heal a partition.
+    /// Notes that a node has welcomed this one. From now on, requests only serve to heal a
+    /// partition.
     pub(crate) fn note_welcome(&mut self) {
         self.answered = true;
     }
@@ -86,7 +91,8 @@ impl Seeds {
         self.ready = true;
     }
 
-    /// Remembers an evicted node's address. If only partitioned, it rejoins there and may know no remaining member.
+    /// Remembers an evicted node's address. If only partitioned, it rejoins there and may know no
+    /// remaining member.
     pub(crate) fn remember_dead(&mut self, addr: SocketAddr, key: Key) {
         self.forget_dead(addr);
         self.dead.push_back(DeadAddr { addr, key, attempts: 0, due: self.round + 1 });
@@ -114,7 +120,8 @@ impl Seeds {
         Some(member)
     }
 
-    /// Sends a join request to a member's last address. Only that member may answer: another cluster may use it now.
+    /// Sends a join request to a member's last address. Only that member may answer: another
+    /// cluster may use it now.
     pub(crate) fn contact_member(
         &mut self,
         cx: &mut Context,
@@ -146,7 +153,10 @@ impl Seeds {
 
     pub(crate) fn replace(&mut self, mut addrs: Vec<SocketAddr>) {
         addrs.truncate(Self::SEEDS_MAX);
-        debug_assert!(self.stored <= self.addrs.len(), "the seeds from the store are part of the list");
+        debug_assert!(
+            self.stored <= self.addrs.len(),
+            "the seeds from the store are part of the list"
+        );
         self.addrs.splice(..self.addrs.len() - self.stored, addrs);
     }
 
@@ -157,8 +167,9 @@ impl Seeds {
         self.addrs.extend(addrs);
     }
 
-    /// Contacts all seeds until one answers. Later rounds are slower and never end: each contacts one seed, one missing
-    /// member and occasionally an evicted node. They are more frequent while a voter is absent.
+    /// Contacts all seeds until one answers. Later rounds are slower and never end: each contacts
+    /// one seed, one missing member and occasionally an evicted node. They are more frequent while
+    /// a voter is absent.
     pub(crate) fn contact(
         &mut self,
         cx: &mut Context,
@@ -167,7 +178,11 @@ impl Seeds {
         voter_is_absent: bool,
     ) {
         let own = membership.own().addr;
-        let cap = if voter_is_absent { ABSENT_RETRY_INTERVALS * cx.config.interval } else { Duration::MAX };
+        let cap = if voter_is_absent {
+            ABSENT_RETRY_INTERVALS * cx.config.interval
+        } else {
+            Duration::MAX
+        };
         let delay = cx.config.seed_retry_max.min(cap);
         if let Some(member) = self.next_dead() {
             self.outdated = true;
@@ -175,8 +190,11 @@ impl Seeds {
         }
         let reachable = membership.members.len();
         let has_lost_any = membership.members.unreachable().newest().is_some();
-        if (reachable > 1 && is_alone(detection)) || (reachable == 1 && membership.has_unreachable()) {
-            // All other members have moved or are gone, or this node has moved. Any seed may know more.
+        if (reachable > 1 && is_alone(detection))
+            || (reachable == 1 && membership.has_unreachable())
+        {
+            // All other members have moved or are gone, or this node has moved. Any seed may know
+            // more.
             self.outdated = true;
             self.contact_all(cx, membership);
             if let Some((addr, key)) = pick_doubted(cx, membership, detection)
@@ -200,12 +218,17 @@ impl Seeds {
                 self.contact_member(cx, membership, member);
             }
             let asked = ask_own_addr(cx, membership, detection);
-            let delay = if asked { delay.min(OWN_ADDR_RETRY_INTERVALS * cx.config.interval) } else { delay };
+            let delay = if asked {
+                delay.min(OWN_ADDR_RETRY_INTERVALS * cx.config.interval)
+            } else {
+                delay
+            };
             schedule_round(cx, delay);
             return;
         }
         self.contact_all(cx, membership);
-        // A seed that has refused this node is not silent, and before the first round none could have answered.
+        // A seed that has refused this node is not silent, and before the first round none could
+        // have answered.
         let refused = std::mem::take(&mut self.refused);
         if !refused && self.rounds > 0 && !self.addrs.is_empty() {
             cx.events.push(Event::SeedsSilent { rounds: self.rounds });
@@ -240,21 +263,28 @@ impl Seeds {
     }
 }
 
-/// The time between two rounds while a voter is absent.
-/// It is a round figure. A voter that has moved is found only by these requests, so with more, the majority stays weak for longer. With less, every node loads the seeds during a long outage.
+/// The time between two rounds while a voter is absent. It is a round figure. A voter that has
+/// moved is found only by these requests, so with more, the majority stays weak for longer. With
+/// less, every node loads the seeds during a long outage.
 const ABSENT_RETRY_INTERVALS: u32 = 20;
-/// The time between two rounds while this node hears no peer.
-/// It equals the default lease length. With more, a node that has moved stays cut off for longer. With less, it floods the seeds, because each such round contacts all of them.
+/// The time between two rounds while this node hears no peer. It equals the default lease length.
+/// With more, a node that has moved stays cut off for longer. With less, it floods the seeds,
+/// because each such round contacts all of them.
 const ALONE_RETRY_INTERVALS: u32 = 10;
-/// The time between two rounds while this node does not know its own address. It is short because no other node can pass the address on meanwhile, but leaves time for a reply.
+/// The time between two rounds while this node does not know its own address. It is short because
+/// no other node can pass the address on meanwhile, but leaves time for a reply.
 const OWN_ADDR_RETRY_INTERVALS: u32 = 4;
-/// The time after the first round. With less, the request would be repeated before a distant seed can reply. With more, nodes that start together find each other later.
+/// The time after the first round. With less, the request would be repeated before a distant seed
+/// can reply. With more, nodes that start together find each other later.
 const FIRST_RETRY_INTERVALS: u32 = 2;
-/// How often that time doubles at most. This only prevents an overflow: the default `seed_retry_max` is reached much sooner.
+/// How often that time doubles at most. This only prevents an overflow: the default
+/// `seed_retry_max` is reached much sooner.
 const DOUBLINGS_MAX: u32 = 16;
-/// The share of a delay by which it varies in each direction. It spreads the rounds within a few periods, and keeps each close to its setting.
+/// The share of a delay by which it varies in each direction. It spreads the rounds within a few
+/// periods, and keeps each close to its setting.
 const JITTER: f64 = 0.25;
-/// How many members a round samples in search of a doubted one. It nearly always finds one if half are missing, as in a partition, and seldom if one of many has crashed.
+/// How many members a round samples in search of a doubted one. It nearly always finds one if half
+/// are missing, as in a partition, and seldom if one of many has crashed.
 const DOUBTED_SAMPLES: usize = 8;
 
 /// Whether this node has heard from neighbours before, but trusts none of them now.
@@ -263,14 +293,16 @@ fn is_alone(detection: &Detection) -> bool {
     neighbours.peek().is_some() && neighbours.all(|peer| !peer.is_trusted())
 }
 
-/// Schedules the next round with jitter, so that nodes that started together do not stay synchronized.
+/// Schedules the next round with jitter, so that nodes that started together do not stay
+/// synchronized.
 fn schedule_round(cx: &mut Context, delay: Duration) {
     let delay = delay.mul_f64(1.0 - JITTER + 2.0 * JITTER * cx.rng.unit());
     cx.timers.set(Timer::Join, cx.now.boot + delay);
 }
 
-/// If this node's address is unknown, asks a peer for it and returns true. Other nodes cannot pass the address on until
-/// a reply reveals it. The first node of a cluster has no peer to ask until another node joins.
+/// If this node's address is unknown, asks a peer for it and returns true. Other nodes cannot pass
+/// the address on until a reply reveals it. The first node of a cluster has no peer to ask until
+/// another node joins.
 fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection) -> bool {
     let unknown = membership.own().addr.ip().is_unspecified();
     if unknown && detection.peers().len() > 0 {
@@ -280,14 +312,17 @@ fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection
     unknown
 }
 
-/// Whether this node contacts a seed in this round although no member is missing. Only a random few do, because one
-/// request heals a partition, and the load on the seeds must not grow with the cluster.
+/// Whether this node contacts a seed in this round although no member is missing. Only a random few
+/// do, because one request heals a partition, and the load on the seeds must not grow with the
+/// cluster.
 fn is_chosen(cx: &mut Context, membership: &Membership) -> bool {
     let members = membership.members.len();
-    members <= Seeds::SEED_REQUESTS_PER_ROUND || cx.rng.below(members) < Seeds::SEED_REQUESTS_PER_ROUND
+    members <= Seeds::SEED_REQUESTS_PER_ROUND
+        || cx.rng.below(members) < Seeds::SEED_REQUESTS_PER_ROUND
 }
 
-/// A member that this or another node doubts. Only a few are sampled, so the rate grows with the share missing.
+/// A member that this or another node doubts. Only a few are sampled, so the rate grows with the
+/// share missing.
 fn pick_doubted(
     cx: &mut Context,
     membership: &Membership,

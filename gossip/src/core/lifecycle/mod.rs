@@ -1,7 +1,7 @@
 //! A node's lifecycle: running, leaving, stopped, and refusals that end its incarnation.
 //!
-//! An incarnation ends with a permanent stop or with a rejoin. The end is kept as state, because the event queue is
-//! bounded and the driver must not miss it.
+//! An incarnation ends with a permanent stop or with a rejoin. The end is kept as state, because
+//! the event queue is bounded and the driver must not miss it.
 
 pub(crate) mod join_retries;
 pub(crate) mod own_address;
@@ -38,7 +38,8 @@ pub enum End {
         #[doc(alias = "notified")]
         told: usize,
     },
-    /// The record in the node's [store](crate::store) belongs to another cluster id: it was deleted and created anew.
+    /// The record in the node's [store](crate::store) belongs to another cluster id: it was deleted
+    /// and created anew.
     StoreReplaced {
         /// The cluster id in the record.
         cluster_id: ClusterId,
@@ -50,10 +51,12 @@ pub enum End {
     },
 }
 
-/// The end of an incarnation after which the node may rejoin. The driver starts a new incarnation or gives up.
+/// The end of an incarnation after which the node may rejoin. The driver starts a new incarnation
+/// or gives up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rejoin {
-    /// The highest incarnation of this node that other nodes have reported. The next one must be higher.
+    /// The highest incarnation of this node that other nodes have reported. The next one must be
+    /// higher.
     pub highest: Incarnation,
     /// Why the incarnation ended.
     pub why: RejoinReason,
@@ -65,12 +68,14 @@ pub struct Rejoin {
 pub enum RejoinReason {
     /// The incarnation was a member, and the voters have evicted it.
     Evicted {
-        /// The epoch of the eviction. `None` if other nodes reported it and the stored view does not contain it.
+        /// The epoch of the eviction. `None` if other nodes reported it and the stored view does
+        /// not contain it.
         epoch: Option<Epoch>,
     },
     /// Other nodes already know this name with the same or a higher incarnation.
     TooLow,
-    /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of the tombstones ([`Refusal::BelowFloor`]).
+    /// Below the low-water mark: the name is unknown, and the incarnation is not above that mark of
+    /// the tombstones ([`Refusal::BelowFloor`]).
     #[doc(alias = "BelowLowWaterMark")]
     BelowFloor,
     /// Rolled-back storage ([`Refusal::Rewound`]). The next incarnation needs a new storage id.
@@ -90,7 +95,8 @@ enum Phase {
     Stopped(End),
 }
 
-/// This node's last record, kept outside the member table because merging it would remove the node's own entry.
+/// This node's last record, kept outside the member table because merging it would remove the
+/// node's own entry.
 #[derive(Debug, Clone)]
 struct LeaveNotice {
     record: Arc<Record>,
@@ -120,7 +126,9 @@ pub(crate) struct Lifecycle {
 struct Reported<T>(VecDeque<T>);
 
 impl<T: PartialEq> Reported<T> {
-    /// A round figure above the number of misconfigured peers that an operator deals with at a time. Beyond it, events repeat. It is small because the list is searched for each offending datagram.
+    /// A round figure above the number of misconfigured peers that an operator deals with at a
+    /// time. Beyond it, events repeat. It is small because the list is searched for each offending
+    /// datagram.
     const ENTRIES_MAX: usize = 16;
 
     /// Records `what`, and returns whether it has yet to be reported.
@@ -188,20 +196,28 @@ impl Lifecycle {
         matches!(self.phase, Phase::Leaving(_))
     }
 
-    /// Starts announcing the leave to the neighbours in `notified`. Unreachable ones count too, because a leave notice that
-    /// only a few nodes know could be lost with them.
-    pub(crate) fn start_leave(&mut self, cx: &Context, own: &Record, notified: BTreeSet<InstanceId>) {
+    /// Starts announcing the leave to the neighbours in `notified`. Unreachable ones count too,
+    /// because a leave notice that only a few nodes know could be lost with them.
+    pub(crate) fn start_leave(
+        &mut self,
+        cx: &Context,
+        own: &Record,
+        notified: BTreeSet<InstanceId>,
+    ) {
         let mut record = Record::clone(own);
         record.status = Status::Left;
-        // The other nodes keep this record as a tombstone for a long time, and need no metadata in it.
+        // The other nodes keep this record as a tombstone for a long time, and need no metadata in
+        // it.
         record.metadata = Default::default();
         record.version = record.version.next();
         let until = cx.now.boot + cx.config.leave_timeout;
         let acknowledged = BTreeSet::new();
-        self.phase = Phase::Leaving(LeaveNotice { record: record.into(), until, notified, acknowledged });
+        self.phase =
+            Phase::Leaving(LeaveNotice { record: record.into(), until, notified, acknowledged });
     }
 
-    /// Sends the leave notice to peers that have not acknowledged it. Stops the node once enough have, or on timeout.
+    /// Sends the leave notice to peers that have not acknowledged it. Stops the node once enough
+    /// have, or on timeout.
     pub(crate) fn announce_leave(
         &mut self,
         cx: &mut Context,
@@ -233,7 +249,8 @@ impl Lifecycle {
         }
     }
 
-    /// Whether and why the node must rejoin. `None` once it is leaving or has stopped, when refusals are expected.
+    /// Whether and why the node must rejoin. `None` once it is leaving or has stopped, when
+    /// refusals are expected.
     pub(crate) fn must_rejoin(
         &self,
         own: &Identity,
@@ -251,7 +268,8 @@ impl Lifecycle {
         };
         let evicted = RejoinReason::Evicted { epoch };
         if status == QuorumStatus::Evicted {
-            // The tombstone may name a much later incarnation, of which this node's storage knows nothing.
+            // The tombstone may name a much later incarnation, of which this node's storage knows
+            // nothing.
             let mut highest = own.incarnation;
             if let Some(tombstone) = tombstone {
                 highest = highest.max(tombstone.incarnation);
@@ -288,7 +306,8 @@ impl Lifecycle {
         let why = match reason {
             Refusal::Rewound { .. } => RejoinReason::Rewound,
             Refusal::BelowFloor { .. } => RejoinReason::BelowFloor,
-            // An incarnation that was admitted did not start too low, so it must have been evicted since.
+            // An incarnation that was admitted did not start too low, so it must have been evicted
+            // since.
             _ if was_ready && highest == own => RejoinReason::Evicted { epoch: None },
             _ => RejoinReason::TooLow,
         };
@@ -318,12 +337,14 @@ impl Lifecycle {
         self.foreign_nodes.is_new(instance)
     }
 
-    /// Records a seed of a cluster with another name or key, and returns whether it has yet to be reported.
+    /// Records a seed of a cluster with another name or key, and returns whether it has yet to be
+    /// reported.
     pub(crate) fn note_foreign_seed(&mut self, addr: SocketAddr) -> bool {
         self.foreign_seeds.is_new(addr)
     }
 
-    /// Records a node that has refused this one because of its name, and returns whether that is its first refusal.
+    /// Records a node that has refused this one because of its name, and returns whether that is
+    /// its first refusal.
     pub(crate) fn note_refuser(&mut self, instance: InstanceId) -> bool {
         self.refusers.is_new(instance)
     }

@@ -1,25 +1,29 @@
 //! Discovery of this node's own address.
 //!
-//! A node bound to the wildcard address learns its address from its peers' replies, and again when that changes (a new
-//! DHCP lease, a VPN reconnect, a moved container). A configured address never changes.
+//! A node bound to the wildcard address learns its address from its peers' replies, and again when
+//! that changes (a new DHCP lease, a VPN reconnect, a moved container). A configured address never
+//! changes.
 
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
 use crate::core::types::identity::InstanceId;
 
-/// How long a neighbour's observation counts.
-/// It is a round figure. With less, observations would expire before a majority has replied. With more, those from before an earlier move would still count.
+/// How long a neighbour's observation counts. It is a round figure. With less, observations would
+/// expire before a majority has replied. With more, those from before an earlier move would still
+/// count.
 const TTL_INTERVALS: u32 = 60;
-/// A majority of this many neighbours is evidence enough.
-/// It covers the default full mesh and the ten neighbours on the default rings. With fewer, a few peers behind one NAT could move the address.
+/// A majority of this many neighbours is evidence enough. It covers the default full mesh and the
+/// ten neighbours on the default rings. With fewer, a few peers behind one NAT could move the
+/// address.
 const OBSERVATIONS_MAX: usize = 16;
 
 #[derive(Debug, Clone)]
 pub(crate) struct OwnAddress {
     /// Whether the address is learnt from peers rather than configured.
     learnt: bool,
-    /// The neighbours' observations of another address than the one in this node's record, oldest first.
+    /// The neighbours' observations of another address than the one in this node's record, oldest
+    /// first.
     observations: Vec<Observation>,
 }
 
@@ -40,13 +44,15 @@ impl OwnAddress {
         self.learnt
     }
 
-    /// Treats the address as learnt although it is specified, so that it follows the peers' observations.
+    /// Treats the address as learnt although it is specified, so that it follows the peers'
+    /// observations.
     pub(crate) fn follow_peers(&mut self) {
         self.learnt = true;
     }
 
-    /// Records the address at which a peer sees this node, and returns it as the new address if most of the `hearing`
-    /// live neighbours agree. On a host with several addresses, each neighbour sees one of them.
+    /// Records the address at which a peer sees this node, and returns it as the new address if
+    /// most of the `hearing` live neighbours agree. On a host with several addresses, each
+    /// neighbour sees one of them.
     pub(crate) fn on_observed(
         &mut self,
         (by, observed): (InstanceId, SocketAddr),
@@ -59,7 +65,8 @@ impl OwnAddress {
             return None;
         }
         // Each neighbour counts once, with its latest observation.
-        self.observations.retain(|known| known.by != by && now < known.at + TTL_INTERVALS * interval);
+        self.observations
+            .retain(|known| known.by != by && now < known.at + TTL_INTERVALS * interval);
         // A neighbour that sees the present address has thereby withdrawn its earlier observation.
         if ip == own.ip() {
             return None;
@@ -92,7 +99,12 @@ mod tests {
     fn a_majority_of_neighbours_changes_the_address() {
         let mut address = OwnAddress { learnt: true, observations: Vec::new() };
         let mut hear = |by: u64, observed: u8, now: u32| {
-            address.on_observed((InstanceId(by), at(observed)), at(1), 4, (now * INTERVAL, INTERVAL))
+            address.on_observed(
+                (InstanceId(by), at(observed)),
+                at(1),
+                4,
+                (now * INTERVAL, INTERVAL),
+            )
         };
         assert_eq!(hear(1, 9, 0), None);
         assert_eq!(hear(1, 9, 1), None, "the same neighbour again");

@@ -1,7 +1,8 @@
 //! Exponential backoff for rejoining after an eviction.
 //!
-//! A node normally rejoins at once. But one that few peers hear would be evicted again and again, at the cost of a
-//! decision each time, so the delay doubles after each incarnation that was never healthy.
+//! A node normally rejoins at once. But one that few peers hear would be evicted again and again,
+//! at the cost of a decision each time, so the delay doubles after each incarnation that was never
+//! healthy.
 
 use std::time::Duration;
 
@@ -31,20 +32,23 @@ pub struct RejoinBackoff {
 }
 
 impl RejoinBackoff {
-    /// The first delay. It is a round figure of several default lease lengths, so that the delay and not the eviction sets the pace.
+    /// The first delay. It is a round figure of several default lease lengths, so that the delay
+    /// and not the eviction sets the pace.
     const DELAY_MIN: Duration = Duration::from_secs(5);
-    /// The longest delay. With less, a broken node costs more decisions. With more, a repaired one stays out for longer.
+    /// The longest delay. With less, a broken node costs more decisions. With more, a repaired one
+    /// stays out for longer.
     const DELAY_MAX: Duration = Duration::from_secs(300);
-    /// An incarnation that merely started too low is refused within this time.
-    /// With less, a slow refusal would count as an eviction. With more, a quick eviction would escape the backoff.
+    /// An incarnation that merely started too low is refused within this time. With less, a slow
+    /// refusal would count as an eviction. With more, a quick eviction would escape the backoff.
     const REFUSAL_TIME_MAX: Duration = Duration::from_secs(1);
-    /// The backoff is reset after the node has been healthy for this long.
-    /// It is twice the longest delay, so that a node that keeps flapping does not start from the shortest again.
+    /// The backoff is reset after the node has been healthy for this long. It is twice the longest
+    /// delay, so that a node that keeps flapping does not start from the shortest again.
     const RESET_AFTER: Duration = Duration::from_secs(600);
     /// Keeps the doubling from overflowing. The longest delay is reached well before.
     const FAILURES_MAX: u32 = 16;
 
-    /// Records whether the node [is healthy](crate::core::Node::is_well) at `now`. Call it after every input.
+    /// Records whether the node [is healthy](crate::core::Node::is_well) at `now`. Call it after
+    /// every input.
     pub fn note(&mut self, now: Duration, healthy: bool) {
         let (first, _) = self.noted.unwrap_or((now, now));
         self.noted = Some((first, now));
@@ -63,8 +67,10 @@ impl RejoinBackoff {
     pub fn wait(&mut self, why: RejoinReason) -> Duration {
         let was_healthy = std::mem::take(&mut self.was_healthy);
         self.healthy = None;
-        let lasted = self.noted.take().map_or(Duration::ZERO, |(first, last)| last.saturating_sub(first));
-        // A node that also receives little may learn of its eviction only from a refusal of its incarnation.
+        let lasted =
+            self.noted.take().map_or(Duration::ZERO, |(first, last)| last.saturating_sub(first));
+        // A node that also receives little may learn of its eviction only from a refusal of its
+        // incarnation.
         let declared_dead = match why {
             RejoinReason::Evicted { .. } => true,
             RejoinReason::TooLow => lasted > Self::REFUSAL_TIME_MAX,
@@ -120,9 +126,12 @@ mod tests {
     #[test]
     fn a_node_refused_at_startup_does_not_back_off() {
         let mut backoff = RejoinBackoff::default();
-        for why in
-            [RejoinReason::TooLow, RejoinReason::BelowFloor, RejoinReason::Rewound, RejoinReason::TooLow]
-        {
+        for why in [
+            RejoinReason::TooLow,
+            RejoinReason::BelowFloor,
+            RejoinReason::Rewound,
+            RejoinReason::TooLow,
+        ] {
             assert_eq!(backoff.wait(why), Duration::ZERO);
         }
     }

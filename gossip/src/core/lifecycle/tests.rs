@@ -26,7 +26,11 @@ fn a_leave_notice_is_repeated_until_a_majority_knows_it() {
     lifecycle.on_leave_ack(identity(2).instance_id(), Version::FIRST);
     lifecycle.on_leave_ack(identity(3).instance_id(), version);
     lifecycle.announce_leave(&mut cx, peers());
-    assert_eq!(std::iter::from_fn(|| cx.outbox.pop()).count(), 3, "all but the one that acknowledged");
+    assert_eq!(
+        std::iter::from_fn(|| cx.outbox.pop()).count(),
+        3,
+        "all but the one that acknowledged"
+    );
 
     lifecycle.on_leave_ack(identity(2).instance_id(), version);
     lifecycle.announce_leave(&mut cx, peers());
@@ -55,7 +59,9 @@ fn a_name_conflict_is_reported_once_and_sixteen_are_remembered() {
     let mut lifecycle = Lifecycle::default();
     let other = |number: u8| Identity { boot: BootId([number; 16]), ..identity(1) };
     for _ in 0..2 {
-        (2..=17).for_each(|number| lifecycle.report_conflict(&mut cx, &other(number), identity(1).boot));
+        (2..=17).for_each(|number| {
+            lifecycle.report_conflict(&mut cx, &other(number), identity(1).boot);
+        });
     }
     assert_eq!(events(&mut cx).len(), 16);
     assert_eq!(cx.counters.conflicts, 32);
@@ -70,7 +76,11 @@ fn a_refusal_of_an_earlier_incarnation_is_ignored() {
     let refused = |ready, reason| {
         let mut lifecycle = Lifecycle::default();
         lifecycle.note_refusal(own, ready, reason);
-        lifecycle.must_rejoin(&Identity { incarnation: own, ..identity(1) }, None, QuorumStatus::Unvoted)
+        lifecycle.must_rejoin(
+            &Identity { incarnation: own, ..identity(1) },
+            None,
+            QuorumStatus::Unvoted,
+        )
     };
     let at = |number| Refusal::Incarnation { highest: incarnation(number) };
     assert_eq!(refused(true, at(2)), None);

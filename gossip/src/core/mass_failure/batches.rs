@@ -11,7 +11,8 @@ use crate::wire::{self, Batch, Head, Item, Minor, More};
 pub(super) struct Batches(Vec<(Route, Vec<Message>)>);
 
 impl MassFailure {
-    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go alone.
+    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go
+    /// alone.
     pub(crate) fn batch(&mut self, peers: &Peers, to: Route, message: Message) -> Option<Message> {
         if !self.is_active() || !Batch::takes(&message) {
             return Some(message);

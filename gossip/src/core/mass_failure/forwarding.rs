@@ -11,13 +11,17 @@ use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 use crate::wire::{FailureReport, Head, Item, Minor, More};
 
-/// The neighbours get reports in so many groups, one group at each flush. That spreads them faster than the same datagrams all at once, because a report waits only for the next flush to make its first hop.
+/// The neighbours get reports in so many groups, one group at each flush. That spreads them faster
+/// than the same datagrams all at once, because a report waits only for the next flush to make its
+/// first hop.
 const GROUPS: u64 = 3;
 /// With this many flushes, each neighbour gets one batch per interval, as it gets one heartbeat.
 const FLUSHES_PER_INTERVAL: u32 = 3;
-/// First reports and refutations go faster, because the other observers' probes, or a live member's work, wait for them.
+/// First reports and refutations go faster, because the other observers' probes, or a live member's
+/// work, wait for them.
 const URGENT_FLUSHES_PER_INTERVAL: u32 = 5;
-/// The most datagrams of reports that a neighbour gets at once. Those of all its neighbours together must fit in a default receive buffer of about a hundred.
+/// The most datagrams of reports that a neighbour gets at once. Those of all its neighbours
+/// together must fit in a default receive buffer of about a hundred.
 const DATAGRAMS_MAX: usize = 8;
 /// The most reports that start their round of the groups at one flush.
 const NEW_PER_FLUSH: usize = DATAGRAMS_MAX * FailureReport::PER_DATAGRAM / GROUPS as usize;
@@ -42,7 +46,8 @@ struct Queued {
 }
 
 impl MassFailure {
-    /// Sends the queued reports to the group of neighbours whose turn it is. Called at [`Timer::Reports`].
+    /// Sends the queued reports to the group of neighbours whose turn it is. Called at
+    /// [`Timer::Reports`].
     pub(crate) fn forward_reports(&mut self, cx: &mut Context, peers: &Peers) {
         let due = self.forwarder.flush(cx);
         let group = self.forwarder.flushes % GROUPS;
@@ -56,7 +61,10 @@ impl MassFailure {
 
 impl Forwarder {
     pub(super) fn push(&mut self, cx: &mut Context, report: FailureReport, is_urgent: bool) {
-        self.queue.insert(queue_key(report), Queued { report, senders: Vec::new(), is_urgent, groups: 0 });
+        self.queue.insert(
+            queue_key(report),
+            Queued { report, senders: Vec::new(), is_urgent, groups: 0 },
+        );
         self.schedule_flush(cx, is_urgent);
     }
 
@@ -68,12 +76,14 @@ impl Forwarder {
         }
     }
 
-    /// Moves on to the next group, and returns the reports for it. Those that all groups have had leave the queue.
+    /// Moves on to the next group, and returns the reports for it. Those that all groups have had
+    /// leave the queue.
     fn flush(&mut self, cx: &mut Context) -> Vec<Queued> {
         let mut due = Vec::new();
         let mut started = 0;
         for queued in self.queue.values_mut() {
-            // A report that has started must go to each following group, or one would miss it. New ones can wait.
+            // A report that has started must go to each following group, or one would miss it. New
+            // ones can wait.
             if queued.groups == 0 {
                 if started == NEW_PER_FLUSH {
                     continue;
@@ -103,7 +113,8 @@ impl Forwarder {
 
 /// Sends a neighbour the reports that it may lack.
 fn send(cx: &mut Context, peer: &Peer, due: &[Queued]) {
-    // A doubted neighbour has probably failed. It still gets the refutations: if others are back, it may be too.
+    // A doubted neighbour has probably failed. It still gets the refutations: if others are back,
+    // it may be too.
     let gets_all = peer.judgement.stated() == Opinion::Trust && !peer.is_reported();
     let mut reports = Vec::new();
     for queued in due {

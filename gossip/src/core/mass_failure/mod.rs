@@ -1,6 +1,8 @@
 //! Mass failure: how a large cluster stays quiet and quick when many members fail together.
 //!
-//! Each failed member has about ten observers, and every change in an observer's opinions would go to all nodes many times. So a node that sees several members suspected together enters a mode in which it works differently. Each node enters and leaves that mode by itself.
+//! Each failed member has about ten observers, and every change in an observer's opinions would go
+//! to all nodes many times. So a node that sees several members suspected together enters a mode in
+//! which it works differently. Each node enters and leaves that mode by itself.
 //!
 //! | | otherwise | in a mass failure | file |
 //! | --- | --- | --- | --- |
@@ -10,9 +12,13 @@
 //! | views | are flooded | follow a tree, in bursts | `view_tree` |
 //! | messages of voters | go alone | share datagrams | `batches` |
 //!
-//! `thresholds` says how many failures are many, and `period` when the mode begins and ends. Reports are accepted and forwarded outside the mode too, since other nodes may be in it already.
+//! `thresholds` says how many failures are many, and `period` when the mode begins and ends.
+//! Reports are accepted and forwarded outside the mode too, since other nodes may be in it already.
 //!
-//! [`MassFailure`] takes opinions, reports, signs of life and ticks. It stores reports in the member table through the methods of [`Membership`], where they count like any other suspicion. It only reads the peers. A full mesh never enters the mode, because all its observers hear each other directly. Nor does a cluster with a member from before 0.3.0, which knows no reports.
+//! [`MassFailure`] takes opinions, reports, signs of life and ticks. It stores reports in the
+//! member table through the methods of [`Membership`], where they count like any other suspicion.
+//! It only reads the peers. A full mesh never enters the mode, because all its observers hear each
+//! other directly. Nor does a cluster with a member from before 0.3.0, which knows no reports.
 
 mod batches;
 mod forwarding;
@@ -60,7 +66,8 @@ impl MassFailure {
         self.period.is_active()
     }
 
-    /// Takes note of an observer's newly merged `opinions`, which replace `before`. Returns whether to broadcast them, as a first suspicion is unless it is part of a mass failure.
+    /// Takes note of an observer's newly merged `opinions`, which replace `before`. Returns whether
+    /// to broadcast them, as a first suspicion is unless it is part of a mass failure.
     pub(crate) fn on_opinions(
         &mut self,
         cx: &mut Context,
@@ -101,7 +108,8 @@ impl MassFailure {
         }
     }
 
-    /// Notes that a member has just been heard, directly or through a relay. Returns whether that refutes its reports.
+    /// Notes that a member has just been heard, directly or through a relay. Returns whether that
+    /// refutes its reports.
     pub(crate) fn on_heard(
         &mut self,
         cx: &mut Context,
@@ -117,7 +125,9 @@ impl MassFailure {
         self.sweep.on_heard(key);
         let is_refuted = match members.reports().of(key) {
             // A datagram that arrives shortly after a report may have been sent before the failure.
-            Some(entry) => !entry.is_refuted() && cx.arrived >= entry.since() + cx.config.interval / 2,
+            Some(entry) => {
+                !entry.is_refuted() && cx.arrived >= entry.since() + cx.config.interval / 2
+            }
             None => self.is_active() && members.is_suspected_without_reports(key),
         };
         if is_refuted {
@@ -135,7 +145,8 @@ impl MassFailure {
         self.release_own_opinions(membership);
     }
 
-    /// After a mass failure: disseminates this node's opinions as soon as they matter. Mostly they never do, because all members that they doubt are removed.
+    /// After a mass failure: disseminates this node's opinions as soon as they matter. Mostly they
+    /// never do, because all members that they doubt are removed.
     fn release_own_opinions(&mut self, membership: &mut Membership) {
         if let Some(withheld) = &self.withheld
             && !self.is_active()
@@ -143,7 +154,8 @@ impl MassFailure {
         {
             let members = &membership.members;
             // Other nodes may still have the older set, and only the new one withdraws its doubts.
-            let older_matters = withheld.spread.as_ref().is_some_and(|spread| !members.is_void(spread));
+            let older_matters =
+                withheld.spread.as_ref().is_some_and(|spread| !members.is_void(spread));
             if older_matters || !members.is_void(&own) || members.has_legacy() {
                 membership.disseminate_opinions(&own);
                 self.withheld = None;

@@ -1,4 +1,5 @@
-//! Making, accepting, refuting and expiring failure reports. Whatever changes the member table is also queued for the neighbours.
+//! Making, accepting, refuting and expiring failure reports. Whatever changes the member table is
+//! also queued for the neighbours.
 
 use super::period::verdict_time;
 use super::{MassFailure, Withheld};
@@ -8,15 +9,19 @@ use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Doubt, Level, Opinion, Opinions};
 use crate::wire::{FailureReport, Tag};
 
-/// A report is kept this much longer than its member awaits a verdict. By then the mode has ended, and the observers' opinions have spread to replace the report.
+/// A report is kept this much longer than its member awaits a verdict. By then the mode has ended,
+/// and the observers' opinions have spread to replace the report.
 const KEPT_INTERVALS: u32 = 100;
-/// A refutation rejects other observers' reports for this long, until those that it refutes have passed through the cluster. Otherwise they would chase each other for ever.
+/// A refutation rejects other observers' reports for this long, until those that it refutes have
+/// passed through the cluster. Otherwise they would chase each other for ever.
 const REFUTED_BLOCKS_INTERVALS: u32 = 10;
-/// A refutation is kept twice as long, and holds back this node's own report all that time. So all nodes accept that report, even those that got the refutation late.
+/// A refutation is kept twice as long, and holds back this node's own report all that time. So all
+/// nodes accept that report, even those that got the refutation late.
 const REFUTED_KEPT_INTERVALS: u32 = 20;
 
 impl MassFailure {
-    /// Merges a report from the peer `from`. If it is the first about its subject, returns it as an observer's opinions, so that the subject's other observers can probe it.
+    /// Merges a report from the peer `from`. If it is the first about its subject, returns it as an
+    /// observer's opinions, so that the subject's other observers can probe it.
     pub(crate) fn on_report(
         &mut self,
         cx: &mut Context,
@@ -88,29 +93,42 @@ impl MassFailure {
         else {
             return false;
         };
-        // A refutation expires only at the first tick after its time, so it blocks this node for one interval more.
-        let blocked = if observer == cx.key { REFUTED_KEPT_INTERVALS + 1 } else { REFUTED_BLOCKS_INTERVALS };
+        // A refutation expires only at the first tick after its time, so it blocks this node for
+        // one interval more.
+        let blocked =
+            if observer == cx.key { REFUTED_KEPT_INTERVALS + 1 } else { REFUTED_BLOCKS_INTERVALS };
         let is_accepted = membership.add_report(cx, observer, doubt, blocked * cx.config.interval);
         if !is_accepted {
             return false;
         }
         let is_first = !membership.members.reports().is_reported_twice(doubt.target);
-        self.forwarder.push(cx, FailureReport { subject, suspicion: Some((by, doubt.level)) }, is_first);
+        self.forwarder.push(
+            cx,
+            FailureReport { subject, suspicion: Some((by, doubt.level)) },
+            is_first,
+        );
         if is_first {
             self.on_first_suspicion(cx, membership, doubt.target);
         }
         true
     }
 
-    /// Counts a newly suspected member, and switches from opinions to reports if it is one too many.
-    pub(super) fn on_first_suspicion(&mut self, cx: &mut Context, membership: &mut Membership, subject: Key) {
+    /// Counts a newly suspected member, and switches from opinions to reports if it is one too
+    /// many.
+    pub(super) fn on_first_suspicion(
+        &mut self,
+        cx: &mut Context,
+        membership: &mut Membership,
+        subject: Key,
+    ) {
         let begins = self.period.count(cx, membership, subject);
         if !begins {
             return;
         }
         let own = membership.own_opinions();
         membership.stop_disseminating_opinions();
-        // If the opinions are still withheld from an earlier mass failure, other nodes have the set from before that one.
+        // If the opinions are still withheld from an earlier mass failure, other nodes have the set
+        // from before that one.
         self.withheld.get_or_insert(Withheld { spread: own.clone() });
         if let Some(own) = own {
             self.report_own_suspicions(cx, membership, None, &own);
@@ -126,7 +144,12 @@ impl MassFailure {
     }
 
     /// Tells the neighbours that the reports about a member are refuted.
-    pub(crate) fn forward_refutation(&mut self, cx: &mut Context, membership: &Membership, member: Key) {
+    pub(crate) fn forward_refutation(
+        &mut self,
+        cx: &mut Context,
+        membership: &Membership,
+        member: Key,
+    ) {
         if let Some(subject) = membership.members.tag_of(member) {
             self.forwarder.push(cx, FailureReport { subject, suspicion: None }, true);
         }
@@ -145,7 +168,8 @@ impl MassFailure {
         }
         for subject in expired {
             let was_refuted = membership.drop_reports(cx, subject);
-            // The member may have failed since the refutation, which has held back this node's own report until now.
+            // The member may have failed since the refutation, which has held back this node's own
+            // report until now.
             if was_refuted
                 && self.is_active()
                 && let Some(&doubt) = membership.members.doubt(cx.key, subject)
@@ -158,8 +182,13 @@ impl MassFailure {
     }
 }
 
-/// The observer and the doubt that a report names. `None` if one of the two is unknown, or the subject is unreachable.
-fn resolve(membership: &Membership, subject: Key, (observer, level): (Tag, Level)) -> Option<(Key, Doubt)> {
+/// The observer and the doubt that a report names. `None` if one of the two is unknown, or the
+/// subject is unreachable.
+fn resolve(
+    membership: &Membership,
+    subject: Key,
+    (observer, level): (Tag, Level),
+) -> Option<(Key, Doubt)> {
     let observer = membership.members.by_tag(observer)?;
     if observer == subject {
         return None;

@@ -1,11 +1,14 @@
 //! The probe sweep, by which a voter forms its own opinion of members that it does not observe.
 //!
-//! A voter probes each reported member until that answers or is removed, which is cheaper than polling its observers again and again.
-//! When many members are missing it probes all others too, because a member may have crashed together with all its observers.
+//! A voter probes each reported member until that answers or is removed, which is cheaper than
+//! polling its observers again and again. When many members are missing it probes all others too,
+//! because a member may have crashed together with all its observers.
 //!
-//! Missed probes are not enough for a suspicion. Either two observers have reported the member too, or none is left that could object, because each suspects the member or is down itself.
+//! Missed probes are not enough for a suspicion. Either two observers have reported the member too,
+//! or none is left that could object, because each suspects the member or is down itself.
 //!
-//! An eviction needs a full lease length of silence (rule D7 of `docs/protocol.md`). So the sweep also measures the silence, and counts only the time between probes that were missed.
+//! An eviction needs a full lease length of silence (rule D7 of `docs/protocol.md`). So the sweep
+//! also measures the silence, and counts only the time between probes that were missed.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -23,20 +26,27 @@ use crate::core::probing::{NO_NONCE, Prober};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::{Doubt, Opinion};
 
-/// For how long all members are probed after too many were last missing. That is a few passes, so that a member whose observers fail late is found too.
+/// For how long all members are probed after too many were last missing. That is a few passes, so
+/// that a member whose observers fail late is found too.
 const PROBE_ALL_INTERVALS: u32 = 40;
-/// The time between the starts of two passes through the member list. At the rate below, that is what a pass through 10,000 members takes.
+/// The time between the starts of two passes through the member list. At the rate below, that is
+/// what a pass through 10,000 members takes.
 const PASS_INTERVALS: u32 = 10;
-/// Probes leave in several small steps per interval, so that the replies to one step fit in the socket's buffer.
+/// Probes leave in several small steps per interval, so that the replies to one step fit in the
+/// socket's buffer.
 const STEPS_PER_INTERVAL: u32 = 8;
 const PROBES_PER_STEP: usize = 128;
-/// The time between two probes of a member that does not answer. A short burst of loss then takes only one of them, and three still fit in a default lease length.
+/// The time between two probes of a member that does not answer. A short burst of loss then takes
+/// only one of them, and three still fit in a default lease length.
 const GAP_INTERVALS: u32 = 2;
-/// A member that two observers have reported for its silence is suspected once it has missed this many probes. The observers have probed it too, so one repetition is enough.
+/// A member that two observers have reported for its silence is suspected once it has missed this
+/// many probes. The observers have probed it too, so one repetition is enough.
 const MISSES_IF_REPORTED: u32 = 2;
-/// Any member that has missed this many is silent. Reports of refusals come sooner than those of silence, so they need this many too.
+/// Any member that has missed this many is silent. Reports of refusals come sooner than those of
+/// silence, so they need this many too.
 const MISSES_IF_SILENT: u32 = 3;
-/// For how long after the first probe a voter waits for reports, before it polls the observers instead. It is the time that those misses take.
+/// For how long after the first probe a voter waits for reports, before it polls the observers
+/// instead. It is the time that those misses take.
 const UNSURE_INTERVALS: u32 = 6;
 
 #[derive(Debug, Clone, Default)]
@@ -48,7 +58,8 @@ pub(super) struct Sweep {
     next_pass: Duration,
     /// Members that have not replied since they were probed.
     probed: BTreeMap<Key, Probed>,
-    /// The same in the order of their last probes. An entry is stale if the member has replied since.
+    /// The same in the order of their last probes. An entry is stale if the member has replied
+    /// since.
     by_last_probe: VecDeque<(Duration, Key)>,
     /// When next to look for silent members without observers.
     next_search: Duration,
@@ -74,7 +85,12 @@ struct Probed {
 /// Inputs.
 impl MassFailure {
     /// Starts or prolongs the sweep if members are missing. For a voter in a large cluster.
-    pub(crate) fn review_sweep(&mut self, cx: &mut Context, members: &Members, detection: &Detection) {
+    pub(crate) fn review_sweep(
+        &mut self,
+        cx: &mut Context,
+        members: &Members,
+        detection: &Detection,
+    ) {
         let now = cx.now.boot;
         if thresholds::voter_must_probe_all(cx, members, detection.peers()) {
             self.sweep.all_until = now + PROBE_ALL_INTERVALS * cx.config.interval;
@@ -91,7 +107,8 @@ impl MassFailure {
         self.sweep = Sweep::default();
     }
 
-    /// Takes one step, at [`Timer::Sweep`]. Returns whether the quorum has news: a member is newly suspected, or a suspect's silence has grown.
+    /// Takes one step, at [`Timer::Sweep`]. Returns whether the quorum has news: a member is newly
+    /// suspected, or a suspect's silence has grown.
     pub(crate) fn advance_sweep(
         &mut self,
         cx: &mut Context,
@@ -127,11 +144,13 @@ impl MassFailure {
 
 /// Results.
 impl MassFailure {
-    /// The voter's opinion of a member that does not reply, and since when that counts as silent. `None` if its observers have to be polled.
+    /// The voter's opinion of a member that does not reply, and since when that counts as silent.
+    /// `None` if its observers have to be polled.
     pub(crate) fn sweep_opinion(&self, cx: &Context, key: Key) -> Option<(Opinion, Duration)> {
         let (now, probed) = (cx.now.boot, self.sweep.probed.get(&key)?);
         if probed.is_suspected {
-            // The member may have come back since the last probe that it missed, so that time is no silence (D7).
+            // The member may have come back since the last probe that it missed, so that time is no
+            // silence (D7).
             Some((Opinion::Suspect, now.saturating_sub(probed.silence)))
         } else if self.is_active() && now < probed.since + UNSURE_INTERVALS * cx.config.interval {
             Some((Opinion::Unsure, now))
@@ -166,16 +185,20 @@ impl Sweep {
         now < self.all_until || members.reported().next().is_some()
     }
 
-    /// Stops probing members that were removed or have restarted and, unless all are probed, those that are no longer reported.
+    /// Stops probing members that were removed or have restarted and, unless all are probed, those
+    /// that are no longer reported.
     fn drop_settled(&mut self, now: Duration, members: &Members) {
         let probes_all = now < self.all_until;
         self.probed.retain(|&key, probed| {
-            let is_member = members.by_instance(probed.instance).is_some() && members.of(key).is_some();
+            let is_member =
+                members.by_instance(probed.instance).is_some() && members.of(key).is_some();
             is_member && (probes_all || members.reports().count(key) > 0)
         });
     }
 
-    /// Sends the probes of one step. Thousands of silent members must not keep the others from being probed, nor the reverse. So repetitions get half of the room first, and then whatever first probes leave over.
+    /// Sends the probes of one step. Thousands of silent members must not keep the others from
+    /// being probed, nor the reverse. So repetitions get half of the room first, and then whatever
+    /// first probes leave over.
     fn send_probes(&mut self, cx: &mut Context, members: &Members, detection: &Detection) {
         let mut sent = self.probe_again(cx, members, PROBES_PER_STEP / 2);
 
@@ -289,7 +312,8 @@ impl Sweep {
         for (key, entry) in members.reports().iter() {
             let Some(probed) = self.probed.get_mut(&key) else { continue };
             probed.follow_reports(cx, entry);
-            let misses_needed = if entry.rests_on_silence() { MISSES_IF_REPORTED } else { MISSES_IF_SILENT };
+            let misses_needed =
+                if entry.rests_on_silence() { MISSES_IF_REPORTED } else { MISSES_IF_SILENT };
             if entry.is_reported_twice() && probed.misses >= misses_needed && !probed.is_suspected {
                 probed.is_suspected = true;
                 has_found = true;
@@ -298,8 +322,14 @@ impl Sweep {
         has_found
     }
 
-    /// Once an interval: suspects the silent members whose observers are all down too, or suspect them.
-    fn judge_unobserved(&mut self, cx: &Context, membership: &Membership, detection: &Detection) -> bool {
+    /// Once an interval: suspects the silent members whose observers are all down too, or suspect
+    /// them.
+    fn judge_unobserved(
+        &mut self,
+        cx: &Context,
+        membership: &Membership,
+        detection: &Detection,
+    ) -> bool {
         if cx.now.boot < self.next_search {
             return false;
         }
@@ -339,7 +369,8 @@ impl Probed {
         self.is_suspected || self.misses >= MISSES_IF_SILENT
     }
 
-    /// Sets the count of the member's silence anew when it is first reported, or its reports are refuted.
+    /// Sets the count of the member's silence anew when it is first reported, or its reports are
+    /// refuted.
     fn follow_reports(&mut self, cx: &Context, entry: &Entry) {
         if self.was_refuted == Some(entry.is_refuted()) {
             return;
@@ -353,9 +384,13 @@ impl Probed {
             self.misses = 0;
             self.is_suspected = false;
         } else if !self.is_suspected {
-            // Observers may have heard the member until shortly before the first report. Since then, they would have refuted it.
-            self.silence =
-                if entry.rests_on_silence() { shortest_silence(cx.config.interval) } else { Duration::ZERO };
+            // Observers may have heard the member until shortly before the first report. Since
+            // then, they would have refuted it.
+            self.silence = if entry.rests_on_silence() {
+                shortest_silence(cx.config.interval)
+            } else {
+                Duration::ZERO
+            };
             self.counted = cx.now.boot;
         }
     }

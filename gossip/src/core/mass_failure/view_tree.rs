@@ -1,11 +1,13 @@
 //! The tree along which views travel in a mass failure.
 //!
-//! Ordinarily each node sends a view to all neighbours that may lack it. A mass failure brings many views in quick succession, and only the first
-//! is flooded like that. A node answers its first copy with a fetch, which makes it a child of the sender, and the following views go
-//! down this tree. A node that misses one sees a higher epoch in a heartbeat and fetches, which gives it a new parent.
+//! Ordinarily each node sends a view to all neighbours that may lack it. A mass failure brings many
+//! views in quick succession, and only the first is flooded like that. A node answers its first
+//! copy with a fetch, which makes it a child of the sender, and the following views go down this
+//! tree. A node that misses one sees a higher epoch in a heartbeat and fetches, which gives it a
+//! new parent.
 //!
-//! The voters send these views to their children in bursts. Waking up costs a node more than a view does, and if the nodes share CPUs
-//! with the voters, it delays the next decision.
+//! The voters send these views to their children in bursts. Waking up costs a node more than a view
+//! does, and if the nodes share CPUs with the voters, it delays the next decision.
 
 use std::time::Duration;
 
@@ -17,15 +19,20 @@ use crate::core::quorum::{Epoch, Message, View};
 use crate::core::types::identity::Key;
 use crate::wire::Minor;
 
-/// A view goes down the tree if it follows the previous one within this time. After a longer gap, too many nodes may have lost their parents.
+/// A view goes down the tree if it follows the previous one within this time. After a longer gap,
+/// too many nodes may have lost their parents.
 const SUCCESSION_INTERVALS: u32 = 10;
-/// While views arrive, a child repeats its fetch after this time. That is rare next to the views, and frees a parent soon of a child that has failed.
+/// While views arrive, a child repeats its fetch after this time. That is rare next to the views,
+/// and frees a parent soon of a child that has failed.
 const RENEWAL_INTERVALS: u32 = 10;
-/// For how long a fetch makes its sender a child. The child renews only when a view arrives, which can take a succession and a burst more, and two intervals are left for the network.
+/// For how long a fetch makes its sender a child. The child renews only when a view arrives, which
+/// can take a succession and a burst more, and two intervals are left for the network.
 const CHILD_INTERVALS: u32 = RENEWAL_INTERVALS + SUCCESSION_INTERVALS + BURST_INTERVALS + 2;
-/// How long a voter holds a view back. This is the price of bursts: other nodes learn of a verdict so much later.
+/// How long a voter holds a view back. This is the price of bursts: other nodes learn of a verdict
+/// so much later.
 const BURST_INTERVALS: u32 = 3;
-/// Views are held back only while more than so many members are reported and not yet removed. The last few views go out at once.
+/// Views are held back only while more than so many members are reported and not yet removed. The
+/// last few views go out at once.
 const BURST_SUBJECTS_MIN: usize = 16;
 /// A burst must fit in a receive buffer, and in the log of decisions.
 const BURST_VIEWS_MAX: usize = 16;
@@ -38,7 +45,8 @@ pub(super) struct ViewTree {
     succession_until: Duration,
     /// When this node next tells its parent that it is a child.
     renew_at: Duration,
-    /// Until when a higher epoch in a heartbeat is no reason to fetch, because the parent is about to send that view.
+    /// Until when a higher epoch in a heartbeat is no reason to fetch, because the parent is about
+    /// to send that view.
     burst_awaited_until: Duration,
     /// The decisions that a voter holds back, and when it sends them.
     held: Vec<(Epoch, Message)>,
@@ -50,7 +58,8 @@ pub(super) struct ViewTree {
 pub(crate) enum Audience {
     /// The view is flooded.
     Neighbours,
-    /// It goes down the tree. A voter also sends it to the other voters, since one that lacks a view holds up the next decision.
+    /// It goes down the tree. A voter also sends it to the other voters, since one that lacks a
+    /// view holds up the next decision.
     ChildrenAndVoters,
     /// The children get it later, in a burst.
     Voters,
@@ -69,7 +78,8 @@ impl Audience {
 
 /// As a parent.
 impl MassFailure {
-    /// Chooses who gets a view that this node has adopted. For any audience but the voters, the caller must [release](Self::release_views) the held views first.
+    /// Chooses who gets a view that this node has adopted. For any audience but the voters, the
+    /// caller must [release](Self::release_views) the held views first.
     pub(crate) fn on_view(
         &mut self,
         cx: &Context,
@@ -86,11 +96,16 @@ impl MassFailure {
             return Audience::Neighbours;
         }
 
-        // The next holder of a lease must not wait for a burst. And all views of a burst go to the same children, so they must have the same cluster version.
+        // The next holder of a lease must not wait for a burst. And all views of a burst go to the
+        // same children, so they must have the same cluster version.
         let can_wait = before.is_some_and(|before| {
             before.leases == view.leases && before.cluster_version() == view.cluster_version()
         });
-        if !is_voter || !can_wait || tree.held.len() + 1 >= BURST_VIEWS_MAX || !expects_bursts(members) {
+        if !is_voter
+            || !can_wait
+            || tree.held.len() + 1 >= BURST_VIEWS_MAX
+            || !expects_bursts(members)
+        {
             return Audience::ChildrenAndVoters;
         }
         if tree.held.is_empty() {
@@ -105,7 +120,8 @@ impl MassFailure {
         !self.view_tree.held.is_empty() && now >= self.view_tree.held_until
     }
 
-    /// Gives up the held views: each with the position of a child that lacks it, in the order in which to send them.
+    /// Gives up the held views: each with the position of a child that lacks it, in the order in
+    /// which to send them.
     pub(crate) fn release_views(
         &mut self,
         now: Duration,
@@ -117,7 +133,8 @@ impl MassFailure {
         let mut burst = Vec::new();
         for (at, peer) in peers.iter().enumerate() {
             // The voters have had each view at once.
-            if !peer.notes.views.is_child(now) || peer.reads < version || voters.contains(&peer.key) {
+            if !peer.notes.views.is_child(now) || peer.reads < version || voters.contains(&peer.key)
+            {
                 continue;
             }
             for (epoch, decision) in &held {
@@ -132,7 +149,8 @@ impl MassFailure {
 
 /// As a child, and what peers say.
 impl MassFailure {
-    /// Takes note of a peer's fetch or decision. `newest` is the newest view that this node knows. Returns the fetch to send back, if this node is to become or remain that peer's child.
+    /// Takes note of a peer's fetch or decision. `newest` is the newest view that this node knows.
+    /// Returns the fetch to send back, if this node is to become or remain that peer's child.
     pub(crate) fn on_quorum_message(
         &mut self,
         cx: &Context,
@@ -152,7 +170,8 @@ impl MassFailure {
         }
 
         let tree = &mut self.view_tree;
-        // The peer may have later views that it does not send again: they were lost, or a fetch gets only so many.
+        // The peer may have later views that it does not send again: they were lost, or a fetch
+        // gets only so many.
         let has_later_views = peer.views.newest() > Some(epoch);
         tree.burst_awaited_until =
             if has_later_views { now } else { now + BURST_AWAITED_INTERVALS * interval };
@@ -163,7 +182,8 @@ impl MassFailure {
         Some(Message::Fetch { after: Some(epoch), snapshot: None })
     }
 
-    /// Whether this node's parent is about to send the next views, so that fetching them would be wasteful.
+    /// Whether this node's parent is about to send the next views, so that fetching them would be
+    /// wasteful.
     pub(crate) fn awaits_burst(&self, now: Duration, members: &Members) -> bool {
         now < self.view_tree.burst_awaited_until && expects_bursts(members)
     }

@@ -1,9 +1,10 @@
 //! Anti-entropy: compares member tables to repair updates that dissemination missed.
 //!
-//! Every fourth heartbeat carries a digest of the sender's table. If two digests differ for longer than dissemination
-//! takes, one node sends the digests of its 64 buckets. For each bucket that differs, the other replies with the
-//! digests of its 64 parts, or with its versions if there are few. Then each sends what the other lacks. No datagram
-//! grows with the cluster, and agreement costs four bytes.
+//! Every fourth heartbeat carries a digest of the sender's table. If two digests differ for longer
+//! than dissemination takes, one node sends the digests of its 64 buckets. For each bucket that
+//! differs, the other replies with the digests of its 64 parts, or with its versions if there are
+//! few. Then each sends what the other lacks. No datagram grows with the cluster, and agreement
+//! costs four bytes.
 
 use std::time::Duration;
 
@@ -21,15 +22,17 @@ pub(crate) struct AntiEntropy {
 }
 
 impl AntiEntropy {
-    /// A difference that cannot be repaired costs one exchange in this time. A longer gap would delay the repair of the next difference. The value is a round figure within a wide range that works.
+    /// A difference that cannot be repaired costs one exchange in this time. A longer gap would
+    /// delay the repair of the next difference. The value is a round figure within a wide range
+    /// that works.
     const GAP_INTERVALS_MAX: u32 = 64;
 
     pub(super) fn reset_backoff(&mut self) {
         self.gap_intervals = 0;
     }
 
-    /// Starts an exchange if the peer's digest has differed since `since` for longer than the grace period. A node that
-    /// is not `ready` has no grace period, and a `flood` of updates extends it.
+    /// Starts an exchange if the peer's digest has differed since `since` for longer than the grace
+    /// period. A node that is not `ready` has no grace period, and a `flood` of updates extends it.
     pub(crate) fn on_difference(
         &mut self,
         cx: &mut Context,
@@ -51,19 +54,26 @@ impl AntiEntropy {
     }
 }
 
-/// Up to this many versions, which fill one datagram, are sent instead of digests. Fewer would cost a further round trip, and more would not fit.
+/// Up to this many versions, which fill one datagram, are sent instead of digests. Fewer would cost
+/// a further round trip, and more would not fit.
 const VERSIONS_MAX: usize = 40;
-/// The most versions that are read for one datagram. Their size varies, so this leaves room for short ones.
+/// The most versions that are read for one datagram. Their size varies, so this leaves room for
+/// short ones.
 const STAMPS_READ_MAX: usize = 2 * VERSIONS_MAX;
-/// How many differing parts are followed up at once. Each level multiplies the replies by this number, so more would cause bursts, and fewer would need more exchanges.
+/// How many differing parts are followed up at once. Each level multiplies the replies by this
+/// number, so more would cause bursts, and fewer would need more exchanges.
 const PARTS_MAX: usize = 4;
-/// The most datagrams that answer a peer's versions. More could overflow its receive buffer, and what is left out waits for the next exchange.
+/// The most datagrams that answer a peer's versions. More could overflow its receive buffer, and
+/// what is left out waits for the next exchange.
 const REPLY_DATAGRAMS_MAX: usize = 8;
-/// Collecting items for those datagrams stops here, so that a wide range of keys does not copy the whole table.
+/// Collecting items for those datagrams stops here, so that a wide range of keys does not copy the
+/// whole table.
 const OFFERS_MAX: usize = 4 * VERSIONS_MAX;
-/// How long dissemination gets to resolve a difference. With less, most updates would start needless exchanges. With more, a missed update stays missing longer.
+/// How long dissemination gets to resolve a difference. With less, most updates would start
+/// needless exchanges. With more, a missed update stays missing longer.
 const GRACE_INTERVALS: u32 = 3;
-/// The same in a flood of updates. Tables differ until the flood has passed, and exchanges would only add to it. The value is a round figure within a wide range that works.
+/// The same in a flood of updates. Tables differ until the flood has passed, and exchanges would
+/// only add to it. The value is a round figure within a wide range that works.
 const FLOOD_GRACE_INTERVALS: u32 = 100;
 
 /// Sends the versions in the table or `bucket` if there are few, and otherwise the digests.
@@ -108,8 +118,15 @@ pub(crate) fn on_summary(
     }
 }
 
-/// Sends the versions in a range of keys. If not all fit, the range is shortened to end at the last one that does.
-fn send_versions(cx: &mut Context, members: Table<'_>, (to, tag): Route, first: Key, mut last: Key) {
+/// Sends the versions in a range of keys. If not all fit, the range is shortened to end at the last
+/// one that does.
+fn send_versions(
+    cx: &mut Context,
+    members: Table<'_>,
+    (to, tag): Route,
+    first: Key,
+    mut last: Key,
+) {
     let stamps: Vec<Stamp> = members.stamps(first, last).take(STAMPS_READ_MAX).collect();
     loop {
         let fitting: Vec<Item> =
@@ -119,8 +136,8 @@ fn send_versions(cx: &mut Context, members: Table<'_>, (to, tag): Route, first: 
         let mut encoder = Encoder::new(&cx.config, &mut buf, cx.instance, tag, &head);
         let fitted = fitting.iter().take_while(|item| encoder.push(item)).count();
         let len = encoder.finish();
-        // The peer takes a key that is in the range but not listed as unknown here. So a cut list needs a shorter range, and
-        // since the range is in the head, the datagram is encoded again.
+        // The peer takes a key that is in the range but not listed as unknown here. So a cut list
+        // needs a shorter range, and since the range is in the head, the datagram is encoded again.
         let cut = fitted < fitting.len() || fitted == STAMPS_READ_MAX;
         if !cut || fitted == 0 || stamps[fitted - 1].key == last {
             cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
@@ -130,7 +147,8 @@ fn send_versions(cx: &mut Context, members: Table<'_>, (to, tag): Route, first: 
     }
 }
 
-/// Handles a peer's versions in a range of keys: sends what the peer lacks, and requests what this node lacks.
+/// Handles a peer's versions in a range of keys: sends what the peer lacks, and requests what this
+/// node lacks.
 pub(crate) fn on_versions(
     cx: &mut Context,
     members: Table<'_>,
@@ -178,7 +196,8 @@ pub(crate) fn on_versions(
 }
 
 fn lacks(members: Table<'_>, their: &Stamp) -> bool {
-    // Also request members that left, or are unreachable or forgotten here. This node then corrects the peer's record.
+    // Also request members that left, or are unreachable or forgotten here. This node then corrects
+    // the peer's record.
     let Some(slot) = members.of(their.key) else { return true };
     let own = slot.stamp(their.key);
     own.record < their.record || own.opinions < their.opinions

@@ -1,7 +1,7 @@
 //! Best-effort broadcast of small application messages, without acknowledgement, repair or storage.
 //!
-//! A node forwards each new message on its next heartbeats, once to each peer, or more often if it has few peers. Each
-//! member is thus offered several copies, and accepts the first.
+//! A node forwards each new message on its next heartbeats, once to each peer, or more often if it
+//! has few peers. Each member is thus offered several copies, and accepts the first.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -11,15 +11,22 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::input_error::BroadcastError;
 use crate::wire::{Encoder, Hint, Item, More};
 
-/// The minimum number of copies that a node sends of each message. With fewer, a few lost heartbeats could keep a message from a member of a small cluster. More only take room in heartbeats.
+/// The minimum number of copies that a node sends of each message. With fewer, a few lost
+/// heartbeats could keep a message from a member of a small cluster. More only take room in
+/// heartbeats.
 const COPIES_MIN: usize = 8;
-/// Beyond this many queued messages, the one sent most often is dropped. It is a round figure. With fewer, a burst from a few nodes would push out unsent messages. With more, they would expire before a heartbeat has room.
+/// Beyond this many queued messages, the one sent most often is dropped. It is a round figure. With
+/// fewer, a burst from a few nodes would push out unsent messages. With more, they would expire
+/// before a heartbeat has room.
 const QUEUED_MAX: usize = 64;
-/// How long a message stays queued. With less, it could expire while updates fill the heartbeats. With more, a node that was cut off would receive stale messages.
+/// How long a message stays queued. With less, it could expire while updates fill the heartbeats.
+/// With more, a node that was cut off would receive stale messages.
 const TTL_INTERVALS: u32 = 20;
-/// How many windows of former members are tolerated, beyond one per member. It is a round figure that keeps a small cluster from pruning at every message.
+/// How many windows of former members are tolerated, beyond one per member. It is a round figure
+/// that keeps a small cluster from pruning at every message.
 const STALE_WINDOWS_MAX: usize = 64;
-/// How many messages a node may originate in [`RATE_WINDOW`]. It is a round figure. Every member forwards each message, so with more, one node could fill all heartbeats.
+/// How many messages a node may originate in [`RATE_WINDOW`]. It is a round figure. Every member
+/// forwards each message, so with more, one node could fill all heartbeats.
 const RATE_MAX: usize = 8;
 const RATE_WINDOW: Duration = Duration::from_secs(1);
 
@@ -80,9 +87,16 @@ impl Broadcasts {
     }
 
     /// Handles a message that the member `from` originated. Returns whether it is new.
-    pub(crate) fn on_message(&mut self, now: Duration, from: Key, message: &Hint, members: &Members) -> bool {
+    pub(crate) fn on_message(
+        &mut self,
+        now: Duration,
+        from: Key,
+        message: &Hint,
+        members: &Members,
+    ) -> bool {
         if self.received.len() > STALE_WINDOWS_MAX + 2 * members.len() {
-            // Forget former members. If one returns in the same incarnation, its old messages have expired by then.
+            // Forget former members. If one returns in the same incarnation, its old messages have
+            // expired by then.
             self.received.retain(|key, _| members.of(*key).is_some());
         }
         let (instance, number) = (message.instance_id(), message.number());
@@ -100,12 +114,17 @@ impl Broadcasts {
     fn disseminate(&mut self, now: Duration, message: Hint) {
         if self.queued.len() >= QUEUED_MAX {
             let entries = self.queued.iter().enumerate();
-            let most = entries.max_by_key(|(at, queued)| (queued.transmits, std::cmp::Reverse(*at)));
+            let most =
+                entries.max_by_key(|(at, queued)| (queued.transmits, std::cmp::Reverse(*at)));
             if let Some((at, _)) = most {
                 self.queued.remove(at);
             }
         }
-        self.queued.push_back(Queued { item: Item::More(More::Hint(message)), transmits: 0, since: now });
+        self.queued.push_back(Queued {
+            item: Item::More(More::Hint(message)),
+            transmits: 0,
+            since: now,
+        });
     }
 
     /// Whether any message is queued.
@@ -113,8 +132,9 @@ impl Broadcasts {
         !self.queued.is_empty()
     }
 
-    /// Adds messages to the heartbeat for one of `peers` peers. Each message goes to all peers equally often. It
-    /// expires after [`TTL_INTERVALS`], so that a partitioned node does not receive it hours later.
+    /// Adds messages to the heartbeat for one of `peers` peers. Each message goes to all peers
+    /// equally often. It expires after [`TTL_INTERVALS`], so that a partitioned node does not
+    /// receive it hours later.
     pub(crate) fn fill(
         &mut self,
         to: &mut Encoder<'_>,
@@ -168,9 +188,14 @@ mod tests {
     #[test]
     fn each_message_is_accepted_once_in_any_order() {
         let (mut broadcasts, members, key) = (Broadcasts::default(), Members::new(100), Key(5));
-        let mut hear = |number| broadcasts.on_message(Duration::ZERO, key, &message(number), &members);
+        let mut hear =
+            |number| broadcasts.on_message(Duration::ZERO, key, &message(number), &members);
         let numbers = [10, 12, 11, 75, 9, 13, 74, 12 + 64];
-        assert_eq!(numbers.map(&mut hear), [true, true, true, true, false, true, true, true], "9 is too old");
+        assert_eq!(
+            numbers.map(&mut hear),
+            [true, true, true, true, false, true, true, true],
+            "9 is too old"
+        );
         assert!(numbers.into_iter().all(|number| !hear(number)), "duplicates are rejected");
         assert!(hear(u32::MAX / 2) && !hear(75));
     }
@@ -178,12 +203,16 @@ mod tests {
     #[test]
     fn a_node_sends_at_most_eight_messages_a_second() {
         let mut broadcasts = Broadcasts::default();
-        let mut begin = |ms| broadcasts.originate(Duration::from_millis(ms), InstanceId(1), "t", b"");
+        let mut begin =
+            |ms| broadcasts.originate(Duration::from_millis(ms), InstanceId(1), "t", b"");
         for ms in 0..RATE_MAX as u64 {
             assert_eq!(begin(ms), Ok(()));
         }
         assert_eq!(begin(999), Err(BroadcastError::Rate { max: RATE_MAX }));
-        assert_eq!((begin(1_000), begin(1_000)), (Ok(()), Err(BroadcastError::Rate { max: RATE_MAX })));
+        assert_eq!(
+            (begin(1_000), begin(1_000)),
+            (Ok(()), Err(BroadcastError::Rate { max: RATE_MAX }))
+        );
     }
 
     #[test]
@@ -198,6 +227,10 @@ mod tests {
         for unknown in 0..1_000 {
             broadcasts.on_message(Duration::ZERO, Key(unknown), &message(0), &members);
         }
-        assert!(broadcasts.received.len() <= 65, "{} senders are remembered", broadcasts.received.len());
+        assert!(
+            broadcasts.received.len() <= 65,
+            "{} senders are remembered",
+            broadcasts.received.len()
+        );
     }
 }

@@ -6,7 +6,8 @@ use super::trie::place;
 use crate::core::types::identity::Key;
 use crate::wire::Bucket;
 
-/// Sums of hashes over a tree of 64 × 64 key ranges. Clones share unchanged parts. An update costs three additions.
+/// Sums of hashes over a tree of 64 × 64 key ranges. Clones share unchanged parts. An update costs
+/// three additions.
 #[derive(Debug, Clone)]
 pub(super) struct Digest {
     leaves: Vec<Arc<[u64; 64]>>,

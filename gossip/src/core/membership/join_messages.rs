@@ -13,19 +13,23 @@ use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, Mor
 
 /// The bytes that the padding's own tag and length take.
 const PADDING_OVERHEAD: usize = 4;
-/// The most other records in a welcome. It is a round figure near what fits in a datagram. With fewer, a new node would depend on its seed for longer. Anti-entropy brings the rest.
+/// The most other records in a welcome. It is a round figure near what fits in a datagram. With
+/// fewer, a new node would depend on its seed for longer. Anti-entropy brings the rest.
 const WELCOME_RECORDS_MAX: usize = 16;
 
 impl Membership {
-    /// Sends a join request, padded to the size of the largest reply so that a forged source address amplifies nothing.
+    /// Sends a join request, padded to the size of the largest reply so that a forged source
+    /// address amplifies nothing.
     pub(crate) fn request_join(&self, cx: &mut Context, to: SocketAddr) {
         cx.write(to, Tag::default(), Minor::FIRST, &Head::Hello { reply: true }, |encoder| {
             encoder.push(&self.own_item());
-            encoder.push(&Item::Padding(Padding::of(encoder.room().saturating_sub(PADDING_OVERHEAD))));
+            encoder
+                .push(&Item::Padding(Padding::of(encoder.room().saturating_sub(PADDING_OVERHEAD))));
         });
     }
 
-    /// Sends this node's record to an incarnation that asked for it, in the minor version that the receiver supports.
+    /// Sends this node's record to an incarnation that asked for it, in the minor version that the
+    /// receiver supports.
     ///
     /// `addressee` is the member that this node expects at that address, if any.
     pub(crate) fn answer(
@@ -64,10 +68,12 @@ impl Membership {
         self.cluster_id = Some(id);
     }
 
-    /// Adopts another node's cluster id if this node has none, and returns the id to compare theirs with.
+    /// Adopts another node's cluster id if this node has none, and returns the id to compare theirs
+    /// with.
     pub(crate) fn adopt_cluster_id(&mut self, cx: &Context, theirs: ClusterId) -> ClusterId {
         if cx.config.abandoned == Some(theirs) {
-            // A node never returns to the cluster that it has abandoned, even while it has no other.
+            // A node never returns to the cluster that it has abandoned, even while it has no
+            // other.
             return self.cluster_id.unwrap_or(ClusterId(0));
         }
         *self.cluster_id.get_or_insert(theirs)
@@ -99,8 +105,8 @@ impl Membership {
         });
     }
 
-    /// Answers a join request with this node's record and some others, in at most `len_max` bytes: a new node gets no
-    /// more than it sent. An `unknown` sender is asked for its cluster id.
+    /// Answers a join request with this node's record and some others, in at most `len_max` bytes:
+    /// a new node gets no more than it sent. An `unknown` sender is asked for its cluster id.
     pub(crate) fn welcome(
         &self,
         cx: &mut Context,
@@ -120,7 +126,8 @@ impl Membership {
         if self.awaits_seeds(cx) {
             encoder.push(&self.caller(cx, None));
         }
-        // The sample starts at a random key, so that nodes that join together do not all turn to the same members.
+        // The sample starts at a random key, so that nodes that join together do not all turn to
+        // the same members.
         let mut next = Key(cx.rng.word());
         for _ in 0..WELCOME_RECORDS_MAX {
             let Some((key, slot)) = self.members.at_or_after(next) else { break };
@@ -133,8 +140,8 @@ impl Membership {
         cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
     }
 
-    /// Sends a long-partitioned process the record of its successor, which stops it if it knows this node. A new node
-    /// knows no members, so it keeps being refused instead.
+    /// Sends a long-partitioned process the record of its successor, which stops it if it knows
+    /// this node. A new node knows no members, so it keeps being refused instead.
     pub(crate) fn send_successor(
         &self,
         cx: &mut Context,
@@ -149,8 +156,9 @@ impl Membership {
         }
     }
 
-    /// Sends the last record of a node that left to a sender that still lists it. A leave notice is never answered this
-    /// way, or two nodes that both know of the leave would reply to each other forever.
+    /// Sends the last record of a node that left to a sender that still lists it. A leave notice is
+    /// never answered this way, or two nodes that both know of the leave would reply to each other
+    /// forever.
     pub(crate) fn answer_stale(&self, cx: &mut Context, to: SocketAddr, record: &Record) {
         if record.status != Status::Left
             && let Some(tombstone) = self.members.leave_record(record.identity.id.key())

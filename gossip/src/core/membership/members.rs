@@ -1,6 +1,8 @@
-//! The member table: each member's newest record and opinions, the last records of those that left, and digests.
+//! The member table: each member's newest record and opinions, the last records of those that left,
+//! and digests.
 //!
-//! Only the owner's incarnation and version decide which record is newer. The effects of a change are in `merge`.
+//! Only the owner's incarnation and version decide which record is newer. The effects of a change
+//! are in `merge`.
 
 mod opinions;
 mod reported;
@@ -22,7 +24,8 @@ use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::wire::{Minor, Tag};
 
-/// The members of the cluster, including this node. Methods cover only reachable members unless they say otherwise.
+/// The members of the cluster, including this node. Methods cover only reachable members unless
+/// they say otherwise.
 #[derive(Debug, Clone)]
 pub(crate) struct Members {
     slots: Trie<Slot>,
@@ -42,7 +45,8 @@ pub(crate) struct Members {
     dirty: DirtySet,
     reports: Reports,
     digest: Digest,
-    /// Added to `digest`, this takes the void opinions out of it. The shares are those of their observers.
+    /// Added to `digest`, this takes the void opinions out of it. The shares are those of their
+    /// observers.
     void: Digest,
     void_shares: BTreeMap<Key, u64>,
     max: usize,
@@ -150,7 +154,8 @@ impl Members {
 
     /// The first member at or after a key. After the last member comes the first.
     pub(crate) fn at_or_after(&self, key: Key) -> Option<(Key, &Slot)> {
-        let (key, slot) = self.slots.range(key.0..=u64::MAX).next().or_else(|| self.slots.iter().next())?;
+        let (key, slot) =
+            self.slots.range(key.0..=u64::MAX).next().or_else(|| self.slots.iter().next())?;
         Some((Key(key), slot))
     }
 
@@ -183,7 +188,8 @@ impl Members {
         if let Some(before) = &known
             && before.identity.incarnation == record.identity.incarnation
         {
-            // A newer version proves nothing about reachability, because it may have been forwarded.
+            // A newer version proves nothing about reachability, because it may have been
+            // forwarded.
             match self.slots.get_mut(key.0) {
                 Some(slot) => {
                     self.digest.remove(key, slot.hash(key));
@@ -204,7 +210,10 @@ impl Members {
         self.unreachable.lift(key);
         self.instances.insert(record.identity.instance_id().0, key);
         self.put(key, Slot::new(record));
-        debug_assert!(self.len() + self.unreachable.len() <= self.max, "the table never exceeds its limit");
+        debug_assert!(
+            self.len() + self.unreachable.len() <= self.max,
+            "the table never exceeds its limit"
+        );
         known.map_or(Merged::New, Merged::NewIncarnation)
     }
 
@@ -213,7 +222,11 @@ impl Members {
         if let Some(forgotten) = self.unreachable.tombstone(key)
             && forgotten.instance == record.identity.instance_id()
         {
-            return Some(if record.status == Status::Left { Merged::Known } else { Merged::Forgotten });
+            return Some(if record.status == Status::Left {
+                Merged::Known
+            } else {
+                Merged::Forgotten
+            });
         }
         let known = self.record(key)?;
         if known.identity.id != record.identity.id {
@@ -226,7 +239,8 @@ impl Members {
             Ordering::Equal => {}
         }
         if known.identity.boot != record.identity.boot {
-            // If the known incarnation has left, this is no conflict: the new one is merely too low.
+            // If the known incarnation has left, this is no conflict: the new one is merely too
+            // low.
             if known.status == Status::Left {
                 return Some(Merged::Ended { highest });
             }
@@ -247,7 +261,10 @@ impl Members {
         }
         self.left.insert(key, Departed { record, since: now });
         self.left_since.push_back((now, key));
-        debug_assert!(self.left.len() <= self.left_since.len(), "each tombstone is queued for expiry");
+        debug_assert!(
+            self.left.len() <= self.left_since.len(),
+            "each tombstone is queued for expiry"
+        );
         Merged::Left(record_before)
     }
 
@@ -357,7 +374,10 @@ impl Members {
 
     /// Adds a slot to the reachable members, and counts the doubts from and about it.
     fn put(&mut self, key: Key, slot: Slot) {
-        debug_assert!(self.listed(key).is_none(), "a member is listed once, as reachable or as unreachable");
+        debug_assert!(
+            self.listed(key).is_none(),
+            "a member is listed once, as reachable or as unreachable"
+        );
         debug_assert!(
             !self.left.contains_key(&key) && self.unreachable.tombstone(key).is_none(),
             "a listed member has no tombstone"
@@ -378,7 +398,10 @@ impl Members {
         self.doubted.remove(&key);
         self.dirty.note(key, self.max);
         self.recount_after(key, slot.opinions.as_deref(), None);
-        debug_assert!(self.doubters.len() <= self.len(), "only the doubts of reachable members count");
+        debug_assert!(
+            self.doubters.len() <= self.len(),
+            "only the doubts of reachable members count"
+        );
         // A set is void now if this was the last reachable member that it doubted.
         if slot.doubted_by > 0 {
             self.update_void_about(key);

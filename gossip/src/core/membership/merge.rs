@@ -13,8 +13,14 @@ use crate::core::types::record::Record;
 use crate::core::view::View;
 
 impl Membership {
-    /// Merges another node's record if it is newer than the known one, and emits the resulting events.
-    pub(crate) fn learn(&mut self, cx: &mut Context, view: Option<&View>, record: &Arc<Record>) -> Merged {
+    /// Merges another node's record if it is newer than the known one, and emits the resulting
+    /// events.
+    pub(crate) fn learn(
+        &mut self,
+        cx: &mut Context,
+        view: Option<&View>,
+        record: &Arc<Record>,
+    ) -> Merged {
         let key = record.identity.id.key();
         let mut merged = self.members.learn(record.clone(), cx.now.boot);
         // Without voters nothing else removes crashed members, so the oldest of them makes room.
@@ -35,7 +41,10 @@ impl Membership {
             Merged::Left(before) => {
                 self.note_voter_storage(view, &before.identity);
                 let identity = &before.identity;
-                cx.events.push(Event::Left { id: identity.id.clone(), incarnation: identity.incarnation });
+                cx.events.push(Event::Left {
+                    id: identity.id.clone(),
+                    incarnation: identity.incarnation,
+                });
                 self.leave_rings(key);
             }
             Merged::Collision => cx.counters.conflicts += 1,
@@ -68,8 +77,9 @@ impl Membership {
         }
     }
 
-    /// Merges another observer's opinions if they are newer, emits the resulting events, and queues them for dissemination if
-    /// `forward` is set. Returns `None` if they are not newer, and otherwise the set that they replace, if any.
+    /// Merges another observer's opinions if they are newer, emits the resulting events, and queues
+    /// them for dissemination if `forward` is set. Returns `None` if they are not newer, and
+    /// otherwise the set that they replace, if any.
     pub(crate) fn learn_opinions(
         &mut self,
         cx: &mut Context,

@@ -8,7 +8,8 @@ use crate::core::types::identity::{Key, Version};
 use crate::core::types::opinion::{Doubt, Doubts, Opinions};
 
 impl Membership {
-    /// Adds an observer's report, and returns whether it was accepted. A refutation rejects it for the time `blocked`.
+    /// Adds an observer's report, and returns whether it was accepted. A refutation rejects it for
+    /// the time `blocked`.
     pub(crate) fn add_report(
         &mut self,
         cx: &mut Context,
@@ -25,7 +26,9 @@ impl Membership {
 
     /// Notes that a member has been heard since it was reported. Returns false if that was known.
     pub(crate) fn refute_reports(&mut self, cx: &mut Context, member: Key) -> bool {
-        let Some(suspicions) = self.members.refute(member, self.own, cx.now.boot) else { return false };
+        let Some(suspicions) = self.members.refute(member, self.own, cx.now.boot) else {
+            return false;
+        };
         self.on_withdrawn(cx, member, &suspicions);
         true
     }
@@ -37,7 +40,8 @@ impl Membership {
         entry.is_refuted()
     }
 
-    /// Lets the published opinions count again that were refuted, along with the reports, `kept` ago.
+    /// Lets the published opinions count again that were refuted, along with the reports, `kept`
+    /// ago.
     pub(crate) fn expire_refuted_opinions(&mut self, cx: &mut Context, kept: Duration) {
         for member in self.members.expire_refuted_opinions(cx.now.boot, kept) {
             self.on_withdrawn(cx, member, &[]);
@@ -48,14 +52,21 @@ impl Membership {
         self.members.mark_dirty(subject);
         cx.note_change();
         for &(observer, doubt) in suspicions {
-            // What the observer has published applies again. This node's own opinion has not changed.
+            // What the observer has published applies again. This node's own opinion has not
+            // changed.
             if observer != self.own {
-                self.emit_doubt(cx, observer, Some(doubt), self.members.doubt(observer, subject).copied());
+                self.emit_doubt(
+                    cx,
+                    observer,
+                    Some(doubt),
+                    self.members.doubt(observer, subject).copied(),
+                );
             }
         }
     }
 
-    /// Emits the events for a change in another observer's opinion of one member. Returns the new opinion as a set.
+    /// Emits the events for a change in another observer's opinion of one member. Returns the new
+    /// opinion as a set.
     pub(crate) fn emit_doubt(
         &self,
         cx: &mut Context,
@@ -65,7 +76,8 @@ impl Membership {
     ) -> Option<Opinions> {
         let target = before.or(after)?.target;
         let incarnation = self.members.of(observer)?.incarnation();
-        // Wrapped in sets of their own, reports cause the same events as published opinions. The version is not read.
+        // Wrapped in sets of their own, reports cause the same events as published opinions. The
+        // version is not read.
         let [before, after] = [before, after].map(|doubt| Opinions {
             observer,
             incarnation,

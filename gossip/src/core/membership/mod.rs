@@ -1,7 +1,9 @@
-//! Membership: the records and opinions of all members, the observer rings, dissemination and anti-entropy.
+//! Membership: the records and opinions of all members, the observer rings, dissemination and
+//! anti-entropy.
 //!
-//! Its inputs are received items and decided views; its outputs are updates, anti-entropy messages and member events.
-//! Failure detection is in `detection`, and majority decisions are in `quorum`. See `docs/membership.md`.
+//! Its inputs are received items and decided views; its outputs are updates, anti-entropy messages
+//! and member events. Failure detection is in `detection`, and majority decisions are in `quorum`.
+//! See `docs/membership.md`.
 
 pub(crate) mod anti_entropy;
 pub(crate) mod broadcast;
@@ -42,9 +44,12 @@ use crate::core::types::record::Record;
 use crate::core::view::{ClusterId, Subject, View};
 use crate::wire::Encoder;
 
-/// The most previous incarnations that wait for a tombstone. It is a round figure. With fewer, a wave of restarts would leave some without a verdict from this node. With more, each run of the quorum would copy a longer list.
+/// The most previous incarnations that wait for a tombstone. It is a round figure. With fewer, a
+/// wave of restarts would leave some without a verdict from this node. With more, each run of the
+/// quorum would copy a longer list.
 const SUPERSEDED_MAX: usize = 64;
-/// From this many targets on, their observers are computed together. It is a round figure: for a few, a scan of the members for each is cheaper.
+/// From this many targets on, their observers are computed together. It is a round figure: for a
+/// few, a scan of the members for each is cheaper.
 const BULK_TARGETS_MIN: usize = 16;
 
 #[derive(Debug, Clone)]
@@ -106,7 +111,8 @@ impl Membership {
         self.changed(cx);
     }
 
-    /// Stores this node's own new opinions, and returns the previous ones. They are not disseminated yet.
+    /// Stores this node's own new opinions, and returns the previous ones. They are not
+    /// disseminated yet.
     pub(crate) fn replace_own_opinions(
         &mut self,
         cx: &mut Context,
@@ -118,7 +124,11 @@ impl Membership {
 
     /// Queues an observer's opinions for dissemination.
     pub(crate) fn disseminate_opinions(&mut self, opinions: &Opinions) {
-        self.updates.push(Topic { key: opinions.observer, kind: Kind::Opinions, stamp: opinions.stamp() });
+        self.updates.push(Topic {
+            key: opinions.observer,
+            kind: Kind::Opinions,
+            stamp: opinions.stamp(),
+        });
     }
 
     /// Takes all opinions out of the dissemination queue.
@@ -143,12 +153,14 @@ impl Membership {
         self.anti_entropy.reset_backoff();
     }
 
-    /// Whether all members exchange heartbeats with each other, rather than only with their ring neighbours.
+    /// Whether all members exchange heartbeats with each other, rather than only with their ring
+    /// neighbours.
     pub(crate) fn is_full_mesh(&self) -> bool {
         self.members.len() <= self.full_mesh_max
     }
 
-    /// The members that this node observes, sorted: in a large cluster, its ring neighbours and the `needed` ones.
+    /// The members that this node observes, sorted: in a large cluster, its ring neighbours and the
+    /// `needed` ones.
     pub(crate) fn neighbours(&self, needed: Vec<Key>) -> Vec<Key> {
         let mut neighbours =
             if self.is_full_mesh() { self.observers_of(self.own) } else { self.rings.neighbours() };
@@ -227,7 +239,8 @@ impl Membership {
         self.rings.remove(key, &self.members.keys().filter(|&other| other != self.own));
     }
 
-    /// Notes that a node has restarted, so that the voters can record the end of its previous incarnation.
+    /// Notes that a node has restarted, so that the voters can record the end of its previous
+    /// incarnation.
     pub(crate) fn note_superseded(&mut self, view: Option<&View>, previous: &Identity) {
         let Identity { id, incarnation, .. } = previous;
         let unrecorded = view.is_some_and(|view| !view.is_gone(id, *incarnation));

@@ -1,7 +1,9 @@
-//! Detects incarnations that must not be admitted: superseded, evicted, or running on rolled-back storage.
+//! Detects incarnations that must not be admitted: superseded, evicted, or running on rolled-back
+//! storage.
 //!
-//! A lease holder counts as a known incarnation of its name (rule I2 of `docs/protocol.md`). It outranks any other
-//! process with that name and the same or a lower incarnation, even where members do not remember earlier incarnations.
+//! A lease holder counts as a known incarnation of its name (rule I2 of `docs/protocol.md`). It
+//! outranks any other process with that name and the same or a lower incarnation, even where
+//! members do not remember earlier incarnations.
 
 use std::sync::Arc;
 
@@ -13,15 +15,18 @@ use crate::core::types::record::Record;
 use crate::core::view::View;
 
 impl Membership {
-    /// The incarnation that the node must exceed, if this one has a tombstone or is outranked by a lease holder.
+    /// The incarnation that the node must exceed, if this one has a tombstone or is outranked by a
+    /// lease holder.
     pub(crate) fn gone_up_to(&self, view: Option<&View>, record: &Record) -> Option<Incarnation> {
         let view = view?;
         let Identity { id, incarnation, .. } = &record.identity;
-        let gone = view.gone.get(id).map(|gone| gone.incarnation).filter(|gone| incarnation <= gone);
+        let gone =
+            view.gone.get(id).map(|gone| gone.incarnation).filter(|gone| incarnation <= gone);
         gone.max(self.outranked_by(view, &record.identity))
     }
 
-    /// The incarnation of a lease holder that outranks `claimed`, unless either is a member (the usual checks apply).
+    /// The incarnation of a lease holder that outranks `claimed`, unless either is a member (the
+    /// usual checks apply).
     fn outranked_by(&self, view: &View, claimed: &Identity) -> Option<Incarnation> {
         let known = self.members.listed(claimed.id.key()).map(|slot| &slot.record.identity);
         if known == Some(claimed) {
@@ -31,7 +36,8 @@ impl Membership {
         (known != Some(owner)).then_some(owner.incarnation)
     }
 
-    /// The members that a lease holder outranks, each with that holder. They were admitted before this view was known.
+    /// The members that a lease holder outranks, each with that holder. They were admitted before
+    /// this view was known.
     pub(crate) fn outranked<'a>(&self, view: &'a View) -> Vec<(Identity, &'a Identity)> {
         let mut outranked = Vec::new();
         for (_, grant) in view.leases.iter() {
@@ -55,8 +61,9 @@ impl Membership {
         (!known && *incarnation <= floor).then_some(floor)
     }
 
-    /// The member with the same name, if it is another process (I2). Unless that one has ended, one of the two is
-    /// misnamed. A process with the same storage id does not count, because a running node locks its data directory.
+    /// The member with the same name, if it is another process (I2). Unless that one has ended, one
+    /// of the two is misnamed. A process with the same storage id does not count, because a running
+    /// node locks its data directory.
     pub(crate) fn conflicting_record(&self, record: &Record) -> Option<&Arc<Record>> {
         let Identity { id, storage, boot, .. } = &record.identity;
         let known = &self.members.listed(id.key())?.record;
@@ -65,8 +72,9 @@ impl Membership {
         (other && !same_storage).then_some(known)
     }
 
-    /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back. Stores the evidence.
-    /// A replayed join request looks the same, so only a `fresh` one may displace entries about voters.
+    /// The highest known incarnation with `claimed`'s storage id, if that storage was rolled back.
+    /// Stores the evidence. A replayed join request looks the same, so only a `fresh` one may
+    /// displace entries about voters.
     pub(crate) fn rolled_back_from(
         &mut self,
         view: Option<&View>,

@@ -1,4 +1,5 @@
-//! Moves members between reachable, unreachable and forgotten, emits an event for each move, and gossips it.
+//! Moves members between reachable, unreachable and forgotten, emits an event for each move, and
+//! gossips it.
 
 use std::net::SocketAddr;
 
@@ -11,7 +12,12 @@ use crate::wire::Reach;
 
 impl Membership {
     /// Takes a member off the rings. It was last heard at `addr`. Returns whether it was reachable.
-    pub(crate) fn mark_unreachable(&mut self, cx: &mut Context, key: Key, addr: SocketAddr) -> bool {
+    pub(crate) fn mark_unreachable(
+        &mut self,
+        cx: &mut Context,
+        key: Key,
+        addr: SocketAddr,
+    ) -> bool {
         if key == self.own {
             return false;
         }
@@ -36,7 +42,8 @@ impl Membership {
         moved
     }
 
-    /// Replaces an unreachable member by a tombstone. If an operator `requested` that, the change is disseminated.
+    /// Replaces an unreachable member by a tombstone. If an operator `requested` that, the change
+    /// is disseminated.
     pub(crate) fn forget(&mut self, cx: &mut Context, key: Key, requested: bool) {
         let Some(record) = self.members.forget(key) else { return };
         let Identity { id, incarnation, .. } = record.identity.clone();
@@ -48,20 +55,22 @@ impl Membership {
         }
     }
 
-    /// Whether only a verdict may remove a crashed member: the cluster has voters, or is waiting for its initial ones.
+    /// Whether only a verdict may remove a crashed member: the cluster has voters, or is waiting
+    /// for its initial ones.
     pub(crate) fn has_voters(&self, cx: &Context) -> bool {
         self.cluster_id.is_some() || !cx.config.voters.is_empty()
     }
 
-    /// The member that has been unreachable longest, if `forget_after` has passed or its slot is `wanted`.
+    /// The member that has been unreachable longest, if `forget_after` has passed or its slot is
+    /// `wanted`.
     pub(crate) fn due_to_forget(&self, cx: &Context, wanted: bool) -> Option<Key> {
         if self.has_voters(cx) {
             return None;
         }
         let oldest = self.members.unreachable().oldest_first().next()?;
         // A legacy member keeps the record, so its digest would differ from this node's forever.
-        let expired =
-            cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after && !self.members.has_legacy();
+        let expired = cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after
+            && !self.members.has_legacy();
         (expired || wanted).then_some(oldest.key)
     }
 
@@ -72,9 +81,14 @@ impl Membership {
             Reach::Reachable => Event::Reachable { id, incarnation },
             _ => Event::Unreachable { id, incarnation },
         });
-        // Every node draws the same conclusion from two reports. They are refuted when the member is reachable again.
+        // Every node draws the same conclusion from two reports. They are refuted when the member
+        // is reachable again.
         if !self.members.reports().is_reported_twice(key) {
-            self.updates.push(Topic { key, kind: Kind::Reach(reach), stamp: (incarnation, Version::FIRST) });
+            self.updates.push(Topic {
+                key,
+                kind: Kind::Reach(reach),
+                stamp: (incarnation, Version::FIRST),
+            });
         }
         self.changed(cx);
     }

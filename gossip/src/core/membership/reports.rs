@@ -1,4 +1,5 @@
-//! The failure reports that this node holds: for each subject, the first two observers that suspect it.
+//! The failure reports that this node holds: for each subject, the first two observers that suspect
+//! it.
 //!
 //! ```text
 //!          a report              another observer's
@@ -7,8 +8,8 @@
 //!    └──── refuted ◄─────┴────────────────────────────────┘
 //! ```
 //!
-//! A refuted entry rejects reports for a while. So a node accepts and forwards at most three reports about one failure, however many
-//! observers the subject has.
+//! A refuted entry rejects reports for a while. So a node accepts and forwards at most three
+//! reports about one failure, however many observers the subject has.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,13 +17,16 @@ use std::time::Duration;
 use crate::core::types::identity::{Key, Version};
 use crate::core::types::opinion::{Doubt, SuspicionReason};
 
-/// So many observers take a member out of service ([`Member::takes_work`](crate::Member::takes_work)). With one, a single observer with a broken network could do that. Each further one would be another report for every node to forward.
+/// So many observers take a member out of service
+/// ([`Member::takes_work`](crate::Member::takes_work)). With one, a single observer with a broken
+/// network could do that. Each further one would be another report for every node to forward.
 const ENOUGH_OBSERVERS: usize = 2;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Reports {
     entries: BTreeMap<Key, Entry>,
-    /// By subject. These outlast its refuted entry, because their observers disseminate no withdrawal while they send reports.
+    /// By subject. These outlast its refuted entry, because their observers disseminate no
+    /// withdrawal while they send reports.
     outdated: BTreeMap<Key, Outdated>,
 }
 
@@ -105,8 +109,15 @@ impl Reports {
         self.entries.iter().map(|(subject, entry)| (*subject, entry))
     }
 
-    /// Adds a suspicion, and returns whether it was accepted. A refutation rejects it for the time `blocked`.
-    pub(super) fn add(&mut self, observer: Key, doubt: Doubt, now: Duration, blocked: Duration) -> bool {
+    /// Adds a suspicion, and returns whether it was accepted. A refutation rejects it for the time
+    /// `blocked`.
+    pub(super) fn add(
+        &mut self,
+        observer: Key,
+        doubt: Doubt,
+        now: Duration,
+        blocked: Duration,
+    ) -> bool {
         if let Some(known) = self.of(doubt.target) {
             // Reports that were sent before the refutation may still circulate.
             let is_blocked = known.is_refuted() && now < known.since + blocked;
@@ -114,14 +125,21 @@ impl Reports {
                 return false;
             }
         }
-        let entry = self.entries.entry(doubt.target).or_insert(Entry { suspicions: Vec::new(), since: now });
+        let entry = self
+            .entries
+            .entry(doubt.target)
+            .or_insert(Entry { suspicions: Vec::new(), since: now });
         entry.suspicions.push((observer, doubt));
         entry.since = now;
-        debug_assert!(entry.suspicions.len() <= ENOUGH_OBSERVERS, "a subject has at most two reports");
+        debug_assert!(
+            entry.suspicions.len() <= ENOUGH_OBSERVERS,
+            "a subject has at most two reports"
+        );
         true
     }
 
-    /// Refutes an entry, or one that is yet to arrive. Returns its suspicions, or `None` if it was refuted already.
+    /// Refutes an entry, or one that is yet to arrive. Returns its suspicions, or `None` if it was
+    /// refuted already.
     pub(super) fn refute(
         &mut self,
         subject: Key,
@@ -170,10 +188,19 @@ mod tests {
             opinion: Opinion::Suspect,
             level: Level::of(8.0),
         };
-        let accepted = [1, 1, 2, 3].map(|observer| reports.add(Key(observer), about(9), now, blocked));
-        assert_eq!((accepted, reports.is_reported_twice(Key(9))), ([true, false, true, false], true));
-        assert_eq!(reports.refute(Key(9), Vec::new(), now).map(|suspicions| suspicions.len()), Some(2));
-        assert!(reports.refute(Key(9), Vec::new(), now).is_none() && !reports.is_reported_twice(Key(9)));
+        let accepted =
+            [1, 1, 2, 3].map(|observer| reports.add(Key(observer), about(9), now, blocked));
+        assert_eq!(
+            (accepted, reports.is_reported_twice(Key(9))),
+            ([true, false, true, false], true)
+        );
+        assert_eq!(
+            reports.refute(Key(9), Vec::new(), now).map(|suspicions| suspicions.len()),
+            Some(2)
+        );
+        assert!(
+            reports.refute(Key(9), Vec::new(), now).is_none() && !reports.is_reported_twice(Key(9))
+        );
 
         // A refutation may overtake the reports.
         assert_eq!(reports.refute(Key(8), Vec::new(), now), Some(Vec::new()));

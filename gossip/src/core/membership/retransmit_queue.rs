@@ -1,7 +1,9 @@
-//! The dissemination queue: recent updates, piggybacked on a bounded number of heartbeats, the least sent first.
+//! The dissemination queue: recent updates, piggybacked on a bounded number of heartbeats, the
+//! least sent first.
 //!
-//! An entry names what changed, and the item is read from the member table when it is sent. The first suspicion of a
-//! member does not wait for a heartbeat: `detection` sends it to all neighbours at once.
+//! An entry names what changed, and the item is read from the member table when it is sent. The
+//! first suspicion of a member does not wait for a heartbeat: `detection` sends it to all
+//! neighbours at once.
 
 use std::collections::VecDeque;
 
@@ -9,7 +11,9 @@ use super::members::Members;
 use crate::core::types::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item, More, Reach, Reachability};
 
-/// About this many sets of opinions fit into one heartbeat. With a lower value, a few ordinary suspicions would lose their retransmissions. With a higher one, a backlog would keep all links at the full rate.
+/// About this many sets of opinions fit into one heartbeat. With a lower value, a few ordinary
+/// suspicions would lose their retransmissions. With a higher one, a backlog would keep all links
+/// at the full rate.
 const FLOOD_OPINIONS: usize = 32;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,7 +28,8 @@ pub(crate) struct Topic {
 pub(crate) enum Kind {
     Record,
     Opinions,
-    /// A change of a member's reachability, as this node sees it. Only the incarnation of the stamp is used.
+    /// A change of a member's reachability, as this node sees it. Only the incarnation of the stamp
+    /// is used.
     Reach(Reach),
 }
 
@@ -48,8 +53,8 @@ impl UpdateQueue {
         self.len == 0
     }
 
-    /// Whether some of `peers` peers still lack an update that justifies the full heartbeat rate. A flood of opinions
-    /// does not, because the first suspicions have already been broadcast.
+    /// Whether some of `peers` peers still lack an update that justifies the full heartbeat rate. A
+    /// flood of opinions does not, because the first suspicions have already been broadcast.
     pub(crate) fn is_urgent(&self, peers: usize) -> bool {
         let fresh = self.by_transmits.iter().take(peers).any(|topics| !topics.is_empty());
         fresh && (self.record_count > 0 || !self.is_flood())
@@ -63,7 +68,8 @@ impl UpdateQueue {
     pub(crate) fn push(&mut self, topic: Topic) {
         if self.len >= self.max {
             // Drop the topic that has been sent most often.
-            if let Some(transmits) = self.by_transmits.iter().rposition(|topics| !topics.is_empty()) {
+            if let Some(transmits) = self.by_transmits.iter().rposition(|topics| !topics.is_empty())
+            {
                 self.remove_first(transmits);
             }
             self.dropped += 1;
@@ -99,10 +105,18 @@ impl UpdateQueue {
         }
     }
 
-    /// Adds updates to a datagram, each at most once. In total each is sent `retransmit` × ⌈log₂(members + 1)⌉ times, to reach all
-    /// members; in a flood, opinions are sent at most `peers` times.
-    pub(crate) fn fill(&mut self, to: &mut Encoder<'_>, members: &Members, retransmit: u32, peers: usize) {
-        let limit = (retransmit * (members.len() + 1).next_power_of_two().trailing_zeros().max(1)) as usize;
+    /// Adds updates to a datagram, each at most once. In total each is sent `retransmit` ×
+    /// ⌈log₂(members + 1)⌉ times, to reach all members; in a flood, opinions are sent at most
+    /// `peers` times.
+    pub(crate) fn fill(
+        &mut self,
+        to: &mut Encoder<'_>,
+        members: &Members,
+        retransmit: u32,
+        peers: usize,
+    ) {
+        let limit =
+            (retransmit * (members.len() + 1).next_power_of_two().trailing_zeros().max(1)) as usize;
         let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
         let mut waiting = self.by_transmits.first().map_or(0, VecDeque::len);
         for transmits in 0..self.by_transmits.len() {
@@ -111,7 +125,8 @@ impl UpdateQueue {
             for _ in 0..waiting {
                 let Some(&topic) = self.by_transmits[transmits].front() else { break };
                 let limit = if topic.kind == Kind::Opinions { of_opinions } else { limit };
-                // A topic that is superseded, or has been sent often enough, leaves the queue unsent.
+                // A topic that is superseded, or has been sent often enough, leaves the queue
+                // unsent.
                 if transmits < limit
                     && let Some(item) = current(topic, members)
                 {

@@ -1,7 +1,9 @@
-//! Observer assignment in a large cluster: each node observes its two neighbours on each of several hash rings.
+//! Observer assignment in a large cluster: each node observes its two neighbours on each of several
+//! hash rings.
 //!
-//! Nodes with the same member list compute the same rings, so the relation is symmetric and needs no messages. The
-//! union of a few random rings is an expander: it has no small cut, and updates cross it in O(log n) hops.
+//! Nodes with the same member list compute the same rings, so the relation is symmetric and needs
+//! no messages. The union of a few random rings is an expander: it has no small cut, and updates
+//! cross it in O(log n) hops.
 
 use crate::core::types::identity::Key;
 use crate::hash;
@@ -56,7 +58,8 @@ impl Rings {
         }
     }
 
-    /// Removes a member. `others`, the remaining members without this node, are scanned only if it was a neighbour.
+    /// Removes a member. `others`, the remaining members without this node, are scanned only if it
+    /// was a neighbour.
     pub(crate) fn remove(&mut self, key: Key, others: &(impl Iterator<Item = Key> + Clone)) {
         for ring in &mut self.rings {
             if ring.neighbours().contains(&Some(key)) {
@@ -77,14 +80,16 @@ impl Rings {
         keys
     }
 
-    /// The first place that a neighbour has: 0 and 1 are the two sides on the first ring, 2 and 3 those on the second, and so on.
+    /// The first place that a neighbour has: 0 and 1 are the two sides on the first ring, 2 and 3
+    /// those on the second, and so on.
     pub(crate) fn place_of(&self, key: Key) -> Option<usize> {
         self.rings.iter().flat_map(Ring::neighbours).position(|near| near == Some(key))
     }
 
     /// The neighbours of another node. Linear in the number of members.
     pub(crate) fn neighbours_of(&self, key: Key, members: impl Iterator<Item = Key>) -> Vec<Key> {
-        let mut theirs = Self { rings: self.rings.iter().map(|ring| Ring::new(ring.seed, key)).collect() };
+        let mut theirs =
+            Self { rings: self.rings.iter().map(|ring| Ring::new(ring.seed, key)).collect() };
         for other in members {
             if other != key {
                 theirs.add(other);
@@ -101,7 +106,8 @@ impl Rings {
     ) -> Vec<Vec<Key>> {
         let mut all = vec![Vec::new(); keys.len()];
         for Ring { seed, .. } in &self.rings {
-            let mut ring: Vec<(u64, Key)> = members.clone().map(|key| (position(*seed, key), key)).collect();
+            let mut ring: Vec<(u64, Key)> =
+                members.clone().map(|key| (position(*seed, key), key)).collect();
             ring.sort_unstable();
             for (key, neighbours) in keys.iter().zip(&mut all) {
                 let Ok(at) = ring.binary_search(&(position(*seed, *key), *key)) else { continue };
@@ -160,7 +166,10 @@ mod tests {
     fn neighbours_of_agrees_with_the_other_node() {
         let all = keys(100);
         let rings = rings_of(all[0], &all);
-        assert_eq!(rings.neighbours_of(all[9], all.iter().copied()), rings_of(all[9], &all).neighbours());
+        assert_eq!(
+            rings.neighbours_of(all[9], all.iter().copied()),
+            rings_of(all[9], &all).neighbours()
+        );
         let each: Vec<Vec<Key>> = all.iter().map(|key| rings_of(*key, &all).neighbours()).collect();
         assert_eq!(rings.neighbours_of_each(&all, &all.iter().copied()), each);
     }

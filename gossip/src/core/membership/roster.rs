@@ -8,7 +8,8 @@ use super::members::Members;
 use crate::core::context::Context;
 use crate::core::types::record::{Record, Status};
 
-/// A list of members that many nodes know from the start, such as those of a deployment. The nodes share its memory.
+/// A list of members that many nodes know from the start, such as those of a deployment. The nodes
+/// share its memory.
 ///
 /// ```
 /// use gossip::core::Roster;
@@ -21,7 +22,8 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// Creates a roster from the newest record of each name. Records with [`Status::Left`] are skipped.
+    /// Creates a roster from the newest record of each name. Records with [`Status::Left`] are
+    /// skipped.
     pub fn new(records: impl IntoIterator<Item = Arc<Record>>) -> Self {
         let mut members = Members::new(usize::MAX);
         for record in records.into_iter().filter(|record| record.status != Status::Left) {
@@ -46,9 +48,11 @@ impl Roster {
 }
 
 impl Membership {
-    /// Adopts a roster, copy-on-write. Returns false and changes nothing if this node knows others, or it does not fit.
+    /// Adopts a roster, copy-on-write. Returns false and changes nothing if this node knows others,
+    /// or it does not fit.
     pub(crate) fn take_over(&mut self, cx: &Context, roster: &Roster) -> bool {
-        let agrees = roster.members.record(self.own).is_none_or(|record| record.identity == cx.identity);
+        let agrees =
+            roster.members.record(self.own).is_none_or(|record| record.identity == cx.identity);
         // One slot must remain for this node's own record.
         let fits = roster.members.len() < cx.config.members_max;
         if !self.members.is_untouched() || !agrees || !fits {

@@ -15,7 +15,8 @@ pub(crate) struct Slot {
     pub(crate) opinions: Option<Arc<Opinions>>,
     /// How many observers publish that they suspect this incarnation.
     pub(crate) suspected_by: u16,
-    /// How many observers suspect it or are unsure of it, for instance because they have never heard from it.
+    /// How many observers suspect it or are unsure of it, for instance because they have never
+    /// heard from it.
     pub(crate) doubted_by: u16,
 }
 
@@ -28,12 +29,14 @@ impl Slot {
         self.record.identity.incarnation
     }
 
-    /// Whether the member's release keeps unreachable members in its digest, and never forgets them.
+    /// Whether the member's release keeps unreachable members in its digest, and never forgets
+    /// them.
     pub(super) fn is_legacy(&self) -> bool {
         Minor::announced(self.record.identity.boot) < Minor::REACHABILITY
     }
 
-    /// Whether these opinions come from the member's current incarnation, and are newer than those stored.
+    /// Whether these opinions come from the member's current incarnation, and are newer than those
+    /// stored.
     pub(super) fn lacks(&self, set: &Opinions) -> bool {
         let newer = self.opinions.as_ref().is_none_or(|known| known.version < set.version);
         self.incarnation() == set.incarnation && newer

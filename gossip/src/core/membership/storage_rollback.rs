@@ -1,8 +1,9 @@
 //! Detects other nodes' rolled-back storage (rule I3 of `docs/protocol.md`).
 //!
-//! A node persists its incarnation before it starts. So a new process whose incarnation is not above one seen with the
-//! same storage id runs from a backup, snapshot or copy, which lacks later promises. Raising the incarnation does not
-//! repair that, so the process is remembered by its boot id.
+//! A node persists its incarnation before it starts. So a new process whose incarnation is not
+//! above one seen with the same storage id runs from a backup, snapshot or copy, which lacks later
+//! promises. Raising the incarnation does not repair that, so the process is remembered by its boot
+//! id.
 
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, StorageId};
 use crate::core::view::VOTERS_MAX;
@@ -15,7 +16,8 @@ pub(crate) struct Rollbacks(Vec<KnownStorage>);
 pub(super) struct KnownStorage {
     /// The last known incarnation with this storage id.
     pub(super) last: Identity,
-    /// The process that runs on the rolled-back storage, and the instance id of its last join request.
+    /// The process that runs on the rolled-back storage, and the instance id of its last join
+    /// request.
     pub(super) rolled_back: Option<(BootId, InstanceId)>,
 }
 
@@ -23,14 +25,18 @@ impl Rollbacks {
     /// Enough for all voters before and after a reconfiguration.
     const CAPACITY: usize = 2 * VOTERS_MAX;
 
-    /// Remembers the storage id of an incarnation that has ended. Beyond the capacity, the oldest entry is dropped.
+    /// Remembers the storage id of an incarnation that has ended. Beyond the capacity, the oldest
+    /// entry is dropped.
     pub(super) fn note(&mut self, ended: &Identity) {
         self.keep(KnownStorage { last: ended.clone(), rolled_back: None });
     }
 
     pub(super) fn keep(&mut self, mut entry: KnownStorage) {
-        // The merged entry moves to the end, so that the storage id seen least recently is dropped first.
-        if let Some(index) = self.0.iter().position(|known| known.last.storage == entry.last.storage) {
+        // The merged entry moves to the end, so that the storage id seen least recently is dropped
+        // first.
+        if let Some(index) =
+            self.0.iter().position(|known| known.last.storage == entry.last.storage)
+        {
             let known = self.0.remove(index);
             entry.rolled_back = entry.rolled_back.or(known.rolled_back);
             if known.last.incarnation > entry.last.incarnation {
@@ -85,10 +91,15 @@ mod tests {
 
     #[test]
     fn only_a_repeated_incarnation_on_the_same_storage_is_a_rollback() {
-        let seen =
-            |known: &Identity, claimed: &Identity| rolled_back_from(known, claimed).map(Incarnation::get);
+        let seen = |known: &Identity, claimed: &Identity| {
+            rolled_back_from(known, claimed).map(Incarnation::get)
+        };
         assert_eq!(seen(&identity(1, 5, 1), &identity(1, 4, 2)), Some(5), "an earlier state");
-        assert_eq!(seen(&identity(1, 5, 1), &identity(1, 5, 2)), Some(5), "the same state, used twice");
+        assert_eq!(
+            seen(&identity(1, 5, 1), &identity(1, 5, 2)),
+            Some(5),
+            "the same state, used twice"
+        );
         assert_eq!(seen(&identity(1, 5, 1), &identity(1, 4, 1)), None, "the same process");
         assert_eq!(seen(&identity(1, 5, 1), &identity(1, 6, 2)), None, "the next start");
         assert_eq!(seen(&identity(1, 5, 1), &identity(2, 4, 2)), None, "other storage");
@@ -104,9 +115,15 @@ mod tests {
         for storage in 2..=Rollbacks::CAPACITY as u8 {
             table.note(&identity(storage, 1, 1));
         }
-        assert!(table.rolled_back_from(&identity(1, 6, 3)).is_some() && table.0.len() == Rollbacks::CAPACITY);
+        assert!(
+            table.rolled_back_from(&identity(1, 6, 3)).is_some()
+                && table.0.len() == Rollbacks::CAPACITY
+        );
         table.note(&identity(99, 1, 1));
-        assert!(table.rolled_back_from(&identity(1, 6, 3)).is_none() && table.0.len() == Rollbacks::CAPACITY);
+        assert!(
+            table.rolled_back_from(&identity(1, 6, 3)).is_none()
+                && table.0.len() == Rollbacks::CAPACITY
+        );
     }
 
     /// A node that is unaware of the rollback may have told the process to raise its incarnation.
@@ -118,7 +135,9 @@ mod tests {
         let rolled_back = Some((refused.boot, refused.instance_id()));
         table.keep(KnownStorage { last: refused.clone(), rolled_back });
         assert_eq!(table.rolled_back_from(&identity(1, 9, 2)).map(Incarnation::get), Some(9));
-        assert!(table.refuses(refused.instance_id()) && !table.refuses(identity(1, 7, 1).instance_id()));
+        assert!(
+            table.refuses(refused.instance_id()) && !table.refuses(identity(1, 7, 1).instance_id())
+        );
         assert_eq!(table.rolled_back_from(&identity(1, 8, 3)), None, "the original storage");
     }
 }

@@ -1,8 +1,8 @@
 //! The part of the member table that anti-entropy compares with one peer.
 //!
-//! It omits unreachable members, so that crashed members cost no traffic and a new node never learns of them. It
-//! includes them for a peer below wire minor version 2, which keeps all members in its digest. Only such a peer compares
-//! the versions of void opinions.
+//! It omits unreachable members, so that crashed members cost no traffic and a new node never
+//! learns of them. It includes them for a peer below wire minor version 2, which keeps all members
+//! in its digest. Only such a peer compares the versions of void opinions.
 
 use super::digest::Digest;
 use super::slot::Slot;
@@ -34,7 +34,8 @@ impl<'a> Table<'a> {
         self.reachable.0.get(key.0).or_else(|| self.unreachable?.get(key.0))
     }
 
-    /// The upper half of the root digest. [`Self::sums`] uses lower halves, so that collisions are independent.
+    /// The upper half of the root digest. [`Self::sums`] uses lower halves, so that collisions are
+    /// independent.
     pub(crate) fn digest(self) -> u32 {
         let root = self.reachable.1.root().wrapping_add(self.addend.root());
         (root >> 32) as u32

@@ -81,12 +81,14 @@ fn a_restart_drops_the_opinions_of_the_previous_incarnation() {
     membership.learn_opinions(&mut cx, &opinions.clone().into(), true);
     membership.learn_opinions(&mut cx, &opinions.into(), true);
     let emitted = events(&mut cx);
-    let suspected = matches!(&emitted[..], [Event::Opinion { opinion: Opinion::Suspect, phi: 4.0, .. }]);
+    let suspected =
+        matches!(&emitted[..], [Event::Opinion { opinion: Opinion::Suspect, phi: 4.0, .. }]);
     assert!(suspected, "{emitted:?}");
     assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.suspected_by), Some(1));
 
     let mut again = Record::clone(&record(2));
-    (again.identity.incarnation, again.identity.boot) = (Incarnation::FIRST.next(), BootId([99; 16]));
+    (again.identity.incarnation, again.identity.boot) =
+        (Incarnation::FIRST.next(), BootId([99; 16]));
     assert!(matches!(membership.learn(&mut cx, None, &again.into()), Merged::NewIncarnation(_)));
     assert_eq!(membership.members.of(identity(3).id.key()).map(|slot| slot.suspected_by), Some(0));
 }
@@ -113,7 +115,8 @@ fn a_reply_is_no_longer_than_the_join_request() {
 
 #[test]
 fn anti_entropy_converges_in_a_few_exchanges() {
-    let (mut one, mut other) = (node(1, &Config::builder("members")), node(2, &Config::builder("members")));
+    let (mut one, mut other) =
+        (node(1, &Config::builder("members")), node(2, &Config::builder("members")));
     (3..90).for_each(|number| drop(one.1.learn(&mut one.0, None, &record(number))));
     (80..200).for_each(|number| drop(other.1.learn(&mut other.0, None, &record(number))));
     one.0.now.boot = Duration::from_secs(60);
@@ -140,7 +143,9 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
         let (cx, membership) = to;
         let table = membership.members.table_for(Minor::OURS);
         match decode(&cx.config, bytes, &mut items).expect("well formed").head {
-            Head::Summary { bucket, sums } => anti_entropy::on_summary(cx, table, back, bucket, &sums),
+            Head::Summary { bucket, sums } => {
+                anti_entropy::on_summary(cx, table, back, bucket, &sums);
+            }
             Head::Versions { first, last } => {
                 anti_entropy::on_versions(cx, table, back, (first, last), &items);
             }
@@ -166,13 +171,19 @@ fn opinions_about_a_removed_member_count_only_in_the_digest_for_earlier_releases
         ignorant.learn(&mut cx, None, &record(number));
     }
     let (target, incarnation) = (identity(3).id.key(), Incarnation::FIRST);
-    let doubts =
-        Doubts::sorted(vec![Doubt { target, incarnation, opinion: Opinion::Suspect, level: Level::of(8.0) }]);
-    let opinions = Opinions { observer: identity(2).id.key(), incarnation, version: Version::FIRST, doubts };
+    let doubts = Doubts::sorted(vec![Doubt {
+        target,
+        incarnation,
+        opinion: Opinion::Suspect,
+        level: Level::of(8.0),
+    }]);
+    let opinions =
+        Opinions { observer: identity(2).id.key(), incarnation, version: Version::FIRST, doubts };
     informed.learn_opinions(&mut cx, &Arc::new(opinions), false);
     let agree = |one: &Membership, other: &Membership| {
-        [Minor::OURS, Minor::MORE]
-            .map(|reads| one.members.table_for(reads).digest() == other.members.table_for(reads).digest())
+        [Minor::OURS, Minor::MORE].map(|reads| {
+            one.members.table_for(reads).digest() == other.members.table_for(reads).digest()
+        })
     };
     assert_eq!(agree(&informed, &ignorant), [false, false]);
 

@@ -1,12 +1,14 @@
 //! A sorted copy-on-write map with hashes as keys.
 //!
-//! Like the digest, it has 64 buckets of 64 leaves, indexed by the upper twelve bits of the key, so leaves are small. A
-//! clone copies a leaf only to change it, so simulated nodes with the same members share most of their memory.
+//! Like the digest, it has 64 buckets of 64 leaves, indexed by the upper twelve bits of the key, so
+//! leaves are small. A clone copies a leaf only to change it, so simulated nodes with the same
+//! members share most of their memory.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-/// Two levels of this many branches give 4,096 leaves: four entries each at the default member limit. The anti-entropy messages divide the keys in the same way, so the value cannot change.
+/// Two levels of this many branches give 4,096 leaves: four entries each at the default member
+/// limit. The anti-entropy messages divide the keys in the same way, so the value cannot change.
 const BRANCHES: usize = 64;
 
 #[derive(Debug, Clone)]
@@ -68,13 +70,19 @@ impl<V> Trie<V> {
     pub(super) fn range(&self, keys: RangeInclusive<u64>) -> impl Iterator<Item = (u64, &V)> {
         let (first, last) = keys.into_inner();
         let (bucket, leaf) = place(first);
-        let rest = self.buckets[bucket].iter().flat_map(move |bucket| entries(&bucket.leaves[leaf..]));
-        let others = self.buckets[bucket + 1..].iter().flatten().flat_map(|bucket| entries(&bucket.leaves));
-        rest.skip_while(move |(key, _)| *key < first).chain(others).take_while(move |(key, _)| *key <= last)
+        let rest =
+            self.buckets[bucket].iter().flat_map(move |bucket| entries(&bucket.leaves[leaf..]));
+        let others =
+            self.buckets[bucket + 1..].iter().flatten().flat_map(|bucket| entries(&bucket.leaves));
+        rest.skip_while(move |(key, _)| *key < first)
+            .chain(others)
+            .take_while(move |(key, _)| *key <= last)
     }
 }
 
-fn entries<V>(leaves: &[Option<Arc<Leaf<V>>>]) -> impl DoubleEndedIterator<Item = (u64, &V)> + Clone {
+fn entries<V>(
+    leaves: &[Option<Arc<Leaf<V>>>],
+) -> impl DoubleEndedIterator<Item = (u64, &V)> + Clone {
     leaves.iter().flatten().flat_map(|leaf| leaf.iter().map(|(key, value)| (*key, value)))
 }
 

@@ -1,6 +1,7 @@
 //! Members that answer no probe, and tombstones of those that have been forgotten.
 //!
-//! An unreachable member is still listed, but is not on the rings, gets no heartbeats, and its opinions do not count.
+//! An unreachable member is still listed, but is not on the rings, gets no heartbeats, and its
+//! opinions do not count.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
@@ -113,17 +114,23 @@ impl Unreachable {
         });
         self.digest.add(key, slot.hash(key));
         self.slots.insert(key.0, slot);
-        debug_assert_eq!(self.len(), self.listed.by_key.len(), "each unreachable member has a mark");
+        debug_assert_eq!(
+            self.len(),
+            self.listed.by_key.len(),
+            "each unreachable member has a mark"
+        );
     }
 
-    /// Changes the record or the opinions of a member. If the record names a new address, probes go there.
+    /// Changes the record or the opinions of a member. If the record names a new address, probes go
+    /// there.
     pub(super) fn update(&mut self, key: Key, change: impl FnOnce(&mut Slot)) {
         let Some(slot) = self.slots.get_mut(key.0) else { return };
         let addr = slot.record.addr;
         self.digest.remove(key, slot.hash(key));
         change(slot);
         self.digest.add(key, slot.hash(key));
-        // While the record keeps its address, the one at which the member was last heard is the better one.
+        // While the record keeps its address, the one at which the member was last heard is the
+        // better one.
         if slot.record.addr != addr
             && let Some(mark) = self.listed.by_key.get_mut(&key)
         {

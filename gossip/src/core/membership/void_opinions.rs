@@ -1,6 +1,7 @@
 //! Drops opinions that have long been void, because they doubt no reachable member.
 //!
-//! Their withdrawal may never arrive, since anti-entropy ignores them. They would then count again when an unreachable member is back.
+//! Their withdrawal may never arrive, since anti-entropy ignores them. They would then count again
+//! when an unreachable member is back.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,7 +10,9 @@ use super::Membership;
 use crate::core::context::Context;
 use crate::core::types::identity::{Key, Version};
 
-/// Void opinions are kept at least this long, so that they are not learnt again while they are still being disseminated. A longer time makes it likelier that they count again when a member is back. The value is a round figure within a wide range that works.
+/// Void opinions are kept at least this long, so that they are not learnt again while they are
+/// still being disseminated. A longer time makes it likelier that they count again when a member is
+/// back. The value is a round figure within a wide range that works.
 const KEPT_INTERVALS: u32 = 50;
 
 #[derive(Debug, Clone, Default)]

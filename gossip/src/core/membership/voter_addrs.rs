@@ -1,4 +1,5 @@
-//! The voters' last known addresses. A voter must stay reachable even after its incarnation has been evicted.
+//! The voters' last known addresses. A voter must stay reachable even after its incarnation has
+//! been evicted.
 
 use std::net::SocketAddr;
 
@@ -21,7 +22,8 @@ impl VoterAddrs {
         }
         self.0.retain(|(known, _)| *known != storage);
         self.0.push((storage, from));
-        // There is room for all voters before and after a reconfiguration. The one heard least recently goes first.
+        // There is room for all voters before and after a reconfiguration. The one heard least
+        // recently goes first.
         if self.0.len() > 2 * VOTERS_MAX {
             self.0.remove(0);
         }

@@ -1,4 +1,5 @@
-//! Choosing and replacing voters automatically (K7). A voter only starts an ordinary change, so no safety rule depends on this.
+//! Choosing and replacing voters automatically (K7). A voter only starts an ordinary change, so no
+//! safety rule depends on this.
 
 use std::time::Duration;
 
@@ -13,22 +14,31 @@ use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::view::Epoch;
 
-/// While no change is wanted, a voter looks at all members only once in this many intervals. With fewer, an idle voter of a large cluster spends more CPU time. With more, a change starts later.
+/// While no change is wanted, a voter looks at all members only once in this many intervals. With
+/// fewer, an idle voter of a large cluster spends more CPU time. With more, a change starts later.
 const IDLE_INTERVALS: u64 = 5;
-/// For how many intervals a change must be wanted if it is not urgent, so that short-lived processes do not become voters. It is a round figure. With more, a new cluster runs with too few voters for longer.
+/// For how many intervals a change must be wanted if it is not urgent, so that short-lived
+/// processes do not become voters. It is a round figure. With more, a new cluster runs with too few
+/// voters for longer.
 const SETTLE_INTERVALS: u32 = 100;
-/// The same for a sole voter, whose crash stops all leases. With less, nodes that start together would cause several changes in a row.
+/// The same for a sole voter, whose crash stops all leases. With less, nodes that start together
+/// would cause several changes in a row.
 const SOLE_SETTLE_INTERVALS: u32 = 10;
-/// Each healthy voter waits this many intervals longer than the one before it. With less, two voters would start competing changes. With more, a change waits long for a voter that does not act.
+/// Each healthy voter waits this many intervals longer than the one before it. With less, two
+/// voters would start competing changes. With more, a change waits long for a voter that does not
+/// act.
 const RANK_INTERVALS: u32 = 20;
-/// A candidate that has not replied after this many ballot timeouts is skipped for `SETTLE_INTERVALS`. It is a round figure. With fewer, a slow candidate would be skipped. With more, a silent one blocks the change for longer.
+/// A candidate that has not replied after this many ballot timeouts is skipped for
+/// `SETTLE_INTERVALS`. It is a round figure. With fewer, a slow candidate would be skipped. With
+/// more, a silent one blocks the change for longer.
 const REPLY_TIMEOUTS: u32 = 15;
 
 /// The values that a node itself gives to [`Metadata::VOTER`].
 pub(super) const LEAVING: &str = "leaving";
 pub(super) const NO_STORE: &str = "no-store";
 pub(super) const SHORT_GRACE: &str = "short-grace";
-/// Voters with disks become fewer only if one leaves, and not fewer than this. One voter would be a single point of failure.
+/// Voters with disks become fewer only if one leaves, and not fewer than this. One voter would be a
+/// single point of failure.
 const EMBEDDED_VOTERS_MIN: usize = 3;
 
 #[derive(Debug, Clone, Default)]
@@ -68,8 +78,8 @@ impl Node {
         }
         let rank = self.note_unhealthy();
         // Without a majority or without the store, this voter could not get a change decided.
-        let decides =
-            self.knowledge().has_majority() && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
+        let decides = self.knowledge().has_majority()
+            && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
         let wanted = if decides { self.wanted_voters(view) } else { None };
         let auto = &mut self.auto_voters;
         let Some((names, settle)) = wanted else {
@@ -105,7 +115,9 @@ impl Node {
                 .members
                 .iter()
                 .filter(|(_, Slot { record, .. })| {
-                    record.identity.id != *own && record.status == Status::Running && may_vote(record, view)
+                    record.identity.id != *own
+                        && record.status == Status::Running
+                        && may_vote(record, view)
                 })
                 .count()
         };
@@ -143,13 +155,15 @@ impl Node {
         rank.unwrap_or(healthy)
     }
 
-    /// The voters to change to, if they differ from the current ones, and for how long they must have been wanted.
+    /// The voters to change to, if they differ from the current ones, and for how long they must
+    /// have been wanted.
     fn wanted_voters(&self, view: &View) -> Option<(Names, Duration)> {
         let config = &self.cx.config;
         let is_leaving =
             view.electorate.voters.iter().any(|(_, name)| self.voter_mark(name) == Some(LEAVING));
-        // A voter with a disk may come back with it, but a leaving voter cannot wait for that. Otherwise a voter is replaced after its
-        // eviction and the next grant, which a joint configuration would delay.
+        // A voter with a disk may come back with it, but a leaving voter cannot wait for that.
+        // Otherwise a voter is replaced after its eviction and the next grant, which a joint
+        // configuration would delay.
         let delay = if self.has_store() || is_leaving {
             view.vouch_for.get() + 2 * config.ballot_timeout
         } else {
@@ -184,7 +198,8 @@ impl Node {
         for (key, Slot { record, suspected_by, .. }) in self.membership.members.iter() {
             let name = &record.identity.id;
             let votes = view.electorate.votes(&record.identity.storage);
-            // A voter keeps its place until the voters' health says otherwise, but a newcomer must be beyond doubt.
+            // A voter keeps its place until the voters' health says otherwise, but a newcomer must
+            // be beyond doubt.
             let is_healthy = if votes {
                 time_of(&self.auto_voters.unhealthy, name).is_none()
             } else {
@@ -206,7 +221,8 @@ impl Node {
         candidates
     }
 
-    /// Asks the candidates for their storage ids until all have replied, or skips those that do not.
+    /// Asks the candidates for their storage ids until all have replied, or skips those that do
+    /// not.
     fn ask_candidates(&mut self, view: &View, names: Option<Names>) {
         let now = self.cx.now.boot;
         let config = &self.cx.config;

@@ -15,7 +15,8 @@ use crate::core::types::time::Now;
 use crate::input_error::{BroadcastError, CommandError, SetError};
 use crate::wire::{Head, Minor};
 
-/// The grace period spans at least this many lease lengths. Vouchers must end within it (K2), so with fewer, even a short outage of the store would end the leases.
+/// The grace period spans at least this many lease lengths. Vouchers must end within it (K2), so
+/// with fewer, even a short outage of the store would end the leases.
 const LEASES_PER_GRACE_MIN: u32 = 10;
 
 /// Commands.
@@ -24,7 +25,8 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`SetError`] if the entry exceeds a limit, or the node is leaving or has stopped. The metadata is then unchanged.
+    /// [`SetError`] if the entry exceeds a limit, or the node is leaving or has stopped. The
+    /// metadata is then unchanged.
     pub fn set_metadata(&mut self, now: Now, key: &str, value: &str) -> Result<bool, SetError> {
         self.begin_command(now)?;
         self.write_metadata(key, value)
@@ -58,11 +60,13 @@ impl Node {
         changed
     }
 
-    /// Broadcasts a small message to all members, best effort. They receive it as [`Event::Told`](crate::Event::Told).
+    /// Broadcasts a small message to all members, best effort. They receive it as
+    /// [`Event::Told`](crate::Event::Told).
     ///
     /// # Errors
     ///
-    /// [`BroadcastError`] if the message exceeds a limit, or the node is leaving or has stopped. Nothing is sent then.
+    /// [`BroadcastError`] if the message exceeds a limit, or the node is leaving or has stopped.
+    /// Nothing is sent then.
     pub fn broadcast(&mut self, now: Now, topic: &str, body: &[u8]) -> Result<(), BroadcastError> {
         self.begin_command(now)?;
         self.broadcasts.originate(self.cx.now.boot, self.cx.instance, topic, body)
@@ -87,12 +91,14 @@ impl Node {
         self.seeds.replace(seeds);
     }
 
-    /// Whether the driver should resolve the seeds' names again, because a node is missing. True once per round of join requests.
+    /// Whether the driver should resolve the seeds' names again, because a node is missing. True
+    /// once per round of join requests.
     pub fn poll_seed_refresh(&mut self) -> bool {
         self.seeds.poll_refresh()
     }
 
-    /// Tells a new node that this process's previous incarnation learnt its address from other nodes, so it must follow changes.
+    /// Tells a new node that this process's previous incarnation learnt its address from other
+    /// nodes, so it must follow changes.
     pub fn set_address_learnt(&mut self) {
         self.own_address.follow_peers();
     }
@@ -102,14 +108,16 @@ impl Node {
         self.own_address.is_learnt()
     }
 
-    /// Adds members from a list that an earlier incarnation saved, or that comes with the deployment.
+    /// Adds members from a list that an earlier incarnation saved, or that comes with the
+    /// deployment.
     ///
-    /// The members' own newer records replace these, and none counts as heard. Nodes with a tombstone in the stored view are skipped.
+    /// The members' own newer records replace these, and none counts as heard. Nodes with a
+    /// tombstone in the stored view are skipped.
     pub fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
         self.advance(now);
         for record in records {
-            let has_ended =
-                record.status == Status::Left || self.membership.gone_up_to(self.view(), &record).is_some();
+            let has_ended = record.status == Status::Left
+                || self.membership.gone_up_to(self.view(), &record).is_some();
             if has_ended || record.identity.id == self.cx.identity.id {
                 continue;
             }
@@ -122,7 +130,8 @@ impl Node {
         self.on_introduced();
     }
 
-    /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps only pointers until an entry changes.
+    /// Like [`introduce`](Self::introduce), for a shared roster. A node that knows no other keeps
+    /// only pointers until an entry changes.
     pub fn introduce_all(&mut self, now: Now, roster: &Roster) {
         self.advance(now);
         // The stored view may have tombstones for some of the members.
@@ -143,8 +152,9 @@ impl Node {
         self.cx.note_change();
     }
 
-    /// Announces that this node will be silent for up to `max`, so that its observers do not suspect it. The pause ends at
-    /// [`resume`](Self::resume), when the node detects that it has been paused, or after `max`.
+    /// Announces that this node will be silent for up to `max`, so that its observers do not
+    /// suspect it. The pause ends at [`resume`](Self::resume), when the node detects that it has
+    /// been paused, or after `max`.
     ///
     /// # Errors
     ///
@@ -173,12 +183,15 @@ impl Node {
         Ok(())
     }
 
-    /// Leaves gracefully: notifies the other nodes, [waits for acknowledgements](crate::Event::LeaveDone) and stops.
+    /// Leaves gracefully: notifies the other nodes, [waits for
+    /// acknowledgements](crate::Event::LeaveDone) and stops.
     ///
-    /// The node first releases its leases, and the voters, if any, record that it has left. They do not record this for a voter: it
-    /// stays a voter until it is replaced, so that a restart does not cost the cluster a vote. With a [store](crate::store) or
-    /// [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter first hands its vote to another member, which takes at most eight
-    /// lease lengths more. If it cannot, it reports [`VoteNotHandedOver`](crate::Event::VoteNotHandedOver).
+    /// The node first releases its leases, and the voters, if any, record that it has left. They do
+    /// not record this for a voter: it stays a voter until it is replaced, so that a restart does
+    /// not cost the cluster a vote. With a [store](crate::store) or
+    /// [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter first hands its vote to another
+    /// member, which takes at most eight lease lengths more. If it cannot, it reports
+    /// [`VoteNotHandedOver`](crate::Event::VoteNotHandedOver).
     ///
     /// # Errors
     ///
@@ -209,8 +222,9 @@ impl Node {
 
 /// Requests to the voters.
 impl Node {
-    /// Requests a lease until it is granted ([`Event::Lease`](crate::Event::Lease)) or [`release`](Self::release) is called. Returns
-    /// false if the node already holds or requests the lease, or has too many leases.
+    /// Requests a lease until it is granted ([`Event::Lease`](crate::Event::Lease)) or
+    /// [`release`](Self::release) is called. Returns false if the node already holds or requests
+    /// the lease, or has too many leases.
     ///
     /// # Errors
     ///
@@ -224,7 +238,8 @@ impl Node {
         Ok(new)
     }
 
-    /// Releases a lease or cancels the request, and returns false if there was neither. The handle is invalid when this returns.
+    /// Releases a lease or cancels the request, and returns false if there was neither. The handle
+    /// is invalid when this returns.
     ///
     /// # Errors
     ///
@@ -236,11 +251,13 @@ impl Node {
         Ok(held)
     }
 
-    /// Requests these voters, which must be reachable and have stable storage. A [view](crate::Event::View) reports the change.
+    /// Requests these voters, which must be reachable and have stable storage. A
+    /// [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
-    /// [`CommandError`] if the node has stopped, or [`CommandError::Voters`] if the list is empty or too long.
+    /// [`CommandError`] if the node has stopped, or [`CommandError::Voters`] if the list is empty
+    /// or too long.
     pub fn change_voters(&mut self, now: Now, names: &[NodeId]) -> Result<(), CommandError> {
         self.begin_command(now)?;
         let voters = names_of(names).ok_or(CommandError::Voters)?;
@@ -252,11 +269,13 @@ impl Node {
         Ok(())
     }
 
-    /// Requests a new [lease length](crate::ConfigBuilder::lease) for all nodes. A [view](crate::Event::View) reports the change.
+    /// Requests a new [lease length](crate::ConfigBuilder::lease) for all nodes. A
+    /// [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
-    /// [`SetError`] if this node's own configuration does not allow that length, or if the node has stopped.
+    /// [`SetError`] if this node's own configuration does not allow that length, or if the node has
+    /// stopped.
     pub fn change_lease_length(&mut self, now: Now, length: Duration) -> Result<(), SetError> {
         self.begin_command(now)?;
         if self.has_store() {
@@ -272,14 +291,15 @@ impl Node {
         Ok(())
     }
 
-    /// Requests the highest [cluster version](crate::voters::View::cluster_version) that all voters support, without waiting for non-voters or for
-    /// [`raise_after`](crate::ConfigBuilder::raise_after). This rules out a downgrade to releases that do not support it. A
-    /// [view](crate::Event::View) reports the change.
+    /// Requests the highest [cluster version](crate::voters::View::cluster_version) that all voters
+    /// support, without waiting for non-voters or for
+    /// [`raise_after`](crate::ConfigBuilder::raise_after). This rules out a downgrade to releases
+    /// that do not support it. A [view](crate::Event::View) reports the change.
     ///
     /// # Errors
     ///
-    /// [`CommandError::Behind`] if a voter is absent or supports no higher version (see [`cluster_version`](Self::cluster_version)). [`CommandError`] if
-    /// the node has stopped.
+    /// [`CommandError::Behind`] if a voter is absent or supports no higher version (see
+    /// [`cluster_version`](Self::cluster_version)). [`CommandError`] if the node has stopped.
     pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), CommandError> {
         self.begin_command(now)?;
         let view = self.view().ok_or(CommandError::Behind)?;

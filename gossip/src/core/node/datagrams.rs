@@ -29,7 +29,8 @@ impl Node {
         if self.membership.has_unreachable()
             && let Some(key) = self.membership.members.by_instance(frame.from)
         {
-            // The datagram may be a replay, so the sender must answer a probe before it counts as reachable.
+            // The datagram may be a replay, so the sender must answer a probe before it counts as
+            // reachable.
             let (tracker, mut env) = self.reachability_and_surroundings();
             tracker.check_rumour(&mut env, key, frame.from);
         }
@@ -43,7 +44,9 @@ impl Node {
             Head::Probe { .. } | Head::Ping { .. } | Head::Pong { .. } | Head::Alive { .. } => {
                 self.on_probe_message(from, frame, items);
             }
-            Head::Summary { .. } | Head::Versions { .. } | Head::Want => self.on_anti_entropy(frame, items),
+            Head::Summary { .. } | Head::Versions { .. } | Head::Want => {
+                self.on_anti_entropy(frame, items);
+            }
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
             Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
@@ -52,16 +55,19 @@ impl Node {
         self.publish_changed_opinions();
     }
 
-    /// Whether a datagram may be for this incarnation. One for an earlier incarnation or another node may be a replay.
+    /// Whether a datagram may be for this incarnation. One for an earlier incarnation or another
+    /// node may be a replay.
     fn is_acceptable(&self, frame: &Frame) -> bool {
         match frame.head {
-            // These senders may not know this incarnation yet, and are told. A ping changes no state, and a leave is final.
+            // These senders may not know this incarnation yet, and are told. A ping changes no
+            // state, and a leave is final.
             Head::Heartbeat(_) | Head::Hello { .. } | Head::Ping { .. } | Head::Leave => true,
             _ => frame.to == Tag::default() || self.is_addressee(frame),
         }
     }
 
-    /// Whether a datagram names this incarnation as its receiver, so that it is no replay from before this node's start.
+    /// Whether a datagram names this incarnation as its receiver, so that it is no replay from
+    /// before this node's start.
     pub(super) fn is_addressee(&self, frame: &Frame) -> bool {
         frame.to == self.cx.instance.tag()
     }
@@ -77,7 +83,9 @@ impl Node {
         let cx = &mut self.cx;
         let members = self.membership.members.table_for(frame.reads);
         match &frame.head {
-            Head::Summary { bucket, sums } => anti_entropy::on_summary(cx, members, to, *bucket, sums),
+            Head::Summary { bucket, sums } => {
+                anti_entropy::on_summary(cx, members, to, *bucket, sums);
+            }
             Head::Versions { first, last } => {
                 anti_entropy::on_versions(cx, members, to, (*first, *last), items);
             }
@@ -88,7 +96,8 @@ impl Node {
         }
     }
 
-    /// Merges what anti-entropy found missing. Other nodes have it already, so only the sender's own new opinions are disseminated.
+    /// Merges what anti-entropy found missing. Other nodes have it already, so only the sender's
+    /// own new opinions are disseminated.
     fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         // The sender of an exit notice is no member.
         if let [Item::More(More::Exit(notice))] = items {
@@ -100,17 +109,24 @@ impl Node {
             }
             return;
         }
-        let Some(&Peer { key, .. }) = self.detection.peers().by_instance(frame.from) else { return };
+        let Some(&Peer { key, .. }) = self.detection.peers().by_instance(frame.from) else {
+            return;
+        };
         for item in items {
             match item {
-                Item::More(More::Reachability(report)) => self.on_reachability(frame.from, *report, false),
+                Item::More(More::Reachability(report)) => {
+                    self.on_reachability(frame.from, *report, false);
+                }
                 Item::More(More::ProbeRefused(nonce)) => {
                     self.detection.on_probe_refused(&mut self.cx, frame.from, *nonce);
                 }
-                Item::More(More::FailureReports(reports)) => self.on_reports((key, frame.from), reports),
+                Item::More(More::FailureReports(reports)) => {
+                    self.on_reports((key, frame.from), reports);
+                }
                 Item::Record(record) => {
                     // Other nodes that list the member as unreachable have missed its leave too.
-                    let is_missed = record.status == Status::Left && self.membership.has_unreachable();
+                    let is_missed =
+                        record.status == Status::Left && self.membership.has_unreachable();
                     self.on_record(from, record, is_missed);
                 }
                 Item::Opinions(opinions) => {
@@ -126,7 +142,8 @@ impl Node {
         }
     }
 
-    /// Merges records and opinions from any node. If `disseminate` is true, the new ones are queued for dissemination.
+    /// Merges records and opinions from any node. If `disseminate` is true, the new ones are queued
+    /// for dissemination.
     pub(super) fn on_items(&mut self, from: SocketAddr, items: &[Item], disseminate: bool) {
         for item in items {
             match item {
@@ -157,7 +174,8 @@ impl Node {
         if record.status != Status::Left
             && let Some(highest) = self.membership.rollbacks.rolled_back_from(&record.identity)
         {
-            // The sender did not know that the record's storage was rolled back. That process may never join here, so refuse it now.
+            // The sender did not know that the record's storage was rolled back. That process may
+            // never join here, so refuse it now.
             let refused = Head::Refused(Refusal::Rewound { highest });
             self.cx.send(record.addr, record.identity.instance_id().tag(), &refused, &[]);
             return Merged::Ended { highest };
@@ -215,7 +233,8 @@ impl Node {
         }
         // A leaving node's newest record is its leave record, which is not in its own member list.
         if record.version > self.record().version && !self.lifecycle.is_announcing_leave() {
-            // Another node has a higher version than this node has issued. The owner's record must become the newest again.
+            // Another node has a higher version than this node has issued. The owner's record must
+            // become the newest again.
             self.membership.rewrite(&mut self.cx, |own| own.version = record.version);
         }
         Merged::Known

@@ -1,4 +1,5 @@
-//! Stepping down when a refusal or a view ends this incarnation. The quorum itself handles expired vouchers.
+//! Stepping down when a refusal or a view ends this incarnation. The quorum itself handles expired
+//! vouchers.
 
 use std::net::SocketAddr;
 
@@ -9,7 +10,8 @@ use crate::core::membership::storage_rollback;
 use crate::core::quorum::View;
 
 impl Node {
-    /// Steps down if the refusal ends this incarnation, and stops using the storage if that was rolled back.
+    /// Steps down if the refusal ends this incarnation, and stops using the storage if that was
+    /// rolled back.
     pub(super) fn step_down(&mut self, reason: Refusal) {
         if reason.highest() < Some(self.cx.identity.incarnation) {
             return;
@@ -29,8 +31,9 @@ impl Node {
         self.cx.events.push(Event::Refused { by, reason });
     }
 
-    /// Steps down if a lease holder in `view` outranks this incarnation (I2). That happens if, at its start, neither the other nodes
-    /// nor its own storage remembered the highest incarnation of its name.
+    /// Steps down if a lease holder in `view` outranks this incarnation (I2). That happens if, at
+    /// its start, neither the other nodes nor its own storage remembered the highest incarnation of
+    /// its name.
     pub(super) fn check_lease_owners(&mut self, view: &View) {
         let Some(owner) = view.outranks(&self.cx.identity) else { return };
         let highest = owner.incarnation;

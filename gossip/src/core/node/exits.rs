@@ -1,4 +1,5 @@
-//! Exit notices: who must get the one about this node, and what this node does with those about others.
+//! Exit notices: who must get the one about this node, and what this node does with those about
+//! others.
 
 use std::net::SocketAddr;
 
@@ -8,8 +9,8 @@ use crate::wire::{ExitNotice, Minor};
 
 /// Exit notices.
 impl Node {
-    /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of the voters. Nodes of
-    /// releases that know no notices are left out.
+    /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of
+    /// the voters. Nodes of releases that know no notices are left out.
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
         let peers = self.detection.peers();
         let voters = self.view().into_iter().flat_map(|view| view.electorate.voters.iter());
@@ -18,7 +19,8 @@ impl Node {
             let key = name.key();
             let record = self.membership.members.record(key)?;
             let is_other = key != self.cx.key && peers.get(key).is_none();
-            (is_other && Minor::announced(record.identity.boot) >= Minor::REACHABILITY).then_some(record.addr)
+            (is_other && Minor::announced(record.identity.boot) >= Minor::REACHABILITY)
+                .then_some(record.addr)
         });
         peers
             .iter()
@@ -27,8 +29,9 @@ impl Node {
             .chain(other_voters)
     }
 
-    /// Handles a notice that did not come in a datagram, such as that about this node's previous process. If that was a voter with a
-    /// [store](crate::store), no takeover has to wait a grace period for it.
+    /// Handles a notice that did not come in a datagram, such as that about this node's previous
+    /// process. If that was a voter with a [store](crate::store), no takeover has to wait a grace
+    /// period for it.
     pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
         self.advance(now);
         if !self.is_stopped() {

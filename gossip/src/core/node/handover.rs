@@ -1,8 +1,9 @@
 //! Continuing an incarnation in another process, so that its leases survive an upgrade (H1).
 //!
-//! To the other nodes this is a pause of one process. For that to be true, the next process gets every counter that must not repeat
-//! within an incarnation, and the vouchers with their original expiry. It learns the members anew, and a voter waits as after any
-//! start before it certifies anything (V3).
+//! To the other nodes this is a pause of one process. For that to be true, the next process gets
+//! every counter that must not repeat within an incarnation, and the vouchers with their original
+//! expiry. It learns the members anew, and a voter waits as after any start before it certifies
+//! anything (V3).
 
 use serde::{Deserialize, Serialize};
 
@@ -11,9 +12,11 @@ use crate::core::quorum::{QuorumHandover, View};
 use crate::core::types::identity::{Identity, StorageId, Version};
 use crate::core::types::time::Now;
 
-/// The volatile state with which another process continues a node's incarnation. Made by [`Node::handover`].
+/// The volatile state with which another process continues a node's incarnation. Made by
+/// [`Node::handover`].
 ///
-/// **Use it at most once.** Two nodes that continue from the same state would repeat heartbeat numbers and ballots.
+/// **Use it at most once.** Two nodes that continue from the same state would repeat heartbeat
+/// numbers and ballots.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Handover {
     identity: Identity,
@@ -21,7 +24,8 @@ pub struct Handover {
     opinions_version: Option<Version>,
     heartbeat_seq: u64,
     broadcast_seq: u32,
-    /// The latest change number of key/value state and the version of the node's own, if it had any. The keys are not handed over.
+    /// The latest change number of key/value state and the version of the node's own, if it had
+    /// any. The keys are not handed over.
     state: Option<(u64, u64)>,
     quorum: QuorumHandover,
 }
@@ -32,7 +36,8 @@ impl Handover {
         &self.identity
     }
 
-    /// Whether a node whose storage holds this view can continue. A node without storage needs none.
+    /// Whether a node whose storage holds this view can continue. A node without storage needs
+    /// none.
     pub fn continues_from(&self, stored: Option<&View>) -> bool {
         let view = if self.has_storage() { stored } else { Some(&*self.quorum.view) };
         view.is_some_and(|view| self.quorum.continues_in(view, &self.identity))
@@ -45,9 +50,11 @@ impl Handover {
 
 /// Handing over.
 impl Node {
-    /// The state for [`take_over`](Self::take_over). `None` unless this node holds a lease: only then does a restart lose anything.
+    /// The state for [`take_over`](Self::take_over). `None` unless this node holds a lease: only
+    /// then does a restart lose anything.
     ///
-    /// **If you use the result, send nothing more from this node.** Finish the write that is under way, if any, and drop the node.
+    /// **If you use the result, send nothing more from this node.** Finish the write that is under
+    /// way, if any, and drop the node.
     pub fn handover(&mut self, now: Now) -> Option<Handover> {
         self.advance(now);
         Some(Handover {
@@ -61,10 +68,12 @@ impl Node {
         })
     }
 
-    /// Creates a node that continues the incarnation of another, and holds its leases until its vouchers run out or are renewed.
+    /// Creates a node that continues the incarnation of another, and holds its leases until its
+    /// vouchers run out or are renewed.
     ///
-    /// `now` must come from the same clocks as before. Returns `None` if `setup` has another [identity](Handover::identity), abandons
-    /// the cluster, or has storage that the node [cannot continue from](Handover::continues_from). Then start a new incarnation.
+    /// `now` must come from the same clocks as before. Returns `None` if `setup` has another
+    /// [identity](Handover::identity), abandons the cluster, or has storage that the node [cannot
+    /// continue from](Handover::continues_from). Then start a new incarnation.
     pub fn take_over(now: Now, mut setup: Setup, handover: Handover) -> Option<Self> {
         if setup.identity != handover.identity
             || setup.config.abandoned == Some(handover.quorum.view.genesis)

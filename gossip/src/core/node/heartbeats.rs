@@ -10,29 +10,39 @@ use crate::core::types::identity::InstanceId;
 use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Survey};
 
 impl Node {
-    pub(super) fn on_heartbeat(&mut self, from: SocketAddr, frame: &Frame, beat: &Heartbeat, items: &[Item]) {
+    pub(super) fn on_heartbeat(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        beat: &Heartbeat,
+        items: &[Item],
+    ) {
         let mut known = self.detection.peers().position(frame.from);
         if known.is_none() && !beat.returning {
             known = self.readmit_guest(from, frame.from);
         }
-        // A sender with a view proves that a cluster exists. But an unknown one may be in the cluster that this node abandoned.
+        // A sender with a view proves that a cluster exists. But an unknown one may be in the
+        // cluster that this node abandoned.
         if known.is_some() || self.cx.config.abandoned.is_none() {
             self.quorum.note_cluster_epoch(beat.epoch);
         }
         let Some(at) = known else {
-            // The sender's updates are ignored until it has joined. A sender that only answers this node's heartbeats is not asked to
-            // identify itself, or the two nodes would keep adding and removing each other.
+            // The sender's updates are ignored until it has joined. A sender that only answers this
+            // node's heartbeats is not asked to identify itself, or the two nodes would keep adding
+            // and removing each other.
             if !beat.returning {
                 self.request_identity(from, frame);
             }
             return;
         };
         if beat.returning && !self.detection.peers()[at].neighbour {
-            // Neither node regards the other as a neighbour. Without this check, they would answer each other for ever.
+            // Neither node regards the other as a neighbour. Without this check, they would answer
+            // each other for ever.
             return;
         }
         if !self.is_addressee(frame) {
-            // A heartbeat for another incarnation or node may be a replay. It proves no liveness or address, but gets a limited reply.
+            // A heartbeat for another incarnation or node may be a replay. It proves no liveness or
+            // address, but gets a limited reply.
             let may_reply = self.detection.schedule.may_request_identity(frame.from);
             if may_reply {
                 self.identify_to(from, frame, None);
@@ -48,13 +58,16 @@ impl Node {
             return;
         }
         if self.detection.is_rolled_back(beat) {
-            // This process has forgotten its votes and vouchers since the snapshot, as with rolled-back storage.
-            return self.handle_refusal(from, Refusal::Rewound { highest: self.cx.identity.incarnation });
+            // This process has forgotten its votes and vouchers since the snapshot, as with
+            // rolled-back storage.
+            return self
+                .handle_refusal(from, Refusal::Rewound { highest: self.cx.identity.incarnation });
         }
         let key = self.detection.peers()[at].key;
         let has_moved = self.detection.move_peer(at, from);
         self.detection.note_status(&self.cx, at, beat, frame.reads);
-        // Clock samples, contacts and vouchers are all timed from this node's own acknowledged heartbeat.
+        // Clock samples, contacts and vouchers are all timed from this node's own acknowledged
+        // heartbeat.
         if let Some(sent) = self.detection.note_ack(&self.cx, at, beat) {
             if frame.reads >= Minor::MORE {
                 // Release 0.1.0 does not read its clocks together.
@@ -90,7 +103,8 @@ impl Node {
             self.on_survey(at, survey);
         }
         self.on_items(from, items, true);
-        // Broadcasts and reports follow the records, which may introduce the members that they name.
+        // Broadcasts and reports follow the records, which may introduce the members that they
+        // name.
         self.on_broadcasts(items);
         for item in items {
             if let Item::More(More::Reachability(report)) = item {
@@ -128,7 +142,9 @@ impl Node {
         let to = peer.route();
         let members = self.membership.members.table_for(peer.reads);
         let differs = survey.digest.0 != members.digest();
-        let Some(since) = self.detection.notes_mut(at).surveys.note_digest(differs, self.cx.now.boot) else {
+        let Some(since) =
+            self.detection.notes_mut(at).surveys.note_digest(differs, self.cx.now.boot)
+        else {
             // Equal digests show that this node has caught up.
             return self.become_ready();
         };
@@ -142,8 +158,9 @@ impl Node {
         );
     }
 
-    /// Adds a known member as a guest again if it sends from its known address. Either too many of its heartbeats were lost, or the
-    /// two nodes disagree about the rings. Asking it to identify itself is unnecessary, and the reply could be lost too.
+    /// Adds a known member as a guest again if it sends from its known address. Either too many of
+    /// its heartbeats were lost, or the two nodes disagree about the rings. Asking it to identify
+    /// itself is unnecessary, and the reply could be lost too.
     fn readmit_guest(&mut self, from: SocketAddr, instance: InstanceId) -> Option<usize> {
         let members = &self.membership.members;
         let record = members.listed(members.by_instance(instance)?)?.record.clone();

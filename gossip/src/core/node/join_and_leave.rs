@@ -15,7 +15,8 @@ use crate::core::types::record::{Record, Status};
 use crate::core::view::{ClusterId, Epoch};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
 
-/// A datagram of another cluster is answered only if it is longer than this, and so longer than the 25-byte answer.
+/// A datagram of another cluster is answered only if it is longer than this, and so longer than the
+/// 25-byte answer.
 const ANSWERED_MIN: usize = 40;
 
 impl Node {
@@ -29,7 +30,8 @@ impl Node {
     ) {
         let Some(record) = self.sender_record(frame, items) else { return };
         let cluster = cluster_id_item(items);
-        // A sender that can state its cluster id must do so to this incarnation. Otherwise the request may be a dead node's replay.
+        // A sender that can state its cluster id must do so to this incarnation. Otherwise the
+        // request may be a dead node's replay.
         let is_fresh = frame.reads < Minor::MORE || (cluster.is_some() && self.is_addressee(frame));
         if is_fresh && !self.is_for_this_node(from, record, items) {
             return;
@@ -77,7 +79,8 @@ impl Node {
         }
     }
 
-    /// Whether a join request is for this node, and not for an earlier owner of its address in another cluster of the same name.
+    /// Whether a join request is for this node, and not for an earlier owner of its address in
+    /// another cluster of the same name.
     fn is_for_this_node(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> bool {
         if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
             return true;
@@ -86,10 +89,12 @@ impl Node {
         let has_cluster_id = cluster_id_item(items).is_some_and(|item| item.genesis.is_some());
         let Caller { joined, addressee } =
             caller(items).unwrap_or(Caller { joined: has_cluster_id, addressee: None });
-        addressee.is_none_or(|key| key == self.cx.key) && !(joined && self.membership.awaits_seeds(&self.cx))
+        addressee.is_none_or(|key| key == self.cx.key)
+            && !(joined && self.membership.awaits_seeds(&self.cx))
     }
 
-    /// Whether another process runs under the name in `claim`. Trust is no proof: a process can restart before its observers miss it.
+    /// Whether another process runs under the name in `claim`. Trust is no proof: a process can
+    /// restart before its observers miss it.
     fn name_liveness(&mut self, from: SocketAddr, claim: &Record) -> Liveness {
         let Some(known) = self.membership.conflicting_record(claim) else { return Liveness::Ended };
         let (key, instance) = (known.identity.id.key(), known.identity.instance_id());
@@ -100,7 +105,8 @@ impl Node {
         let addr = peer.map_or(known.addr, |peer| peer.addr);
         // `None` means that this node has no evidence either way.
         let trusted = if known.addr == from || self.membership.members.of(key).is_none() {
-            // A running process keeps its address bound, so a sender at that address has replaced it.
+            // A running process keeps its address bound, so a sender at that address has replaced
+            // it.
             Some(false)
         } else if self.membership.is_full_mesh() {
             Some(self.knowledge().is_trusted(key))
@@ -117,7 +123,8 @@ impl Node {
         }
     }
 
-    /// Refuses a sender with another cluster id, which both sides report, and returns whether it did. Otherwise a node that knows two clusters would merge them.
+    /// Refuses a sender with another cluster id, which both sides report, and returns whether it
+    /// did. Otherwise a node that knows two clusters would merge them.
     fn refuse_if_foreign(
         &mut self,
         from: SocketAddr,
@@ -142,12 +149,15 @@ impl Node {
     fn report_foreign(&mut self, by: SocketAddr, instance: InstanceId, cluster_id: ClusterId) {
         let is_new = self.lifecycle.note_foreign_node(instance);
         if is_new {
-            self.cx.events.push(Event::Refused { by, reason: Refusal::OtherCluster { genesis: cluster_id } });
+            self.cx
+                .events
+                .push(Event::Refused { by, reason: Refusal::OtherCluster { genesis: cluster_id } });
         }
     }
 
-    /// Answers a datagram with another cluster name with the shortest message, rate-limited. Neither side can decode the other, but a
-    /// joining node learns why its seed says nothing else. The answer itself is never answered.
+    /// Answers a datagram with another cluster name with the shortest message, rate-limited.
+    /// Neither side can decode the other, but a joining node learns why its seed says nothing else.
+    /// The answer itself is never answered.
     pub(super) fn on_foreign(&mut self, from: SocketAddr, bytes: &[u8], reason: Reject) {
         let event = match reason {
             Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
@@ -169,8 +179,9 @@ impl Node {
         }
     }
 
-    /// The reason to refuse a join request, as far as it is known without merging the record. Only a `fresh` request is remembered or
-    /// reported: the refused node repeats any other to this incarnation.
+    /// The reason to refuse a join request, as far as it is known without merging the record. Only
+    /// a `fresh` request is remembered or reported: the refused node repeats any other to this
+    /// incarnation.
     fn refusal_for(&mut self, record: &Record, liveness: Liveness, fresh: bool) -> Option<Refusal> {
         let view = self.quorum.view().map(Arc::as_ref);
         if let Some(highest) = self.membership.rolled_back_from(view, &record.identity, fresh) {
@@ -222,11 +233,15 @@ impl Node {
         None
     }
 
-    /// Adds a node as a guest, so that its heartbeats are answered. Ignores an ended incarnation, whose welcome may arrive late.
+    /// Adds a node as a guest, so that its heartbeats are answered. Ignores an ended incarnation,
+    /// whose welcome may arrive late.
     pub(super) fn add_guest(&mut self, record: &Record) {
         let key = record.identity.id.key();
-        let is_current =
-            self.membership.members.listed(key).is_some_and(|slot| slot.record.identity == record.identity);
+        let is_current = self
+            .membership
+            .members
+            .listed(key)
+            .is_some_and(|slot| slot.record.identity == record.identity);
         if is_current && self.detection.peers().get(key).is_none() {
             debug_assert_ne!(key, self.cx.key, "a node is never its own peer");
             self.detection.add_peer(&self.cx, record, false);
@@ -260,7 +275,8 @@ impl Node {
             if (cluster_id.is_none() && self.membership.has_cluster_id())
                 || (undecided && !self.membership.awaits_seeds(&self.cx))
             {
-                // The sender may join another cluster meanwhile. If it joins this one, its heartbeats cause an identity request.
+                // The sender may join another cluster meanwhile. If it joins this one, its
+                // heartbeats cause an identity request.
                 return;
             }
         }
@@ -273,18 +289,21 @@ impl Node {
         }
     }
 
-    /// Adopts a changed observed address, and tells the sender at once, because no other node may know it yet.
+    /// Adopts a changed observed address, and tells the sender at once, because no other node may
+    /// know it yet.
     fn handle_observed_addr(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
         let own = self.record().addr;
         let trusted = self.detection.trusted().count();
         let time = (self.cx.now.boot, self.cx.config.interval);
-        if let Some(addr) = self.own_address.on_observed((frame.from, observed), own, trusted, time) {
+        if let Some(addr) = self.own_address.on_observed((frame.from, observed), own, trusted, time)
+        {
             self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
             self.identify_to(from, frame, None);
         }
     }
 
-    /// Moves an untrusted peer to its join request's address. That may be a replay, so only heartbeats (ordered) move a trusted peer.
+    /// Moves an untrusted peer to its join request's address. That may be a replay, so only
+    /// heartbeats (ordered) move a trusted peer.
     fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
         if let Some(key) = self.membership.members.by_instance(instance) {
             self.mark_reachable(key, from);
@@ -311,7 +330,8 @@ impl Node {
     /// Tells a peer its observed address if its record differs.
     pub(super) fn send_observed_addr(&mut self, at: usize) {
         let Peer { key, addr, instance, reads, .. } = self.detection.peers()[at];
-        let differs = self.membership.members.of(key).is_some_and(|slot| slot.record.addr.ip() != addr.ip());
+        let differs =
+            self.membership.members.of(key).is_some_and(|slot| slot.record.addr.ip() != addr.ip());
         let is_due = self.detection.notes_mut(at).surveys.note_addr(differs);
         if is_due {
             self.membership.send_observed_addr(&mut self.cx, addr, (instance, reads));
@@ -328,8 +348,15 @@ impl Node {
         {
             self.cx.counters.senseless += 1;
             if self.quorum.outlives_floor(highest) {
-                // The refuser does not know this node and may refuse all that do. Without this reply, the partition might never heal.
-                self.membership.welcome(&mut self.cx, by, (frame.from, frame.reads), DATAGRAM_MAX, false);
+                // The refuser does not know this node and may refuse all that do. Without this
+                // reply, the partition might never heal.
+                self.membership.welcome(
+                    &mut self.cx,
+                    by,
+                    (frame.from, frame.reads),
+                    DATAGRAM_MAX,
+                    false,
+                );
             }
             return;
         }
@@ -340,25 +367,29 @@ impl Node {
             && self.seeds.expected_at(by).is_some()
             && self.is_stranger(frame.from)
         {
-            // A lost member's address may have gone to another cluster, in which this node's name is used too.
+            // A lost member's address may have gone to another cluster, in which this node's name
+            // is used too.
             return;
         }
         let is_first_conflict = reason == Refusal::NameConflict
             && frame.reads >= Minor::MORE
             && self.lifecycle.note_refuser(frame.from);
         if is_first_conflict {
-            // The request may have been a replay. Repeat it to the refuser's incarnation, which then reports the conflict.
+            // The request may have been a replay. Repeat it to the refuser's incarnation, which
+            // then reports the conflict.
             self.identify_to(by, frame, None);
         }
         self.handle_refusal(by, reason);
     }
 
-    /// Whether no member has this instance id. A known name is not enough, because installations of one manifest share their names.
+    /// Whether no member has this instance id. A known name is not enough, because installations of
+    /// one manifest share their names.
     pub(super) fn is_stranger(&self, instance: InstanceId) -> bool {
         self.membership.members.by_instance(instance).is_none()
     }
 
-    /// Acts on a refusal. No node talks to an evicted one, so the view with this node's eviction may never arrive.
+    /// Acts on a refusal. No node talks to an evicted one, so the view with this node's eviction
+    /// may never arrive.
     pub(super) fn handle_refusal(&mut self, by: SocketAddr, reason: Refusal) {
         self.step_down(reason);
         self.drain_quorum();
@@ -381,7 +412,8 @@ impl Node {
         if is_seed {
             self.seeds.note_refusal();
         }
-        // The answer names the peer expected at that address, preferably the sender itself, so that a node of another cluster ignores it.
+        // The answer names the peer expected at that address, preferably the sender itself, so that
+        // a node of another cluster ignores it.
         let at_addr = self.detection.peers().iter().filter(|peer| peer.addr == from);
         if let Some(peer) = at_addr.min_by_key(|peer| peer.instance != frame.from) {
             let addressee = if is_seed { None } else { Some(peer.key) };

@@ -18,12 +18,19 @@ impl Node {
         self.mass_failure.is_active()
     }
 
-    /// Merges another observer's opinions. If `disseminate` is true, new ones are queued for dissemination.
+    /// Merges another observer's opinions. If `disseminate` is true, new ones are queued for
+    /// dissemination.
     pub(super) fn on_opinions(&mut self, opinions: &Arc<Opinions>, disseminate: bool) {
         let forward = disseminate && !self.mass_failure.is_active();
-        let Some(before) = self.membership.learn_opinions(&mut self.cx, opinions, forward) else { return };
-        let is_urgent =
-            self.mass_failure.on_opinions(&mut self.cx, &mut self.membership, before.as_deref(), opinions);
+        let Some(before) = self.membership.learn_opinions(&mut self.cx, opinions, forward) else {
+            return;
+        };
+        let is_urgent = self.mass_failure.on_opinions(
+            &mut self.cx,
+            &mut self.membership,
+            before.as_deref(),
+            opinions,
+        );
         if is_urgent {
             self.detection.broadcast_suspicion(&mut self.cx, opinions);
             self.detection.handle_suspicions(&mut self.cx, &mut self.prober, opinions);
@@ -41,11 +48,17 @@ impl Node {
         }
     }
 
-    pub(super) fn on_reports(&mut self, (from, sender): (Key, InstanceId), reports: &[FailureReport]) {
+    pub(super) fn on_reports(
+        &mut self,
+        (from, sender): (Key, InstanceId),
+        reports: &[FailureReport],
+    ) {
         for &report in reports {
-            let first = self.mass_failure.on_report(&mut self.cx, &mut self.membership, from, report);
+            let first =
+                self.mass_failure.on_report(&mut self.cx, &mut self.membership, from, report);
             if let Some(first) = first {
-                // The subject's other observers probe it at once, so that a second report or a refutation follows soon.
+                // The subject's other observers probe it at once, so that a second report or a
+                // refutation follows soon.
                 self.detection.handle_suspicions(&mut self.cx, &mut self.prober, &first);
             }
             if report.suspicion.is_none()
@@ -70,10 +83,12 @@ impl Node {
         self.mass_failure.forward_refutation(&mut self.cx, &self.membership, member);
     }
 
-    /// Tells detection which peers are reported and, as a voter, starts the probes that are called for.
+    /// Tells detection which peers are reported and, as a voter, starts the probes that are called
+    /// for.
     fn apply_reports(&mut self) {
         let members = &self.membership.members;
-        self.detection.set_reports(|key| members.reports().count(key), self.mass_failure.is_active());
+        self.detection
+            .set_reports(|key| members.reports().count(key), self.mass_failure.is_active());
         if !self.membership.is_full_mesh() && self.is_voter() {
             self.mass_failure.review_sweep(&mut self.cx, members, &self.detection);
         }
@@ -82,7 +97,8 @@ impl Node {
 
 /// Timers.
 impl Node {
-    /// Once an interval: the periodic work of a mass failure, and the sweep that a voter may need without one.
+    /// Once an interval: the periodic work of a mass failure, and the sweep that a voter may need
+    /// without one.
     pub(super) fn tick_mass_failure(&mut self) {
         self.mass_failure.tick(&mut self.cx, &mut self.membership);
         self.membership.drop_void_opinions(&mut self.cx);
@@ -102,7 +118,8 @@ impl Node {
         if !self.is_voter() {
             return self.mass_failure.end_sweep();
         }
-        let has_news = self.mass_failure.advance_sweep(&mut self.cx, &self.membership, &self.detection);
+        let has_news =
+            self.mass_failure.advance_sweep(&mut self.cx, &self.membership, &self.detection);
         if has_news {
             self.run_quorum();
         }
@@ -111,8 +128,14 @@ impl Node {
 
 /// Views and the voters' messages.
 impl Node {
-    /// Sends a view to the peers that may lack it. In a full mesh, only the node that decided the view does so.
-    pub(super) fn disseminate_view(&mut self, view: &View, before: Option<&View>, decided_here: bool) {
+    /// Sends a view to the peers that may lack it. In a full mesh, only the node that decided the
+    /// view does so.
+    pub(super) fn disseminate_view(
+        &mut self,
+        view: &View,
+        before: Option<&View>,
+        decided_here: bool,
+    ) {
         let Some(decision) = self.quorum.decision(view.epoch) else { return };
         if self.membership.is_full_mesh() && !decided_here {
             return;
@@ -131,7 +154,8 @@ impl Node {
         let voters = if is_voter { self.voter_keys() } else { Vec::new() };
         for at in 0..self.detection.peers().len() {
             let peer = &self.detection.peers()[at];
-            if audience.includes(peer, &voters, self.cx.now.boot) && lacks_view(peer, view, before) {
+            if audience.includes(peer, &voters, self.cx.now.boot) && lacks_view(peer, view, before)
+            {
                 self.send_quorum_to_peer(at, decision.clone());
             }
         }
@@ -139,9 +163,12 @@ impl Node {
 
     fn send_held_views(&mut self) {
         let (voters, version) = (self.voter_keys(), self.decided_version());
-        for (at, decision) in
-            self.mass_failure.release_views(self.cx.now.boot, self.detection.peers(), &voters, version)
-        {
+        for (at, decision) in self.mass_failure.release_views(
+            self.cx.now.boot,
+            self.detection.peers(),
+            &voters,
+            version,
+        ) {
             self.send_quorum_to_peer(at, decision);
         }
     }
@@ -160,13 +187,15 @@ impl Node {
         }
     }
 
-    /// Whether this node waits for the next burst of views from its parent. Voters and nodes that want a lease never do.
+    /// Whether this node waits for the next burst of views from its parent. Voters and nodes that
+    /// want a lease never do.
     pub(super) fn awaits_views(&self) -> bool {
         self.mass_failure.awaits_burst(self.cx.now.boot, &self.membership.members)
             && !self.quorum.relies_on_vouchers()
     }
 
-    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go alone.
+    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go
+    /// alone.
     pub(super) fn batch(&mut self, to: Route, message: Message) -> Option<Message> {
         self.mass_failure.batch(self.detection.peers(), to, message)
     }
@@ -178,7 +207,8 @@ impl Node {
 
 /// Whether a peer may lack a view, and can use it.
 fn lacks_view(peer: &Peer, view: &View, before: Option<&View>) -> bool {
-    // A node that does not support the cluster version gets the decision that raises it, if it can read that, and no later one.
+    // A node that does not support the cluster version gets the decision that raises it, if it can
+    // read that, and no later one.
     let can_read = peer.reads.can_be_sent(view.cluster_version())
         && before.is_none_or(|before| peer.reads >= before.cluster_version());
     can_read && peer.notes.views.newest() < Some(view.epoch)

@@ -12,11 +12,13 @@ use crate::core::types::record::{Record, Status};
 pub struct Member {
     /// The newest record known.
     pub record: Arc<Record>,
-    /// This node's opinion of the member, if this node observes it. A member that it does not observe is [`Opinion::Suspect`] while it is
-    /// [unreachable](crate::Event::Unreachable), and [`Opinion::Unsure`] while this node hears no other node.
+    /// This node's opinion of the member, if this node observes it. A member that it does not
+    /// observe is [`Opinion::Suspect`] while it is [unreachable](crate::Event::Unreachable), and
+    /// [`Opinion::Unsure`] while this node hears no other node.
     pub opinion: Option<Opinion>,
-    /// How many observers publish that they suspect the member. An observer that this node or two others doubt does not count: a
-    /// crashed node's last opinions remain until it returns, and it has never heard members that started since.
+    /// How many observers publish that they suspect the member. An observer that this node or two
+    /// others doubt does not count: a crashed node's last opinions remain until it returns, and it
+    /// has never heard members that started since.
     pub accusers: usize,
     /// The link to the member, if this node observes it and has heard it.
     pub link: Option<Link>,
@@ -25,10 +27,12 @@ pub struct Member {
 }
 
 impl Member {
-    /// Whether to send this member work: it is running, has no verdict against it, and neither this node nor two others suspect it.
-    /// False for an [unreachable](crate::Event::Unreachable) member, and for a neighbour that this node has never heard.
+    /// Whether to send this member work: it is running, has no verdict against it, and neither this
+    /// node nor two others suspect it. False for an [unreachable](crate::Event::Unreachable)
+    /// member, and for a neighbour that this node has never heard.
     ///
-    /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just crashed, so be ready to retry with another.
+    /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just
+    /// crashed, so be ready to retry with another.
     ///
     /// ```
     /// use gossip::error::Stopped;
@@ -52,10 +56,12 @@ impl Member {
 /// The quality of the link to a neighbour, measured with heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Link {
-    /// The smoothed round-trip time, without the time for which the neighbour held its acknowledgements.
+    /// The smoothed round-trip time, without the time for which the neighbour held its
+    /// acknowledgements.
     pub rtt: Option<Duration>,
-    /// The age, in intervals, of the neighbour's newest heartbeat for which it has received this node's acknowledgement. 65,535 means
-    /// that or more, or none. A large value means that this node hears the neighbour, but not the reverse.
+    /// The age, in intervals, of the neighbour's newest heartbeat for which it has received this
+    /// node's acknowledgement. 65,535 means that or more, or none. A large value means that this
+    /// node hears the neighbour, but not the reverse.
     pub ack_lag: u16,
 }
 

@@ -1,4 +1,5 @@
-//! The [`Node`] with its state, its inputs and its periodic work. It owns the core's components, and only it routes between them.
+//! The [`Node`] with its state, its inputs and its periodic work. It owns the core's components,
+//! and only it routes between them.
 
 mod auto_voters;
 mod commands;
@@ -66,10 +67,12 @@ use crate::wire::{self, Heartbeat, Item, More};
 pub struct Setup {
     /// The node's settings.
     pub config: Config,
-    /// The node's identity. The incarnation must exceed all earlier ones of this name. The boot id must be random and come from
-    /// [`Minor::announce`](crate::core::Minor::announce), which advertises this release's wire version; otherwise the cluster version is never raised.
+    /// The node's identity. The incarnation must exceed all earlier ones of this name. The boot id
+    /// must be random and come from [`Minor::announce`](crate::core::Minor::announce), which
+    /// advertises this release's wire version; otherwise the cluster version is never raised.
     pub identity: Identity,
-    /// The address at which other nodes reach this one. An unspecified IP address is replaced by the one that the first reply reports.
+    /// The address at which other nodes reach this one. An unspecified IP address is replaced by
+    /// the one that the first reply reports.
     pub addr: SocketAddr,
     /// The addresses to send join requests to. Without any, this node is the first of its cluster.
     pub seeds: Vec<SocketAddr>,
@@ -83,16 +86,21 @@ pub struct Setup {
 
 /// One node, as a state machine without I/O.
 ///
-/// **After every call that takes `now`, drain [`poll_transmit`](Self::poll_transmit), then drain [`poll_event`](Self::poll_event),
-/// then ask [`poll_timeout`](Self::poll_timeout) when to call [`handle_timeout`](Self::handle_timeout).** After waking up, pass in all
-/// received datagrams before you call `handle_timeout`. Otherwise the node may suspect a peer whose heartbeat has already arrived.
+/// **After every call that takes `now`, drain [`poll_transmit`](Self::poll_transmit), then drain
+/// [`poll_event`](Self::poll_event), then ask [`poll_timeout`](Self::poll_timeout) when to call
+/// [`handle_timeout`](Self::handle_timeout).** After waking up, pass in all received datagrams
+/// before you call `handle_timeout`. Otherwise the node may suspect a peer whose heartbeat has
+/// already arrived.
 ///
-/// If the node is or may become a voter, also call [`poll_write`](Self::poll_write), store the result durably, and confirm that with
-/// [`handle_written`](Self::handle_written). Otherwise the node never votes, and no view takes effect.
+/// If the node is or may become a voter, also call [`poll_write`](Self::poll_write), store the
+/// result durably, and confirm that with [`handle_written`](Self::handle_written). Otherwise the
+/// node never votes, and no view takes effect.
 ///
-/// Undrained output is bounded: beyond 1,024 datagrams and the configured number of events, the oldest are dropped and counted.
+/// Undrained output is bounded: beyond 1,024 datagrams and the configured number of events, the
+/// oldest are dropped and counted.
 ///
-/// A clone gives the same outputs for the same inputs, so a simulator can branch. At most one clone may ever talk to other nodes.
+/// A clone gives the same outputs for the same inputs, so a simulator can branch. At most one clone
+/// may ever talk to other nodes.
 ///
 /// The [module](crate::core) shows a minimal driver.
 #[derive(Debug, Clone)]
@@ -198,7 +206,8 @@ impl Node {
             self.become_ready();
         } else {
             self.quorum.set_awaiting_seeds(true);
-            self.membership.await_seeds(now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max);
+            self.membership
+                .await_seeds(now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max);
         }
     }
 
@@ -207,14 +216,18 @@ impl Node {
         self.handle_arrived(now, now.boot, from, bytes);
     }
 
-    /// Like [`handle_datagram`](Self::handle_datagram), for a datagram that `arrived` at this host (on the `boot` clock) before `now`.
+    /// Like [`handle_datagram`](Self::handle_datagram), for a datagram that `arrived` at this host
+    /// (on the `boot` clock) before `now`.
     ///
-    /// `arrived` affects only lateness, round-trip time and clock offset, never a voucher, so it may come from a stepped clock.
+    /// `arrived` affects only lateness, round-trip time and clock offset, never a voucher, so it
+    /// may come from a stepped clock.
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
         self.advance(now);
-        // Arrival times within a local pause do not matter, because the pause is subtracted from all silences.
+        // Arrival times within a local pause do not matter, because the pause is subtracted from
+        // all silences.
         let arrived = self.clocks.arrived(&self.cx, arrived);
-        self.cx.arrived = arrived.min(self.cx.now.boot).max(self.detection.local_health.accounted());
+        self.cx.arrived =
+            arrived.min(self.cx.now.boot).max(self.detection.local_health.accounted());
         self.cx.counters.received += 1;
         self.cx.counters.received_bytes += bytes.len() as u64;
         // The buffer is reused, so that a heartbeat causes no allocation.
@@ -234,7 +247,8 @@ impl Node {
         self.scratch = items;
     }
 
-    /// Runs the timers that are due. Call this at or after the time that [`poll_timeout`](Self::poll_timeout) returns.
+    /// Runs the timers that are due. Call this at or after the time that
+    /// [`poll_timeout`](Self::poll_timeout) returns.
     pub fn handle_timeout(&mut self, now: Now) {
         self.advance(now);
         let now = self.cx.now.boot;
@@ -268,7 +282,8 @@ impl Node {
     /// Advances the clocks and detects a local pause.
     fn advance(&mut self, now: Now) {
         self.cx.advance(now);
-        self.clocks.read(&mut self.cx, self.detection.all_notes_mut().map(|notes| &mut notes.clock));
+        self.clocks
+            .read(&mut self.cx, self.detection.all_notes_mut().map(|notes| &mut notes.clock));
         // An expired lease must end before the new input is handled.
         self.quorum.advance(self.cx.now);
         // A timer that is long overdue shows that this process has not run.
@@ -319,7 +334,8 @@ impl Node {
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         self.tick_mass_failure();
         // Views arrive through the neighbours, so a node that has lost them asks the voters.
-        if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours() {
+        if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours()
+        {
             self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
         }
         self.quorum.vouch_for_self(self.cx.now.into());
@@ -338,8 +354,8 @@ impl Node {
     }
 
     fn send_heartbeats(&mut self) {
-        let urgent =
-            self.membership.updates.is_urgent(self.detection.peers().len()) || self.broadcasts.has_queued();
+        let urgent = self.membership.updates.is_urgent(self.detection.peers().len())
+            || self.broadcasts.has_queued();
         self.detection.send_heartbeats(&mut self.cx, urgent);
     }
 
@@ -380,7 +396,8 @@ impl Node {
         }
     }
 
-    /// Reports the voters' health and any missing requested voters, and readmits voters that have lost their storage.
+    /// Reports the voters' health and any missing requested voters, and readmits voters that have
+    /// lost their storage.
     fn update_voter_health(&mut self, view: &View) {
         let Self { cx, membership, detection, quorum, verdicts, health, .. } = self;
         let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
@@ -401,7 +418,8 @@ impl Node {
         }
     }
 
-    /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. `None` once the node has stopped.
+    /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. `None` once
+    /// the node has stopped.
     pub fn poll_timeout(&self) -> Option<Duration> {
         let next = self.cx.timers.next()?;
         let Some(replicator) = &self.state.replicator else { return Some(next) };
@@ -415,12 +433,14 @@ impl Node {
 
     /// The quorum, and the local observations that it needs.
     fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
-        let judges_unreachable = self.membership.has_unreachable() && self.knowledge().has_majority();
+        let judges_unreachable =
+            self.membership.has_unreachable() && self.knowledge().has_majority();
         let Self { cx, membership, detection, mass_failure, quorum, .. } = self;
         (quorum, LocalObservations { cx, membership, detection, mass_failure, judges_unreachable })
     }
 
-    /// The stored view. It borrows the whole node, so code that changes a component meanwhile asks the quorum instead.
+    /// The stored view. It borrows the whole node, so code that changes a component meanwhile asks
+    /// the quorum instead.
     fn view(&self) -> Option<&View> {
         self.quorum.view().map(Arc::as_ref)
     }

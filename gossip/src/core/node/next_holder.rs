@@ -4,8 +4,9 @@ use super::Node;
 use crate::core::quorum::View;
 
 impl Node {
-    /// On the voter that has decided `view`: sends it to the guests that it grants a lease, or that wait for one that it frees.
-    /// They would otherwise get it from their neighbours, with a write at each hop.
+    /// On the voter that has decided `view`: sends it to the guests that it grants a lease, or that
+    /// wait for one that it frees. They would otherwise get it from their neighbours, with a write
+    /// at each hop.
     pub(super) fn inform_next_holders(&mut self, view: &View, before: Option<&View>) {
         let Some(before) = before else { return };
         if before.leases == view.leases {

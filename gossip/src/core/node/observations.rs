@@ -18,24 +18,36 @@ pub(crate) struct LocalObservations<'a> {
     pub(crate) membership: &'a Membership,
     pub(crate) detection: &'a Detection,
     pub(crate) mass_failure: &'a MassFailure,
-    /// Whether unreachable members are suspects. Without a majority, polling about them would only cause traffic.
+    /// Whether unreachable members are suspects. Without a majority, polling about them would only
+    /// cause traffic.
     pub(crate) judges_unreachable: bool,
 }
 
-/// The most unreachable members that are suspects at a time. The others follow once these have verdicts. It is a round figure. With fewer, a large failure would take more rounds to decide. With more, the voters would be polled about all of them at once.
+/// The most unreachable members that are suspects at a time. The others follow once these have
+/// verdicts. It is a round figure. With fewer, a large failure would take more rounds to decide.
+/// With more, the voters would be polled about all of them at once.
 const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 
 impl LocalObservations<'_> {
-    /// What the probe sweep has observed of a member that is no neighbour. Only its observers know when an announced pause ends.
+    /// What the probe sweep has observed of a member that is no neighbour. Only its observers know
+    /// when an announced pause ends.
     fn swept(&self, subject: &Subject) -> Option<Observation> {
         let key = subject.id.key();
         let (opinion, heard) = self.mass_failure.sweep_opinion(self.cx, key)?;
         let record = &self.membership.members.of(key)?.record;
-        let applies = record.identity.incarnation == subject.incarnation && record.status == Status::Running;
-        applies.then_some(Observation { opinion, heard, outlived: false, deaf: false, isolated: false })
+        let applies =
+            record.identity.incarnation == subject.incarnation && record.status == Status::Running;
+        applies.then_some(Observation {
+            opinion,
+            heard,
+            outlived: false,
+            deaf: false,
+            isolated: false,
+        })
     }
 
-    /// The neighbour with this name, if it can be judged: it has been heard, or has announced a pause.
+    /// The neighbour with this name, if it can be judged: it has been heard, or has announced a
+    /// pause.
     fn observed(&self, id: &NodeId) -> Option<&Peer> {
         self.detection
             .neighbour(id.key())
@@ -45,8 +57,10 @@ impl LocalObservations<'_> {
     /// Whether the voters should be polled about a neighbour.
     fn is_suspect(&self, peer: &Peer) -> bool {
         let now = self.cx.now.boot;
-        // A silent neighbour that relays reach is not suspected, but the voters are polled once it is silent too long for a holder.
-        let silence_max = if peer.is_heard() { self.cx.deaf_after } else { self.cx.config.silence_max };
+        // A silent neighbour that relays reach is not suspected, but the voters are polled once it
+        // is silent too long for a holder.
+        let silence_max =
+            if peer.is_heard() { self.cx.deaf_after } else { self.cx.config.silence_max };
         peer.opinion() == Opinion::Suspect
             || now >= peer.silence.since(now) + silence_max
             || peer.isolation.is_long(now, self.cx.deaf_after)
@@ -89,7 +103,8 @@ impl Observations for LocalObservations<'_> {
                 suspects.extend(self.subject(peer.key));
             }
         }
-        // If a node crashed with all its observers, its new ones never hear it. That is no evidence, but a reason to poll.
+        // If a node crashed with all its observers, its new ones never hear it. That is no
+        // evidence, but a reason to poll.
         for key in members.doubted((self.cx.config.rings / 2).max(2)) {
             if key != self.cx.key && self.detection.neighbour(key).is_none() {
                 suspects.extend(self.subject(key));
@@ -113,8 +128,8 @@ impl Observations for LocalObservations<'_> {
 
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration> {
         let peer = self.voter(voter, name)?;
-        let is_heard =
-            (peer.is_trusted() || peer.judgement.is_recovering()) && !peer.silence.is_long(self.cx.now.boot);
+        let is_heard = (peer.is_trusted() || peer.judgement.is_recovering())
+            && !peer.silence.is_long(self.cx.now.boot);
         if is_heard { peer.judgement.returned_at() } else { None }
     }
 
@@ -128,7 +143,11 @@ impl Observations for LocalObservations<'_> {
         }
         let peer = self.detection.peers().get(name.key())?;
         let identity = self.membership.identity(peer.key)?;
-        if peer.is_heard() && identity.instance_id() == peer.instance { Some(identity.clone()) } else { None }
+        if peer.is_heard() && identity.instance_id() == peer.instance {
+            Some(identity.clone())
+        } else {
+            None
+        }
     }
 
     fn absent_since(&self, subject: &Subject) -> Option<Duration> {
@@ -141,7 +160,8 @@ impl Observations for LocalObservations<'_> {
 
     fn observers(&self, subject: &Subject) -> Vec<Key> {
         let key = subject.id.key();
-        // In a full mesh the voters observe every member themselves, and an unreachable member has no observers.
+        // In a full mesh the voters observe every member themselves, and an unreachable member has
+        // no observers.
         if self.membership.is_full_mesh() || self.membership.is_unreachable(key) {
             return Vec::new();
         }

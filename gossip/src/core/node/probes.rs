@@ -11,13 +11,16 @@ use crate::core::types::time::Now;
 use crate::wire::{Frame, Item};
 
 impl Node {
-    /// Handles an ICMP "port unreachable" for a datagram that this node `sent` (on the `boot` clock) to `to`.
+    /// Handles an ICMP "port unreachable" for a datagram that this node `sent` (on the `boot`
+    /// clock) to `to`.
     ///
-    /// The node probes the member at that address, and [suspects it](crate::member::SuspicionReason::Refused) if the probes are refused too.
-    /// Calling this is optional: without it, the node detects the crash by silence. It never affects a lease.
+    /// The node probes the member at that address, and [suspects
+    /// it](crate::member::SuspicionReason::Refused) if the probes are refused too. Calling this is
+    /// optional: without it, the node detects the crash by silence. It never affects a lease.
     ///
-    /// ICMP is not authenticated, so first check that the message quotes a datagram that this node has really sent. Pass in the
-    /// datagrams that have arrived before you call this. `sent` must not be earlier than the `now` of the call that caused the datagram.
+    /// ICMP is not authenticated, so first check that the message quotes a datagram that this node
+    /// has really sent. Pass in the datagrams that have arrived before you call this. `sent` must
+    /// not be earlier than the `now` of the call that caused the datagram.
     pub fn handle_port_unreachable(&mut self, now: Now, to: SocketAddr, sent: Duration) {
         self.advance(now);
         if self.cx.config.icmp && !self.is_stopped() {
@@ -32,12 +35,16 @@ impl Node {
     /// Handles one of the messages that make up a probe.
     pub(super) fn on_probe_message(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         let tables = (&self.membership.members, self.detection.peers());
-        let Some(reply) = self.prober.on_message(&mut self.cx, tables, from, frame, items) else { return };
+        let Some(reply) = self.prober.on_message(&mut self.cx, tables, from, frame, items) else {
+            return;
+        };
         for purpose in reply.purposes() {
             match purpose {
                 Purpose::Suspicion => self.detection.on_probe_reply(&mut self.cx, reply),
                 Purpose::Reachability => self.on_check_reply(reply),
-                Purpose::NameConflict => self.name_probes.on_probe_reply(reply.from, self.cx.now.boot),
+                Purpose::NameConflict => {
+                    self.name_probes.on_probe_reply(reply.from, self.cx.now.boot);
+                }
                 Purpose::Sweep => self.note_heard(reply.from),
                 Purpose::ObserverPoll => self.on_poll_reply(reply),
             }
@@ -47,7 +54,9 @@ impl Node {
     /// Probes a member for the quorum's poll with this number.
     pub(super) fn probe_for_poll(&mut self, key: Key, number: u32) {
         match self.membership.members.record(key) {
-            Some(record) => Prober::probe(&mut self.cx, route_to(record), Prober::poll_nonce(number)),
+            Some(record) => {
+                Prober::probe(&mut self.cx, route_to(record), Prober::poll_nonce(number));
+            }
             None => self.quorum.handle_address_unknown(number),
         }
     }

@@ -22,11 +22,15 @@ use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
 
-/// For how many times [`read_delay_max`] a node keeps reading promptly after a datagram other than a heartbeat. It is a round figure. With less, the next message of an exchange could wait. With more, the driver sleeps less.
+/// For how many times [`read_delay_max`] a node keeps reading promptly after a datagram other than
+/// a heartbeat. It is a round figure. With less, the next message of an exchange could wait. With
+/// more, the driver sleeps less.
 const BUSY_READ_DELAYS: u32 = 10;
-/// A node keeps reading promptly if it would warn of expiring vouchers within this many intervals. With fewer, it could warn while a renewal lies unread.
+/// A node keeps reading promptly if it would warn of expiring vouchers within this many intervals.
+/// With fewer, it could warn while a renewal lies unread.
 const EXPIRY_MARGIN_INTERVALS: u32 = 3;
-/// From this many heartbeats for each poll, polling is cheaper than waking up for each. At one or fewer it saves nothing.
+/// From this many heartbeats for each poll, polling is cheaper than waking up for each. At one or
+/// fewer it saves nothing.
 const HEARTBEATS_PER_POLL_MIN: f64 = 1.5;
 
 impl Node {
@@ -54,10 +58,14 @@ impl Node {
     /// All members, this node included, in an order that is the same on all nodes.
     pub fn members(&self) -> impl Iterator<Item = Member> {
         let accusers = self.credible_suspicions();
-        self.membership.members.iter_listed().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+        self.membership
+            .members
+            .iter_listed()
+            .map(move |(key, slot)| self.member_of(key, slot, &accusers))
     }
 
-    /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones, which add nothing to the cost.
+    /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones,
+    /// which add nothing to the cost.
     pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
         let accusers = self.credible_suspicions();
         self.membership.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
@@ -70,8 +78,9 @@ impl Node {
         // Another name may have the same hash.
         let slot = members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
         // Counting the suspicions scans all doubts, which most lookups do not need.
-        let accused =
-            slot.suspected_by > 0 || members.reports().of(key).is_some() || members.of(key).is_none();
+        let accused = slot.suspected_by > 0
+            || members.reports().of(key).is_some()
+            || members.of(key).is_none();
         let accusers = if accused { self.credible_suspicions() } else { BTreeMap::new() };
         Some(self.member_of(key, slot, &accusers))
     }
@@ -86,7 +95,9 @@ impl Node {
             None => self.reachability.is_unsure_of(key).then_some(Opinion::Unsure),
         };
         let link = match peer {
-            Some(peer) if peer.is_heard() => Some(Link { rtt: peer.acks.rtt(), ack_lag: peer.acks.lag() }),
+            Some(peer) if peer.is_heard() => {
+                Some(Link { rtt: peer.acks.rtt(), ack_lag: peer.acks.lag() })
+            }
             _ => None,
         };
         Member {
@@ -103,7 +114,8 @@ impl Node {
         self.membership.members.suspicion_counts(|observer| self.knowledge().is_credible(observer))
     }
 
-    /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The cost grows with the cluster.
+    /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The
+    /// cost grows with the cluster.
     pub fn suspicion(&self, id: &NodeId, now: Duration) -> Vec<Suspicion> {
         let target = id.key();
         let members = &self.membership.members;
@@ -116,13 +128,16 @@ impl Node {
         observers.extend(members.doubts_about(target).map(|(observer, _)| observer));
         observers.sort_unstable();
         observers.dedup();
-        let mut suspicions: Vec<Suspicion> =
-            observers.into_iter().filter_map(|observer| self.opinion_of(observer, target, now)).collect();
+        let mut suspicions: Vec<Suspicion> = observers
+            .into_iter()
+            .filter_map(|observer| self.opinion_of(observer, target, now))
+            .collect();
         suspicions.sort_by(|a, b| a.observer.cmp(&b.observer));
         suspicions
     }
 
-    /// An observer's opinion of each node that it observes, with that node's name. Empty if the observer is not a member.
+    /// An observer's opinion of each node that it observes, with that node's name. Empty if the
+    /// observer is not a member.
     pub fn opinions(&self, observer: &NodeId, now: Duration) -> Vec<(NodeId, Suspicion)> {
         let observer = observer.key();
         let members = &self.membership.members;
@@ -150,7 +165,8 @@ impl Node {
         opinions
     }
 
-    /// The nodes that observe a member. Voters observe each other, however large the cluster is. A key may appear twice.
+    /// The nodes that observe a member. Voters observe each other, however large the cluster is. A
+    /// key may appear twice.
     fn observers_of(&self, member: Key) -> Vec<Key> {
         let mut observers = self.membership.observers_of(member);
         let mut voters = self.knowledge().voter_keys();
@@ -185,26 +201,31 @@ impl Node {
         Some(Suspicion { observer: slot.record.identity.id.clone(), opinion, phi })
     }
 
-    /// Whether the driver may leave [heartbeats](crate::core::looks_like_heartbeat) unread from `now` (on the `boot` clock) until the
-    /// next [timeout](Self::poll_timeout). The driver must still learn their arrival times, and wake up for any other datagram.
+    /// Whether the driver may leave [heartbeats](crate::core::looks_like_heartbeat) unread from
+    /// `now` (on the `boot` clock) until the next [timeout](Self::poll_timeout). The driver must
+    /// still learn their arrival times, and wake up for any other datagram.
     ///
-    /// True if this node's vouchers are far from expiry and no reply is due: only heartbeats have passed for five intervals or 0.5 s.
-    /// Also true during a mass failure, when CPU time is scarce, unless this node relies on vouchers.
+    /// True if this node's vouchers are far from expiry and no reply is due: only heartbeats have
+    /// passed for five intervals or 0.5 s. Also true during a mass failure, when CPU time is
+    /// scarce, unless this node relies on vouchers.
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
         self.is_idle(now) || (self.is_in_mass_failure() && !self.quorum.relies_on_vouchers())
     }
 
-    /// Whether only heartbeats have passed for a while, and this node's vouchers are far from expiry.
+    /// Whether only heartbeats have passed for a while, and this node's vouchers are far from
+    /// expiry.
     pub(crate) fn is_idle(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let is_busy = now < self.last_exchange + BUSY_READ_DELAYS * read_delay_max(interval);
-        let needs_vouchers = self.quorum.warns_of_expiry_by(now + EXPIRY_MARGIN_INTERVALS * interval);
+        let needs_vouchers =
+            self.quorum.warns_of_expiry_by(now + EXPIRY_MARGIN_INTERVALS * interval);
         !is_busy && !needs_vouchers
     }
 
-    /// Whether a driver that cannot recognise heartbeats, but learns arrival times, may leave all datagrams unread for
-    /// [`read_delay_max`]. True if [heartbeats can wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is cheaper than
-    /// waking up for each.
+    /// Whether a driver that cannot recognise heartbeats, but learns arrival times, may leave all
+    /// datagrams unread for [`read_delay_max`]. True if [heartbeats can
+    /// wait](Self::heartbeats_can_wait) because no reply is due, and so many arrive that polling is
+    /// cheaper than waking up for each.
     pub fn can_wait(&self, now: Duration) -> bool {
         let interval = self.cx.config.interval;
         let polls = interval.as_secs_f64() / read_delay_max(interval).as_secs_f64();
@@ -243,7 +264,8 @@ impl Node {
         self.verdicts.verdict(&self.membership, self.view(), id)
     }
 
-    /// Whether this node has caught up with another node's member list, or has no seeds and so is the first.
+    /// Whether this node has caught up with another node's member list, or has no seeds and so is
+    /// the first.
     pub fn is_ready(&self) -> bool {
         self.seeds.is_ready()
     }
@@ -258,7 +280,8 @@ impl Node {
         self.lifecycle.end()
     }
 
-    /// This node's estimate of the cluster time. The result stays usable for a while without another call.
+    /// This node's estimate of the cluster time. The result stays usable for a while without
+    /// another call.
     pub fn clock(&self) -> Clock {
         self.clocks.clock(&self.cx, &self.detection, self.view())
     }
@@ -268,13 +291,15 @@ impl Node {
         self.clocks.neighbours(&self.cx, (&self.membership, &self.detection), self.view(), now)
     }
 
-    /// Whether this host's wall clock is known to be wrong: true from [`Event::ClockOff`](crate::Event::ClockOff) until
+    /// Whether this host's wall clock is known to be wrong: true from
+    /// [`Event::ClockOff`](crate::Event::ClockOff) until
     /// [`Event::ClockGood`](crate::Event::ClockGood), and never while the voters' clocks disagree.
     pub fn is_clock_off(&self) -> bool {
         self.clocks.is_off()
     }
 
-    /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, the voters have not doubted it for some time.
+    /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, the voters
+    /// have not doubted it for some time.
     pub fn is_well(&self) -> bool {
         match self.quorum.quorum_status() {
             QuorumStatus::InQuorum => true,
@@ -283,13 +308,15 @@ impl Node {
         }
     }
 
-    /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or stopped, when refusals are expected.
+    /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or
+    /// stopped, when refusals are expected.
     pub fn must_rejoin(&self) -> Option<Rejoin> {
         self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.quorum.quorum_status())
     }
 
-    /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If so, however this incarnation ends,
-    /// no later process may use the storage under its old storage id.
+    /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If
+    /// so, however this incarnation ends, no later process may use the storage under its old
+    /// storage id.
     pub fn is_rolled_back(&self) -> bool {
         self.lifecycle.is_rolled_back()
     }
@@ -306,7 +333,8 @@ impl Node {
         Some(sources.votes(cx, quorum.view()?))
     }
 
-    /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes time linear in the number of members.
+    /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes
+    /// time linear in the number of members.
     pub fn cluster_version(&self) -> Option<ClusterVersion> {
         Some(ClusterVersion::of(self.view()?, &self.membership))
     }

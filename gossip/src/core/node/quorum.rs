@@ -14,7 +14,8 @@ use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
-/// The shortest time between two runs of the quorum's timer. With none, a deadline that has passed would make the driver spin. More would delay ballots.
+/// The shortest time between two runs of the quorum's timer. With none, a deadline that has passed
+/// would make the driver spin. More would delay ballots.
 const TIMER_GAP_MIN: Duration = Duration::from_millis(1);
 
 impl Node {
@@ -25,12 +26,14 @@ impl Node {
         self.drain_quorum();
     }
 
-    /// The next state to store durably, if any. Output that depends on it waits for [`handle_written`](Self::handle_written).
+    /// The next state to store durably, if any. Output that depends on it waits for
+    /// [`handle_written`](Self::handle_written).
     pub fn poll_write(&mut self) -> Option<&Durable> {
         self.quorum.poll_write()
     }
 
-    /// Completes a [write](Self::poll_write). If it failed (`good` is false), the node reports that once, and stops voting and vouching.
+    /// Completes a [write](Self::poll_write). If it failed (`good` is false), the node reports that
+    /// once, and stops voting and vouching.
     pub fn handle_written(&mut self, now: Now, good: bool) {
         self.advance(now);
         let (quorum, observations) = self.quorum_and_observations();
@@ -38,15 +41,23 @@ impl Node {
         self.drain_quorum();
     }
 
-    pub(super) fn on_quorum(&mut self, from: SocketAddr, frame: &Frame, envelope: &Envelope, items: &[Item]) {
+    pub(super) fn on_quorum(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        envelope: &Envelope,
+        items: &[Item],
+    ) {
         let addressed = self.is_addressee(frame);
-        // Ignore messages for an earlier incarnation. An unaddressed one may be a replay, which is harmless except for a request.
+        // Ignore messages for an earlier incarnation. An unaddressed one may be a replay, which is
+        // harmless except for a request.
         let request = matches!(envelope.message, Message::Request { .. });
         let acceptable = addressed || (frame.to == Tag::default() && !request);
         let known = self.membership.members.by_instance(frame.from);
         // An evicted voter keeps its vote. Any other unknown sender must join first.
         let voter = self.view().is_some_and(|view| view.electorate.vouches(&envelope.from));
-        // A node of another cluster is never a member, but may report that this node duplicates that cluster (I5).
+        // A node of another cluster is never a member, but may report that this node duplicates
+        // that cluster (I5).
         let foreign = addressed
             && matches!(envelope.message, Message::Misfounded { .. })
             && self.view().is_some()
@@ -59,7 +70,8 @@ impl Node {
             self.cx.counters.senseless += 1;
             return;
         }
-        // A node that does not support the cluster version does not vote, and is sent nothing that it would take for corruption.
+        // A node that does not support the cluster version does not vote, and is sent nothing that
+        // it would take for corruption.
         let version = self.decided_version();
         let unsupported = match &envelope.message {
             Message::Enlisted { .. } => frame.reads < version,
@@ -69,7 +81,8 @@ impl Node {
         if unsupported {
             return;
         }
-        // Every node that has lost its neighbours fetches views from the voters, which have evictions to decide at the same time.
+        // Every node that has lost its neighbours fetches views from the voters, which have
+        // evictions to decide at the same time.
         let is_limited = matches!(envelope.message, Message::Fetch { .. }) && !voter;
         let is_admitted = !is_limited || self.detection.admit_catch_up(frame.from);
         if !is_admitted {
@@ -81,7 +94,11 @@ impl Node {
             _ => Recipient::Sender(from, frame.from.tag()),
         };
         if addressed {
-            self.membership.voter_addrs.note(self.quorum.view().map(Arc::as_ref), envelope.from, from);
+            self.membership.voter_addrs.note(
+                self.quorum.view().map(Arc::as_ref),
+                envelope.from,
+                from,
+            );
         }
         self.note_view_message(frame.from, &envelope.message);
         self.deliver_quorum(sender, envelope);
@@ -100,7 +117,8 @@ impl Node {
     }
 
     pub(super) fn drain_quorum(&mut self) {
-        // Messages to this node itself are handled at once and add outputs. That ends after a few rounds.
+        // Messages to this node itself are handled at once and add outputs. That ends after a few
+        // rounds.
         while let Some(output) = self.quorum.poll_output() {
             match output {
                 Output::Send { to, message } => self.send_quorum(to, message),
@@ -132,12 +150,16 @@ impl Node {
         let envelope = self.quorum.envelope(message);
         let own = self.cx.identity.storage;
         let route = match to {
-            Recipient::Voter(storage) if storage == own => return self.deliver_quorum(to, &envelope),
+            Recipient::Voter(storage) if storage == own => {
+                return self.deliver_quorum(to, &envelope);
+            }
             Recipient::Member(key) if key == self.cx.key => {
                 return self.deliver_quorum(Recipient::Voter(own), &envelope);
             }
             Recipient::Sender(addr, tag) => Some((addr, tag)),
-            Recipient::Member(key) => self.membership.members.record(key).map(|record| route_to(record)),
+            Recipient::Member(key) => {
+                self.membership.members.record(key).map(|record| route_to(record))
+            }
             Recipient::Voter(storage) => self.route_to_voter(storage, version),
         };
         // A message without a route is as good as lost, which the quorum tolerates.
@@ -148,7 +170,8 @@ impl Node {
         }
     }
 
-    /// A voter's address as a member, or else its last known one. `None` also if it might take this cluster version for corruption.
+    /// A voter's address as a member, or else its last known one. `None` also if it might take this
+    /// cluster version for corruption.
     fn route_to_voter(&self, storage: StorageId, version: Minor) -> Option<Route> {
         let config = &self.view()?.electorate;
         let key = match config.voters.get(&storage) {

@@ -1,26 +1,33 @@
-//! Gives the reachability tracker its inputs, and applies its conclusions to the member list and the peers.
+//! Gives the reachability tracker its inputs, and applies its conclusions to the member list and
+//! the peers.
 
 use std::net::SocketAddr;
 
 use super::Node;
 use crate::core::membership::members::Merged;
 use crate::core::probing::Reply;
-use crate::core::reachability::{CHECK_AFTER_INTERVALS, Change, Failure, ReachabilityTracker, Surroundings};
+use crate::core::reachability::{
+    CHECK_AFTER_INTERVALS, Change, Failure, ReachabilityTracker, Surroundings,
+};
 use crate::core::status::knowledge::Knowledge;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::time::Now;
 use crate::input_error::CommandError;
 use crate::wire::{Item, More, Reachability};
 
-/// How long an observer goes on publishing its doubt about an unreachable member. By then every other node has made its own check, even in a large cluster.
+/// How long an observer goes on publishing its doubt about an unreachable member. By then every
+/// other node has made its own check, even in a large cluster.
 const DOUBT_RETAINED_INTERVALS: u32 = 100;
 
 /// Inputs.
 impl Node {
-    pub(super) fn reachability_and_surroundings(&mut self) -> (&mut ReachabilityTracker, Surroundings<'_>) {
+    pub(super) fn reachability_and_surroundings(
+        &mut self,
+    ) -> (&mut ReachabilityTracker, Surroundings<'_>) {
         let Self { cx, prober, membership, detection, quorum, verdicts, reachability, .. } = self;
         let view = quorum.view().map(|view| &**view);
-        let known = Knowledge { own: cx.key, membership, detection, view, in_touch: verdicts.in_touch };
+        let known =
+            Knowledge { own: cx.key, membership, detection, view, in_touch: verdicts.in_touch };
         (reachability, Surroundings { cx, prober, known })
     }
 
@@ -29,7 +36,8 @@ impl Node {
         let (tracker, mut env) = self.reachability_and_surroundings();
         let failed = tracker.advance_checks(&mut env);
         let has_failed = self.give_up_on(failed);
-        let has_unrefuted = self.give_up_on(ReachabilityTracker::unrefuted(&self.cx, self.knowledge()));
+        let has_unrefuted =
+            self.give_up_on(ReachabilityTracker::unrefuted(&self.cx, self.knowledge()));
         // The neighbours are chosen once for all of them, since hundreds may fail together.
         if has_failed || has_unrefuted {
             self.update_neighbours();
@@ -54,13 +62,19 @@ impl Node {
     }
 
     /// Handles another node's report. It `is_recent` if it came with a heartbeat.
-    pub(super) fn on_reachability(&mut self, source: InstanceId, report: Reachability, is_recent: bool) {
+    pub(super) fn on_reachability(
+        &mut self,
+        source: InstanceId,
+        report: Reachability,
+        is_recent: bool,
+    ) {
         let (tracker, mut env) = self.reachability_and_surroundings();
         let change = tracker.on_report(&mut env, source, report, is_recent);
         self.apply_reachability(change);
     }
 
-    /// As a voter: lists the unreachable members that another node reports, so that they get a verdict.
+    /// As a voter: lists the unreachable members that another node reports, so that they get a
+    /// verdict.
     pub(super) fn on_unreachable_members(&mut self, items: &[Item]) {
         for pair in items.chunks(2) {
             if let [Item::More(More::Reachability(_)), Item::Record(record)] = pair
@@ -74,17 +88,21 @@ impl Node {
         }
     }
 
-    /// Forgets a crashed member now, instead of after [`forget_after`](crate::ConfigBuilder::forget_after), and tells the other members
-    /// to do the same ([`Event::Forgotten`](crate::Event::Forgotten)). A member that is alive rejoins by itself.
+    /// Forgets a crashed member now, instead of after
+    /// [`forget_after`](crate::ConfigBuilder::forget_after), and tells the other members to do the
+    /// same ([`Event::Forgotten`](crate::Event::Forgotten)). A member that is alive rejoins by
+    /// itself.
     ///
     /// # Errors
     ///
-    /// [`CommandError`] if no other member has this name, if the cluster has voters, if a reachable member runs a release before 0.3.0,
-    /// or if the node has stopped. Nothing is changed then.
+    /// [`CommandError`] if no other member has this name, if the cluster has voters, if a reachable
+    /// member runs a release before 0.3.0, or if the node has stopped. Nothing is changed then.
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), CommandError> {
         self.begin_command(now)?;
         let (key, members) = (id.key(), &self.membership.members);
-        if key == self.cx.key || members.listed(key).is_none_or(|slot| slot.record.identity.id != *id) {
+        if key == self.cx.key
+            || members.listed(key).is_none_or(|slot| slot.record.identity.id != *id)
+        {
             return Err(CommandError::NoSuchMember);
         }
         if self.membership.has_voters(&self.cx) {
@@ -120,7 +138,8 @@ impl Node {
         }
     }
 
-    /// Suspects the members that have failed, and marks them. Returns whether any counted as reachable.
+    /// Suspects the members that have failed, and marks them. Returns whether any counted as
+    /// reachable.
     fn give_up_on(&mut self, failures: Vec<Failure>) -> bool {
         let mut has_changed = false;
         for Failure { key, forget } in failures {
@@ -134,13 +153,15 @@ impl Node {
         has_changed
     }
 
-    /// Returns whether the member counted as reachable. The caller then has to choose the neighbours anew.
+    /// Returns whether the member counted as reachable. The caller then has to choose the
+    /// neighbours anew.
     fn mark_unreachable(&mut self, key: Key) -> bool {
         let Some(slot) = self.membership.members.of(key) else { return false };
         let addr = self.knowledge().addr_of(key, &slot.record);
         self.reachability.cancel_check(key);
         self.report_opinions();
-        // Heartbeats to the voters go on, so that leases and ballots resume as soon as the network allows.
+        // Heartbeats to the voters go on, so that leases and ballots resume as soon as the network
+        // allows.
         if !self.needed().contains(&key) {
             self.detection.retire(key, self.cx.now.boot);
         }
@@ -159,8 +180,9 @@ impl Node {
         }
         self.reachability.on_heard(&self.cx, key);
         self.reachability.on_return(&self.detection, key);
-        self.detection
-            .withdraw_doubts(|instance, _| self.membership.members.by_instance(instance) != Some(key));
+        self.detection.withdraw_doubts(|instance, _| {
+            self.membership.members.by_instance(instance) != Some(key)
+        });
         self.verdicts.reset_estimate(key);
         self.update_neighbours();
         if let Some(at) = self.detection.peers().position_of_key(key) {
@@ -174,13 +196,15 @@ impl Node {
         }
     }
 
-    /// Stops publishing the doubts about members that have long been unreachable, or are no longer listed.
+    /// Stops publishing the doubts about members that have long been unreachable, or are no longer
+    /// listed.
     fn withdraw_old_doubts(&mut self) {
         let (now, members) = (self.cx.now.boot, &self.membership.members);
         let retained = DOUBT_RETAINED_INTERVALS * self.cx.config.interval;
         let has_withdrawn = self.detection.withdraw_doubts(|instance, since| {
             // A legacy member learns of a crash only from published doubts.
-            members.by_instance(instance).is_some() && (members.has_legacy() || now < since + retained)
+            members.by_instance(instance).is_some()
+                && (members.has_legacy() || now < since + retained)
         });
         if has_withdrawn {
             self.publish_opinions();

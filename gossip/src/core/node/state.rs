@@ -1,4 +1,5 @@
-//! Connects the replication of [state](crate::state) to the node. Until some member has state, there is no replicator.
+//! Connects the replication of [state](crate::state) to the node. Until some member has state,
+//! there is no replicator.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -8,14 +9,18 @@ use crate::core::context::outbox::Transmit;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
-use crate::core::state::{Batch, CatchUp, Cluster, Members, Replicator, Snapshot, Stats, WriteError, cookie};
+use crate::core::state::{
+    Batch, CatchUp, Cluster, Members, Replicator, Snapshot, Stats, WriteError, cookie,
+};
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
 use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMessage};
 
 /// The first minor version that replicates state.
 const SINCE: Minor = Minor::REACHABILITY;
-/// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a new neighbour. With less, a few lost heartbeats would let it finish without that neighbour. With more, a crashed neighbour delays it for longer.
+/// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a
+/// new neighbour. With less, a few lost heartbeats would let it finish without that neighbour. With
+/// more, a crashed neighbour delays it for longer.
 const UNHEARD_INTERVALS: u32 = 10;
 
 /// This node's part in the replication of key/value state.
@@ -36,7 +41,8 @@ impl Replication {
         self.replicator.get_or_insert_with(|| {
             let cx = cluster.cx;
             // A clone, so that state does not change the node's other random choices.
-            let mut replicator = Replicator::new(&cx.config, &cx.identity, cx.rng.clone().word(), cluster);
+            let mut replicator =
+                Replicator::new(&cx.config, &cx.identity, cx.rng.clone().word(), cluster);
             if let Some(datagrams) = self.receive_capacity {
                 replicator.set_receive_capacity(datagrams);
             }
@@ -61,7 +67,8 @@ impl Members for Surroundings<'_> {
 
 impl Cluster for Surroundings<'_> {
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
-        let peers = self.detection.peers().iter().filter(|peer| peer.reads >= SINCE && peer.is_heard());
+        let peers =
+            self.detection.peers().iter().filter(|peer| peer.reads >= SINCE && peer.is_heard());
         peers.map(|peer| (peer.instance, peer.acks.rtt()))
     }
 
@@ -76,11 +83,13 @@ impl Cluster for Surroundings<'_> {
 
 /// Key/value [state](crate::state).
 impl Node {
-    /// Applies a batch to this node's own state, and returns its [version](crate::state::MemberState::version).
+    /// Applies a batch to this node's own state, and returns its
+    /// [version](crate::state::MemberState::version).
     ///
     /// # Errors
     ///
-    /// [`WriteError`] if the batch exceeds a limit, or the node is leaving or has stopped. The state is then unchanged.
+    /// [`WriteError`] if the batch exceeds a limit, or the node is leaving or has stopped. The
+    /// state is then unchanged.
     pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, WriteError> {
         self.begin_command(now).map_err(|_| WriteError::NotRunning)?;
         let (state, cluster) = self.state_and_cluster();
@@ -97,21 +106,24 @@ impl Node {
         self.state.replicator.as_deref().map(Replicator::stats).unwrap_or_default()
     }
 
-    /// Whether this node has become [ready](Self::is_ready), and has since had a copy of each member's state, except those that exceed
-    /// its limits. It is current once [`poll_transmit`](Self::poll_transmit) has returned `None`.
+    /// Whether this node has become [ready](Self::is_ready), and has since had a copy of each
+    /// member's state, except those that exceed its limits. It is current once
+    /// [`poll_transmit`](Self::poll_transmit) has returned `None`.
     pub fn is_state_caught_up(&self) -> bool {
         self.state.catch_up.rounds().is_none()
     }
 
-    /// Sets the key for the cookies with which the node checks a neighbour's address before it sends state there. Pass random numbers
-    /// from the operating system, right after [`new`](Self::new). Without this call and without encryption, a sender that forges its
+    /// Sets the key for the cookies with which the node checks a neighbour's address before it
+    /// sends state there. Pass random numbers from the operating system, right after
+    /// [`new`](Self::new). Without this call and without encryption, a sender that forges its
     /// address can direct transfers to another host.
     pub fn set_cookie_secret(&mut self, secret: [u64; 2]) {
         self.state.secret = secret;
     }
 
-    /// Tells the node how many full datagrams its socket's receive buffer holds. It requests at most half as many pieces of state at a
-    /// time. Without this call it assumes the default of Linux, about a hundred.
+    /// Tells the node how many full datagrams its socket's receive buffer holds. It requests at
+    /// most half as many pieces of state at a time. Without this call it assumes the default of
+    /// Linux, about a hundred.
     pub fn set_receive_capacity(&mut self, datagrams: usize) {
         self.state.receive_capacity = Some(datagrams);
         if let Some(replicator) = &mut self.state.replicator {
@@ -119,8 +131,9 @@ impl Node {
         }
     }
 
-    /// Takes all state from the previous incarnation of the same process, so that none is lost or sent again. Call it right after
-    /// [`new`](Self::new). It does nothing but drop that state if `previous` has another name or boot id.
+    /// Takes all state from the previous incarnation of the same process, so that none is lost or
+    /// sent again. Call it right after [`new`](Self::new). It does nothing but drop that state if
+    /// `previous` has another name or boot id.
     pub fn inherit_state(&mut self, previous: &mut Self) {
         self.state = std::mem::take(&mut previous.state);
         let own = &self.cx.identity;
@@ -153,7 +166,8 @@ impl Node {
 
     pub(super) fn tick_state(&mut self) {
         self.state.catch_up.retain(|instance| self.detection.peers().position(instance).is_some());
-        let (Replication { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
+        let (Replication { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster()
+        else {
             return;
         };
         replicator.tick(cluster.cx.now.boot, &cluster);
@@ -164,11 +178,15 @@ impl Node {
         }
     }
 
-    /// A further neighbour while some members run a release that passes on no state: the next member that does. These links form a
-    /// ring, so state reaches all such members even if their other neighbours are old.
+    /// A further neighbour while some members run a release that passes on no state: the next
+    /// member that does. These links form a ring, so state reaches all such members even if their
+    /// other neighbours are old.
     pub(super) fn state_relay(&self) -> Option<Key> {
         let members = &self.membership.members;
-        if self.state.replicator.is_none() || !members.has_legacy() || self.membership.is_full_mesh() {
+        if self.state.replicator.is_none()
+            || !members.has_legacy()
+            || self.membership.is_full_mesh()
+        {
             return None;
         }
         let mut key = self.cx.key;
@@ -197,13 +215,18 @@ impl Node {
             }
         }
         let (state, cluster) = self.state_and_cluster();
-        state.catch_up.on_heartbeat(frame.from, rounds, summary.map_or(0, |summary| summary.latest));
+        state.catch_up.on_heartbeat(
+            frame.from,
+            rounds,
+            summary.map_or(0, |summary| summary.latest),
+        );
         if summary.is_some() || state.replicator.is_some() {
             state.activate(&cluster).on_heartbeat(frame.from, summary);
         }
     }
 
-    /// Waits for the neighbours that work in both directions, and briefly for new ones. With none of these, it waits for any.
+    /// Waits for the neighbours that work in both directions, and briefly for new ones. With none
+    /// of these, it waits for any.
     fn advance_catch_up(&mut self) {
         if self.is_state_caught_up() || !self.is_ready() {
             return;
@@ -212,22 +235,40 @@ impl Node {
         let Surroundings { cx, membership, detection, .. } = cluster;
         let peers = detection.peers().iter().filter(|peer| peer.reads >= SINCE);
         let awaited = peers.clone().filter(|peer| {
-            let is_new = cx.now.boot < peer.silence.added_at() + UNHEARD_INTERVALS * cx.config.interval;
+            let is_new =
+                cx.now.boot < peer.silence.added_at() + UNHEARD_INTERVALS * cx.config.interval;
             (peer.neighbour && is_new) || (peer.is_trusted() && peer.acks.newest().is_some())
         });
         if awaited.clone().next().is_some() || peers.clone().next().is_none() {
-            catch_up.advance(awaited.map(|peer| peer.instance), membership.members.len(), |of, change| {
-                replicator.as_ref().is_none_or(|replicator| replicator.has_all_of(of, change, &cluster))
-            });
+            catch_up.advance(
+                awaited.map(|peer| peer.instance),
+                membership.members.len(),
+                |of, change| {
+                    replicator
+                        .as_ref()
+                        .is_none_or(|replicator| replicator.has_all_of(of, change, &cluster))
+                },
+            );
         }
     }
 
-    /// Accepts a message only from the address of a neighbour, and only for this incarnation. All replies go to that address.
-    pub(super) fn on_state_message(&mut self, from: SocketAddr, frame: &Frame, message: &StateMessage) {
+    /// Accepts a message only from the address of a neighbour, and only for this incarnation. All
+    /// replies go to that address.
+    pub(super) fn on_state_message(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        message: &StateMessage,
+    ) {
         let peer = self.detection.peers().by_instance(frame.from);
         if peer.is_some_and(|peer| is_same_addr(peer.addr, from)) && self.is_addressee(frame) {
             let (state, cluster) = self.state_and_cluster();
-            state.activate(&cluster).on_message(cluster.cx.now.boot, frame.from, &message.0, &cluster);
+            state.activate(&cluster).on_message(
+                cluster.cx.now.boot,
+                frame.from,
+                &message.0,
+                &cluster,
+            );
         }
     }
 
@@ -244,7 +285,8 @@ impl Node {
     }
 
     fn poll_replicator(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
-        let (Replication { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster() else {
+        let (Replication { replicator: Some(replicator), .. }, cluster) = self.state_and_cluster()
+        else {
             return None;
         };
         let Surroundings { cx, detection, .. } = cluster;

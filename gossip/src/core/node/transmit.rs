@@ -4,8 +4,8 @@ use super::Node;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{
-    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, Pace,
-    Survey, Tag,
+    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More,
+    Pace, Survey, Tag,
 };
 
 impl Node {
@@ -32,7 +32,8 @@ impl Node {
         Some(transmit)
     }
 
-    /// Encodes a heartbeat for one peer. `None` if the peer was removed after the heartbeat was queued.
+    /// Encodes a heartbeat for one peer. `None` if the peer was removed after the heartbeat was
+    /// queued.
     fn write_heartbeat(
         &mut self,
         instance: InstanceId,
@@ -71,22 +72,29 @@ impl Node {
         };
         let head = Head::Heartbeat(heartbeat);
         let mut encoder =
-            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head).to_reader(peer.reads);
+            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head)
+                .to_reader(peer.reads);
 
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
         }
         if peer.reads >= Minor::REACHABILITY {
-            if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary()) {
+            if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary())
+            {
                 encoder.push(&Item::More(More::StateSummary(summary)));
             }
             if let Some(rounds) = self.state.catch_up.rounds() {
                 encoder.push(&Item::More(More::StateRounds(rounds)));
             }
         }
-        // Each update is sent a limited number of times, so none is spent on a peer that may be dead.
+        // Each update is sent a limited number of times, so none is spent on a peer that may be
+        // dead.
         if peer.is_trusted() {
-            self.membership.piggyback(&mut encoder, self.cx.config.retransmit, self.detection.peers().len());
+            self.membership.piggyback(
+                &mut encoder,
+                self.cx.config.retransmit,
+                self.detection.peers().len(),
+            );
         }
         if surveys
             && !mesh

@@ -1,4 +1,5 @@
-//! The effects of an adopted view on members, neighbours and this node, and the voters that it names.
+//! The effects of an adopted view on members, neighbours and this node, and the voters that it
+//! names.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -10,11 +11,18 @@ use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Cause, View};
 use crate::core::types::identity::{Identity, Key, NodeId};
 
-/// The number of intervals between two join requests to an absent voter. A sole initial voter listens for twice as long (I5), so with more, it could bootstrap before a request arrives. Fewer only add padded datagrams.
+/// The number of intervals between two join requests to an absent voter. A sole initial voter
+/// listens for twice as long (I5), so with more, it could bootstrap before a request arrives. Fewer
+/// only add padded datagrams.
 const ABSENT_VOTER_INTERVALS: u64 = 5;
 
 impl Node {
-    pub(super) fn on_adopted(&mut self, view: &Arc<View>, before: Option<&View>, decided_here: bool) {
+    pub(super) fn on_adopted(
+        &mut self,
+        view: &Arc<View>,
+        before: Option<&View>,
+        decided_here: bool,
+    ) {
         self.membership.set_cluster_id(view.genesis);
         self.verdicts.report_decided(&mut self.cx, view, before);
         self.check_lease_owners(view);
@@ -59,7 +67,8 @@ impl Node {
         }
     }
 
-    /// Reports a decided lease length that does not suit this node's heartbeat interval, so that its leases would keep expiring.
+    /// Reports a decided lease length that does not suit this node's heartbeat interval, so that
+    /// its leases would keep expiring.
     pub(super) fn check_lease_length(&mut self, view: &View) {
         let length = view.vouch_for.get();
         self.cx.deaf_after = self.cx.config.deaf_after.max(length);
@@ -77,7 +86,8 @@ impl Node {
         }
     }
 
-    /// Removes a member whose incarnation has ended. If it has `left`, reports that as if its leave message had arrived first.
+    /// Removes a member whose incarnation has ended. If it has `left`, reports that as if its leave
+    /// message had arrived first.
     pub(super) fn remove_ended(&mut self, key: Key, left: bool) {
         self.remove_member(key, left);
         self.update_neighbours();
@@ -99,7 +109,8 @@ impl Node {
         }
     }
 
-    /// Removes members that a lease holder of the same name outranks (I2). They can rejoin only above the holder's incarnation.
+    /// Removes members that a lease holder of the same name outranks (I2). They can rejoin only
+    /// above the holder's incarnation.
     fn forget_outranked(&mut self, view: &View) {
         for (former, owner) in self.membership.outranked(view) {
             self.remove_ended(former.id.key(), false);
@@ -118,7 +129,8 @@ impl Node {
         }
     }
 
-    /// If this node votes: the last addresses of the voters that are not members. They may return and know no current member.
+    /// If this node votes: the last addresses of the voters that are not members. They may return
+    /// and know no current member.
     pub(super) fn absent_voters(&self) -> Vec<(SocketAddr, Key)> {
         let mut absent = Vec::new();
         if self.is_voter()
@@ -139,7 +151,8 @@ impl Node {
         absent
     }
 
-    /// Sends join requests to the absent voters, so that one that has lost its storage finds this cluster before it bootstraps another.
+    /// Sends join requests to the absent voters, so that one that has lost its storage finds this
+    /// cluster before it bootstraps another.
     pub(super) fn join_absent_voters(&mut self) {
         if self.detection.schedule.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
             for voter in self.absent_voters() {
@@ -160,8 +173,9 @@ impl Node {
         }
     }
 
-    /// The members that this node must observe in a cluster of any size. Voters observe each other, as do the initial voters before
-    /// bootstrap, and a node that holds or requests a lease observes the voters.
+    /// The members that this node must observe in a cluster of any size. Voters observe each other,
+    /// as do the initial voters before bootstrap, and a node that holds or requests a lease
+    /// observes the voters.
     pub(super) fn needed(&self) -> Vec<Key> {
         let needs = match self.view() {
             None => self.cx.config.voters.contains(&self.cx.identity.id),

@@ -1,13 +1,16 @@
-//! The graceful leave of a voter that was chosen automatically: it stays until another member has its vote (K5, K7).
+//! The graceful leave of a voter that was chosen automatically: it stays until another member has
+//! its vote (K5, K7).
 
 use std::time::Duration;
 
 use super::Node;
 use crate::core::events::event::Event;
 
-/// A leaving voter waits this many lease lengths for a successor. A change of voters takes one, and may have to be tried again. More only delay a leave that finds none.
+/// A leaving voter waits this many lease lengths for a successor. A change of voters takes one, and
+/// may have to be tried again. More only delay a leave that finds none.
 const REPLACE_LEASES: u32 = 6;
-/// The further lease lengths for a voter without a successor to retire. With fewer, it could stop before its vouchers have expired.
+/// The further lease lengths for a voter without a successor to retire. With fewer, it could stop
+/// before its vouchers have expired.
 const RETIRE_LEASES: u32 = 2;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -22,7 +25,8 @@ pub(super) enum VoterLeave {
 }
 
 impl Node {
-    /// Begins to hand this node's vote over. Returns false if it has none, or if the voters are named by an operator.
+    /// Begins to hand this node's vote over. Returns false if it has none, or if the voters are
+    /// named by an operator.
     pub(super) fn begin_voter_leave(&mut self) -> bool {
         let Some(view) = self.view() else { return false };
         if !self.chooses_voters() || !self.is_voter() {
@@ -31,7 +35,8 @@ impl Node {
         let length = view.vouch_for.get();
         let now = self.cx.now.boot;
         self.voter_leave = VoterLeave::Waiting(now + REPLACE_LEASES * length);
-        self.lifecycle.depart(now + (REPLACE_LEASES + RETIRE_LEASES) * length + self.cx.config.leave_timeout);
+        self.lifecycle
+            .depart(now + (REPLACE_LEASES + RETIRE_LEASES) * length + self.cx.config.leave_timeout);
         self.update_voter_mark();
         if self.has_store() {
             self.update_situation();

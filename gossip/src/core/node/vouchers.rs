@@ -7,7 +7,8 @@ use crate::hash;
 use crate::wire::Voucher;
 
 impl Node {
-    /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the receiver.
+    /// The voucher for the receiver of a heartbeat, if this node is a voter and has heard the
+    /// receiver.
     pub(super) fn write_voucher(&mut self, at: usize) -> Option<Voucher> {
         let cluster_id = self.view()?.genesis;
         let peer = &self.detection.peers()[at];
@@ -46,7 +47,8 @@ impl Node {
     }
 }
 
-/// The hash that binds a voucher to a cluster id and to the instance ids of the voter and the receiver.
+/// The hash that binds a voucher to a cluster id and to the instance ids of the voter and the
+/// receiver.
 fn voucher_binding(cluster_id: ClusterId, voter: InstanceId, receiver: InstanceId) -> Key {
     Key(hash::words(&[cluster_id.0, voter.0, receiver.0]))
 }

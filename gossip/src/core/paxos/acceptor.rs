@@ -7,7 +7,8 @@ use crate::core::view::Delta;
 
 /// The acceptor's state: what a voter has promised and accepted for the view after its stored one.
 ///
-/// It is written atomically before any reply is sent (P1), and cleared only by the write that stores the next view (P2).
+/// It is written atomically before any reply is sent (P1), and cleared only by the write that
+/// stores the next view (P2).
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 #[doc(alias = "Acceptor")]
 pub struct Ballots {
@@ -18,7 +19,8 @@ pub struct Ballots {
 }
 
 impl Ballots {
-    /// Handles `Prepare` (phase 1). It repeats a promise for the same ballot, since the first reply may have been lost.
+    /// Handles `Prepare` (phase 1). It repeats a promise for the same ballot, since the first reply
+    /// may have been lost.
     pub fn prepare(&mut self, ballot: Ballot) -> RegisterMessage {
         if let Some(promised) = self.promised
             && promised > ballot

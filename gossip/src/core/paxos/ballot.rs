@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 use crate::core::types::identity::{Incarnation, StorageId};
 use crate::core::view::Delta;
 
-/// One attempt to decide a view. Ballots are ordered, and unique because each has its proposer's storage id and incarnation (P1).
+/// One attempt to decide a view. Ballots are ordered, and unique because each has its proposer's
+/// storage id and incarnation (P1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Ballot {
     /// The round, which is higher than any that the proposer has seen.
@@ -17,12 +18,15 @@ pub struct Ballot {
 }
 
 /// The round of a ballot, at most 2³².
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
+)]
 #[serde(try_from = "u64", into = "u64")]
 pub struct Round(u64);
 
 impl Round {
-    /// The highest round. It is a round figure far above what retries reach, and leaves room for 2¹⁶ of the largest steps.
+    /// The highest round. It is a round figure far above what retries reach, and leaves room for
+    /// 2¹⁶ of the largest steps.
     const MAX: u64 = 1 << 32;
 
     /// The next round. `None` at the end of the range.
@@ -31,8 +35,9 @@ impl Round {
         Self::try_from(self.0 + 1).ok()
     }
 
-    /// The largest increase of the round that is accepted in one step, so that one corrupt number cannot exhaust the range.
-    /// With a much smaller step, a voter that was down for days would need many ballots to catch up (P1).
+    /// The largest increase of the round that is accepted in one step, so that one corrupt number
+    /// cannot exhaust the range. With a much smaller step, a voter that was down for days would
+    /// need many ballots to catch up (P1).
     const JUMP_MAX: u64 = 1 << 16;
 
     /// Whether this round is so far above `known` that it is probably an error.
@@ -42,7 +47,8 @@ impl Round {
 
     /// This round, moved towards a higher round `heard` by at most 2¹⁶.
     ///
-    /// A voter that missed days of ballots catches up in a few steps, while one corrupt number uses only a small part of the range.
+    /// A voter that missed days of ballots catches up in a few steps, while one corrupt number uses
+    /// only a small part of the range.
     #[must_use]
     pub fn towards(self, heard: Self) -> Self {
         self.max(Self(heard.0.min(self.0 + Self::JUMP_MAX)))
@@ -66,7 +72,8 @@ impl From<Round> for u64 {
 /// The Paxos messages that decide one view.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum RegisterMessage {
-    /// Phase 1: asks an acceptor to promise to accept no lower ballot, and to report what it has accepted.
+    /// Phase 1: asks an acceptor to promise to accept no lower ballot, and to report what it has
+    /// accepted.
     Prepare {
         /// The ballot.
         ballot: Ballot,
@@ -90,7 +97,8 @@ pub enum RegisterMessage {
         /// The ballot whose value was accepted.
         ballot: Ballot,
     },
-    /// A nack, the negative reply to `Prepare` or `Accept`: the acceptor has promised a higher ballot.
+    /// A nack, the negative reply to `Prepare` or `Accept`: the acceptor has promised a higher
+    /// ballot.
     #[doc(alias = "Nack")]
     Beaten {
         /// The ballot that was rejected.

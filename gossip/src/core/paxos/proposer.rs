@@ -51,7 +51,8 @@ pub struct Paxos {
     failed_ballots: u32,
     /// The retransmissions left for this phase's request.
     retransmits_left: u32,
-    /// The end of the backoff, or of the wait for another voter's ballot. This voter starts no ballot before then.
+    /// The end of the backoff, or of the wait for another voter's ballot. This voter starts no
+    /// ballot before then.
     not_before: Duration,
     /// When to retransmit a request, or to recover an accepted value whose decision never arrived.
     due: Option<Duration>,
@@ -74,7 +75,8 @@ enum Phase {
 }
 
 impl Paxos {
-    /// Creates an engine with this ballot timeout. It abandons a phase that has lasted for eight of them.
+    /// Creates an engine with this ballot timeout. It abandons a phase that has lasted for eight of
+    /// them.
     pub fn new(timeout: Duration) -> Self {
         Self {
             timeout,
@@ -87,23 +89,26 @@ impl Paxos {
         }
     }
 
-    /// How often a request is sent within the first timeout, so that a lost datagram costs only a fraction of it.
-    /// More would mostly repeat requests whose replies are still on their way.
+    /// How often a request is sent within the first timeout, so that a lost datagram costs only a
+    /// fraction of it. More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
-    /// How many timeouts a phase lasts beyond the first, for distant voters and slow disks. The request is sent once in each.
-    /// With none, such voters would never decide. With many more, a ballot that has no majority would block the next for long (P4).
+    /// How many timeouts a phase lasts beyond the first, for distant voters and slow disks. The
+    /// request is sent once in each. With none, such voters would never decide. With many more, a
+    /// ballot that has no majority would block the next for long (P4).
     const EXTRA_TIMEOUTS: u32 = 7;
-    /// For how many timeouts a voter leaves the next step to the proposer whose request it has just granted.
-    /// That allows one for each phase. With less, distant voters beat each other's ballots. More delays the recovery from a dead proposer.
+    /// For how many timeouts a voter leaves the next step to the proposer whose request it has just
+    /// granted. That allows one for each phase. With less, distant voters beat each other's
+    /// ballots. More delays the recovery from a dead proposer.
     const YIELD_TIMEOUTS: u32 = 2;
-    /// How often the backoff doubles at most. It must outgrow the slowest ballot, which has two phases of eight timeouts, or duels
-    /// might never end. Each further doubling would double the delay after an outage (P4).
+    /// How often the backoff doubles at most. It must outgrow the slowest ballot, which has two
+    /// phases of eight timeouts, or duels might never end. Each further doubling would double the
+    /// delay after an outage (P4).
     const BACKOFF_DOUBLINGS_MAX: u32 = 6;
-    /// The shortest backoff, as a fraction of the doubled timeout. It gives the winning ballot a head start, and is small so that
-    /// a single lost ballot costs less than a timeout.
+    /// The shortest backoff, as a fraction of the doubled timeout. It gives the winning ballot a
+    /// head start, and is small so that a single lost ballot costs less than a timeout.
     const BACKOFF_FRACTION_MIN: f64 = 0.1;
-    /// The width of the random part of that fraction. If it were narrow, two proposers would retry together and collide again.
-    /// Both fractions are round figures.
+    /// The width of the random part of that fraction. If it were narrow, two proposers would retry
+    /// together and collide again. Both fractions are round figures.
     const BACKOFF_FRACTION_SPREAD: f64 = 0.4;
 
     fn start_ballot(&mut self, cx: &mut PaxosContext<'_>, proposal: Option<Delta>) {
@@ -129,7 +134,8 @@ impl Paxos {
 
     /// Sends this phase's request to the voters that have not replied to it.
     fn send_request(&mut self, cx: &mut PaxosContext<'_>) {
-        // A reply that is missing after the first timeout is more likely slow than lost, so the pace drops.
+        // A reply that is missing after the first timeout is more likely slow than lost, so the
+        // pace drops.
         let retry_after = if self.retransmits_left < Self::EXTRA_TIMEOUTS {
             self.timeout
         } else {
@@ -149,7 +155,8 @@ impl Paxos {
         }
     }
 
-    /// Counts a promise. With a majority, proposes the accepted value with the highest ballot, or else this voter's own value (P3).
+    /// Counts a promise. With a majority, proposes the accepted value with the highest ballot, or
+    /// else this voter's own value (P3).
     fn on_promise(
         &mut self,
         cx: &mut PaxosContext<'_>,
@@ -178,7 +185,12 @@ impl Paxos {
         self.enter_phase(cx, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
     }
 
-    fn on_accepted(&mut self, cx: &PaxosContext<'_>, from: StorageId, replied_to: Ballot) -> Option<Delta> {
+    fn on_accepted(
+        &mut self,
+        cx: &PaxosContext<'_>,
+        from: StorageId,
+        replied_to: Ballot,
+    ) -> Option<Delta> {
         let Phase::Accepting { ballot, value, accepted } = &mut self.phase else { return None };
         if replied_to != *ballot {
             return None;
@@ -197,7 +209,8 @@ impl Paxos {
         }
     }
 
-    /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two proposers do not duel forever.
+    /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two
+    /// proposers do not duel forever.
     fn back_off(&mut self, cx: &mut PaxosContext<'_>) {
         self.failed_ballots = (self.failed_ballots + 1).min(Self::BACKOFF_DOUBLINGS_MAX);
         let doubled = self.timeout * (1 << self.failed_ballots);
@@ -212,11 +225,13 @@ impl Paxos {
         self.due = None;
     }
 
-    /// If this voter has accepted a value, schedules a ballot to finish it in case no decision has arrived by then (P4).
+    /// If this voter has accepted a value, schedules a ballot to finish it in case no decision has
+    /// arrived by then (P4).
     fn schedule_recovery(&mut self, cx: &mut PaxosContext<'_>) {
         if cx.ballots.accepted.is_some() && self.due.is_none() {
             let earliest = (cx.now + self.timeout).max(self.not_before);
-            // All voters that accepted the value get here at about the same time, and must not all start at once.
+            // All voters that accepted the value get here at about the same time, and must not all
+            // start at once.
             self.due = Some(earliest + self.timeout.mul_f64(cx.rng.unit()));
         }
     }
@@ -248,7 +263,8 @@ impl Paxos {
                     .is_some_and(|(ballot, _)| Some(*ballot) <= cx.ballots.promised),
             "a ballot that is accepted is not above the promise (P1)"
         );
-        // A ballot of this voter would only beat the one in progress. Retransmissions do not extend the wait.
+        // A ballot of this voter would only beat the one in progress. Retransmissions do not extend
+        // the wait.
         if to != cx.own && *cx.ballots != before {
             self.not_before = self.not_before.max(cx.now + Self::YIELD_TIMEOUTS * self.timeout);
             if self.phase == Phase::Idle {
@@ -273,7 +289,8 @@ impl Paxos {
         self.round
     }
 
-    /// Continues from the round of the previous process of this incarnation, so that no ballot is used twice (P1, H1).
+    /// Continues from the round of the previous process of this incarnation, so that no ballot is
+    /// used twice (P1, H1).
     pub(crate) fn take_over(&mut self, round: Round) {
         self.round = round;
     }
@@ -286,8 +303,10 @@ impl Paxos {
         if !round_zero::is_open(cx.view, &cx.own, &cx.ballots, &delta) {
             return self.start_ballot(cx, Some(delta));
         }
-        let ballot = Ballot { round: Round::default(), proposer: cx.own, incarnation: cx.incarnation };
-        // The requests leave only once this is persisted, so no later incarnation uses round 0 for another value.
+        let ballot =
+            Ballot { round: Round::default(), proposer: cx.own, incarnation: cx.incarnation };
+        // The requests leave only once this is persisted, so no later incarnation uses round 0 for
+        // another value.
         cx.ballots.to_mut().accept(ballot, &delta);
         debug_assert!(
             cx.ballots.accepted.as_ref().is_some_and(|(_, value)| *value == delta),
@@ -296,7 +315,8 @@ impl Paxos {
         self.enter_phase(cx, Phase::Accepting { ballot, value: delta, accepted: BTreeSet::new() });
     }
 
-    /// Handles a message from any voter, including this one. Returns the decided delta, if the message completes a majority.
+    /// Handles a message from any voter, including this one. Returns the decided delta, if the
+    /// message completes a majority.
     pub(crate) fn on_message(
         &mut self,
         cx: &mut PaxosContext<'_>,
@@ -311,10 +331,12 @@ impl Paxos {
             RegisterMessage::Prepare { ballot } | RegisterMessage::Accept { ballot, .. }
                 if ballot.round.is_absurd_after(self.highest_round(cx)) =>
             {
-                // Promise nothing, but move the round closer, so that this voter can reply later if the others really are that far ahead.
+                // Promise nothing, but move the round closer, so that this voter can reply later if
+                // the others really are that far ahead.
                 self.round = self.highest_round(cx).towards(ballot.round);
             }
-            // Never accept a delta that is invalid for the view. All voters check it against the same view.
+            // Never accept a delta that is invalid for the view. All voters check it against the
+            // same view.
             RegisterMessage::Accept { delta, .. } if cx.view.after(delta).is_err() => {}
             RegisterMessage::Prepare { ballot } => {
                 self.round = self.round.max(ballot.round);
@@ -329,7 +351,8 @@ impl Paxos {
             }
             RegisterMessage::Accepted { ballot } => return self.on_accepted(cx, from, *ballot),
             RegisterMessage::Beaten { ballot, promised } => {
-                // The next ballot should beat that promise, but one implausible number must not use up the range (P1).
+                // The next ballot should beat that promise, but one implausible number must not use
+                // up the range (P1).
                 self.round = self.round.towards(promised.round);
                 self.on_nack(cx, *ballot);
             }
@@ -337,7 +360,8 @@ impl Paxos {
         None
     }
 
-    /// Handles the timer: retransmits a request, abandons a ballot, or finishes an accepted value (P4).
+    /// Handles the timer: retransmits a request, abandons a ballot, or finishes an accepted value
+    /// (P4).
     pub(crate) fn on_timeout(&mut self, cx: &mut PaxosContext<'_>) {
         if self.phase == Phase::Idle {
             // The value may also have been accepted before a restart.

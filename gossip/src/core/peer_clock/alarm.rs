@@ -12,7 +12,8 @@ pub(crate) struct Debounce {
 }
 
 impl Debounce {
-    /// After a clock is stepped, nodes learn of it in different surveys, so one or two could blame the wrong clock. More only delay the report.
+    /// After a clock is stepped, nodes learn of it in different surveys, so one or two could blame
+    /// the wrong clock. More only delay the report.
     const SURVEYS: u8 = 3;
 
     /// Counts a survey in which the condition holds. Returns whether to report it now.
@@ -25,7 +26,8 @@ impl Debounce {
         true
     }
 
-    /// Restarts the count. A condition that was reported stays reported until [`clear`](Self::clear).
+    /// Restarts the count. A condition that was reported stays reported until
+    /// [`clear`](Self::clear).
     pub(crate) fn restart(&mut self) {
         self.surveys = 0;
     }
@@ -51,7 +53,8 @@ pub(crate) enum AlarmChange {
 }
 
 impl OffsetAlarm {
-    /// Checks a clock's offset from the cluster time. To avoid flapping, a wrong clock recovers only within four fifths of the limit.
+    /// Checks a clock's offset from the cluster time. To avoid flapping, a wrong clock recovers
+    /// only within four fifths of the limit.
     pub(crate) fn check(&mut self, ahead: ClockOffset, limit: Duration) -> Option<AlarmChange> {
         if ahead.is_beyond(limit) {
             let is_due = self.off.observe();

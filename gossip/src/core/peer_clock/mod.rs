@@ -10,10 +10,12 @@ use self::alarm::OffsetAlarm;
 use self::offset::{ClockOffset, max_drift, micros};
 use self::send_time::SendTime;
 
-/// The measurements of the clocks of one incarnation of a neighbour. They are dropped with the neighbour.
+/// The measurements of the clocks of one incarnation of a neighbour. They are dropped with the
+/// neighbour.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct PeerClock {
-    /// Offsets of the neighbour's `boot` clock from this node's `raw` clock, from its latest heartbeats.
+    /// Offsets of the neighbour's `boot` clock from this node's `raw` clock, from its latest
+    /// heartbeats.
     boot_offset: [Option<Sample>; Self::SAMPLES],
     next: usize,
     /// The neighbour's `boot` clock in its newest heartbeat, in microseconds.
@@ -38,17 +40,20 @@ impl Sample {
 }
 
 impl PeerClock {
-    /// How many samples are intersected. An older one may have had a shorter delay, and so tighter bounds.
-    /// More would gain little, because drift widens the bounds of old samples, and each costs time for every heartbeat.
+    /// How many samples are intersected. An older one may have had a shorter delay, and so tighter
+    /// bounds. More would gain little, because drift widens the bounds of old samples, and each
+    /// costs time for every heartbeat.
     const SAMPLES: usize = 4;
-    /// The maximum age of a sample, in intervals.
-    /// It must stay below the ten for which a neighbour guarantees a steady rate. With less, a link at the reduced rate would have few samples to intersect.
+    /// The maximum age of a sample, in intervals. It must stay below the ten for which a neighbour
+    /// guarantees a steady rate. With less, a link at the reduced rate would have few samples to
+    /// intersect.
     const SAMPLE_INTERVALS_MAX: i64 = 8;
     /// The `boot` clock is sent in six bytes, so it wraps after nine years.
     const WRAP_US: i64 = 1 << 48;
 
-    /// Drops samples that are too old for a heartbeat with this `sent_at` and `interval`. A neighbour that sends its wall clock
-    /// guarantees a steady rate only for its last ten intervals, and its clocks may have been slewed before that.
+    /// Drops samples that are too old for a heartbeat with this `sent_at` and `interval`. A
+    /// neighbour that sends its wall clock guarantees a steady rate only for its last ten
+    /// intervals, and its clocks may have been slewed before that.
     pub(crate) fn expire(&mut self, sent_at: SendTime, interval: Duration) {
         let oldest = sent_at.latest - Self::SAMPLE_INTERVALS_MAX * micros(interval);
         for sample in &mut self.boot_offset {
@@ -56,17 +61,20 @@ impl PeerClock {
         }
     }
 
-    /// Records a heartbeat that was sent within `sent_at`, when the neighbour's `boot` clock showed `sent`.
+    /// Records a heartbeat that was sent within `sent_at`, when the neighbour's `boot` clock showed
+    /// `sent`.
     pub(crate) fn record_heartbeat(&mut self, sent: Duration, sent_at: SendTime, drift: f64) {
         let mut sent = micros(sent);
         if let Some(before) = self.sent {
-            // Of all readings that differ by whole wraps, the one nearest to the previous reading is taken.
+            // Of all readings that differ by whole wraps, the one nearest to the previous reading
+            // is taken.
             let wraps = (before - sent + Self::WRAP_US / 2).div_euclid(Self::WRAP_US);
             sent += wraps * Self::WRAP_US;
         }
         self.sent = Some(sent);
         // The clock is sent in whole microseconds, rounded down.
-        let ahead = ClockOffset { at_least: sent - sent_at.latest, at_most: sent + 1 - sent_at.earliest };
+        let ahead =
+            ClockOffset { at_least: sent - sent_at.latest, at_most: sent + 1 - sent_at.earliest };
         let new = Sample { ahead, at: sent_at.earliest };
         if let Some(known) = self.boot_offset(sent_at.latest, drift)
             && known.intersect(ahead).is_none()
@@ -78,8 +86,9 @@ impl PeerClock {
         self.next = (self.next + 1) % Self::SAMPLES;
     }
 
-    /// Records the wall clock in the newest heartbeat, which is `None` if the neighbour's clocks are not steady. Returns the size
-    /// of the step if that clock was stepped since the previous survey.
+    /// Records the wall clock in the newest heartbeat, which is `None` if the neighbour's clocks
+    /// are not steady. Returns the size of the step if that clock was stepped since the previous
+    /// survey.
     pub(crate) fn record_wall(
         &mut self,
         wall: Option<Duration>,
@@ -93,7 +102,8 @@ impl PeerClock {
         };
         let ahead = micros(wall) - sent;
         // Both are truncated to microseconds, and are not read at the same instant.
-        let ahead = ClockOffset { at_least: ahead - 1, at_most: ahead + 1 + offset::READ_TIME_MAX_US };
+        let ahead =
+            ClockOffset { at_least: ahead - 1, at_most: ahead + 1 + offset::READ_TIME_MAX_US };
         self.wall = Some(Sample { ahead, at: sent_at.earliest });
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
@@ -109,7 +119,8 @@ impl PeerClock {
         known.reduce(|a, b| a.intersect(b).unwrap_or(b))
     }
 
-    /// How far the neighbour's wall clock is ahead of this node's `raw` clock, and the maximum age of that sample.
+    /// How far the neighbour's wall clock is ahead of this node's `raw` clock, and the maximum age
+    /// of that sample.
     pub(crate) fn wall(&self, now: i64, drift: f64) -> Option<(ClockOffset, Duration)> {
         let wall = self.wall?;
         let age = u64::try_from(now - wall.at).unwrap_or(0);
@@ -133,8 +144,8 @@ mod tests {
         Duration::from_millis(ms)
     }
 
-    /// The neighbour receives a heartbeat after 1 ms and holds it for 50 ms, and its reply takes 3 ms. Its `boot` clock is 2 s
-    /// ahead, and its wall clock 1,000 s.
+    /// The neighbour receives a heartbeat after 1 ms and holds it for 50 ms, and its reply takes
+    /// 3 ms. Its `boot` clock is 2 s ahead, and its wall clock 1,000 s.
     fn exchange(heard: &mut PeerClock, acked: u64, wall: i64) -> Option<i64> {
         let sent_at = SendTime::between(at(acked), at(50), at(acked + 54), DRIFT).expect("valid");
         heard.record_heartbeat(at(acked + 51 + 2_000), sent_at, DRIFT);
@@ -146,7 +157,8 @@ mod tests {
     fn samples_from_before_a_slew_expire() {
         let mut heard = PeerClock::default();
         exchange(&mut heard, 0, 0);
-        // The clock has gained 20 ms since. The reply is so slow that its bounds still overlap the old ones.
+        // The clock has gained 20 ms since. The reply is so slow that its bounds still overlap the
+        // old ones.
         let sent_at = SendTime::between(at(2_000), at(0), at(2_100), DRIFT).expect("valid");
         heard.expire(sent_at, at(100));
         heard.record_heartbeat(at(2_001 + 2_020), sent_at, DRIFT);
@@ -162,7 +174,10 @@ mod tests {
         let (ahead, age) = heard.wall(micros(at(154)), DRIFT).expect("sampled");
         assert!(ahead.at_least <= 1_000_000_000 && ahead.at_most >= 1_000_000_000, "{ahead:?}");
         // The width is the round trip, plus drift, plus the time to read two clocks.
-        assert!(ahead.width() >= at(4) && ahead.width() < at(4) + Duration::from_micros(150), "{ahead:?}");
+        assert!(
+            ahead.width() >= at(4) && ahead.width() < at(4) + Duration::from_micros(150),
+            "{ahead:?}"
+        );
         assert!(age >= at(3) && age < at(5), "{age:?}");
         let later = heard.wall(micros(at(10_154)), DRIFT).expect("an old sample still counts").0;
         assert!(later.width() >= ahead.width() + at(20));
@@ -192,7 +207,10 @@ mod tests {
             heard.record_heartbeat(sent, sent_at, DRIFT);
             assert_eq!(heard.record_wall(Some(at(9_000_000 + acked)), sent_at, DRIFT), None);
             let (ahead, _) = heard.wall(micros(at(acked + 1)), DRIFT).expect("sampled");
-            assert!(ahead.at_least <= 9_000_000_000 && ahead.at_most >= 9_000_000_000 - 1_000, "{ahead:?}");
+            assert!(
+                ahead.at_least <= 9_000_000_000 && ahead.at_most >= 9_000_000_000 - 1_000,
+                "{ahead:?}"
+            );
         }
     }
 

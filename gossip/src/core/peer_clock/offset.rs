@@ -6,17 +6,20 @@ use std::time::Duration;
 pub use crate::core::types::time::ClockOffset;
 
 /// The longest that reading all clocks may take, in microseconds. A slower reading is discarded.
-/// Every bound is wider by this much. With less, readings would be discarded on hosts on which each clock takes a system call.
+/// Every bound is wider by this much. With less, readings would be discarded on hosts on which each
+/// clock takes a system call.
 pub(crate) const READ_TIME_MAX_US: i64 = 20;
 
-/// A wall clock that has jumped by more than this many microseconds counts as stepped.
-/// It is a round figure, far above the error of a reading and far below the default `clock_offset_max`.
+/// A wall clock that has jumped by more than this many microseconds counts as stepped. It is a
+/// round figure, far above the error of a reading and far below the default `clock_offset_max`.
 pub(crate) const STEP_MIN_US: i64 = 1_000;
 
 impl ClockOffset {
     /// The uncertainty: the distance between the bounds.
     pub fn width(self) -> Duration {
-        Duration::from_micros(u64::try_from(self.at_most.saturating_sub(self.at_least)).unwrap_or(0))
+        Duration::from_micros(
+            u64::try_from(self.at_most.saturating_sub(self.at_least)).unwrap_or(0),
+        )
     }
 
     /// Whether the two clocks are certainly further apart than `limit`.
@@ -31,7 +34,8 @@ impl ClockOffset {
         self.at_least >= -limit && self.at_most <= limit
     }
 
-    /// The offset of the first clock from a third one, given the offset `other` of the second from the third.
+    /// The offset of the first clock from a third one, given the offset `other` of the second from
+    /// the third.
     pub(crate) fn plus(self, other: Self) -> Self {
         Self {
             at_least: self.at_least.saturating_add(other.at_least),
@@ -39,7 +43,8 @@ impl ClockOffset {
         }
     }
 
-    /// The offset of the first clock from a third one, given the offset `other` of the third from the second.
+    /// The offset of the first clock from a third one, given the offset `other` of the third from
+    /// the second.
     pub(crate) fn minus(self, other: Self) -> Self {
         Self {
             at_least: self.at_least.saturating_sub(other.at_most),
@@ -49,13 +54,18 @@ impl ClockOffset {
 
     /// These bounds after the clocks may have drifted apart by `by`.
     pub(crate) fn widened(self, by: i64) -> Self {
-        Self { at_least: self.at_least.saturating_sub(by), at_most: self.at_most.saturating_add(by) }
+        Self {
+            at_least: self.at_least.saturating_sub(by),
+            at_most: self.at_most.saturating_add(by),
+        }
     }
 
     /// The intersection of both bounds, or `None` if they contradict each other.
     pub(crate) fn intersect(self, other: Self) -> Option<Self> {
-        let intersect =
-            Self { at_least: self.at_least.max(other.at_least), at_most: self.at_most.min(other.at_most) };
+        let intersect = Self {
+            at_least: self.at_least.max(other.at_least),
+            at_most: self.at_most.min(other.at_most),
+        };
         (intersect.at_least <= intersect.at_most).then_some(intersect)
     }
 }
@@ -65,11 +75,15 @@ impl fmt::Display for ClockOffset {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = |micros: i64| micros as f64 / 1e6;
         match (self.at_least, self.at_most) {
-            (least, most) if least >= 0 => write!(f, "{:.4} to {:.4} s ahead", seconds(least), seconds(most)),
+            (least, most) if least >= 0 => {
+                write!(f, "{:.4} to {:.4} s ahead", seconds(least), seconds(most))
+            }
             (least, most) if most <= 0 => {
                 write!(f, "{:.4} to {:.4} s behind", -seconds(most), -seconds(least))
             }
-            (least, most) => write!(f, "{:.4} s behind to {:.4} s ahead", -seconds(least), seconds(most)),
+            (least, most) => {
+                write!(f, "{:.4} s behind to {:.4} s ahead", -seconds(least), seconds(most))
+            }
         }
     }
 }
@@ -82,11 +96,13 @@ pub(crate) fn micros(time: Duration) -> i64 {
     i64::try_from(time.as_micros()).unwrap_or(MAX_US).min(MAX_US)
 }
 
-/// How far two clocks may drift apart in `elapsed` microseconds, if their rates differ by at most `drift`.
+/// How far two clocks may drift apart in `elapsed` microseconds, if their rates differ by at most
+/// `drift`.
 pub(crate) fn max_drift(drift: f64, elapsed: i64) -> i64 {
     let exact = elapsed.unsigned_abs() as f64 * drift;
     let truncated = exact as i64;
-    // Round up by hand: `ceil` is a function call on common CPUs, and this runs several times per heartbeat.
+    // Round up by hand: `ceil` is a function call on common CPUs, and this runs several times per
+    // heartbeat.
     truncated + i64::from((truncated as f64) < exact)
 }
 
@@ -106,7 +122,8 @@ mod tests {
 
     #[test]
     fn arithmetic_and_comparisons_are_conservative() {
-        let (a, b) = (ClockOffset { at_least: 10, at_most: 30 }, ClockOffset { at_least: -5, at_most: 5 });
+        let (a, b) =
+            (ClockOffset { at_least: 10, at_most: 30 }, ClockOffset { at_least: -5, at_most: 5 });
         assert_eq!(a.plus(b), ClockOffset { at_least: 5, at_most: 35 });
         assert_eq!(a.minus(b), ClockOffset { at_least: 5, at_most: 35 });
         assert_eq!(a.intersect(b), None);

@@ -3,7 +3,8 @@
 use crate::input_error::MetadataError;
 use crate::{Member, Metadata};
 
-/// Conditions on a member's metadata, all of which must hold. The default accepts every member that is ready and not draining.
+/// Conditions on a member's metadata, all of which must hold. The default accepts every member that
+/// is ready and not draining.
 ///
 /// ```
 /// use gossip::Metadata;
@@ -43,7 +44,8 @@ impl Filter {
         self.with(Metadata::ZONE, zone)
     }
 
-    /// Also accepts members that are not ready or are draining, for example to hand data over to them or from them.
+    /// Also accepts members that are not ready or are draining, for example to hand data over to
+    /// them or from them.
     pub fn include_unready(mut self) -> Self {
         self.include_unready = true;
         self
@@ -73,8 +75,8 @@ impl Filter {
         })
     }
 
-    /// Whether a pool with this filter adds the member: it [takes work](Member::takes_work), and its metadata
-    /// [matches](Self::matches).
+    /// Whether a pool with this filter adds the member: it [takes work](Member::takes_work), and
+    /// its metadata [matches](Self::matches).
     pub fn admits(&self, member: &Member) -> bool {
         member.takes_work() && self.matches(&member.record.metadata)
     }

@@ -1,4 +1,5 @@
-//! Pools as state machines: which members are in one, and which of them owns a key. See [`crate::pool`].
+//! Pools as state machines: which members are in one, and which of them owns a key. See
+//! [`crate::pool`].
 
 mod filter;
 mod peer;

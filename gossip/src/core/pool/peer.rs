@@ -28,7 +28,8 @@ impl Peer {
         self.0.addr
     }
 
-    /// The member's metadata, which includes its [zone](Metadata::zone) and [weight](Metadata::weight).
+    /// The member's metadata, which includes its [zone](Metadata::zone) and
+    /// [weight](Metadata::weight).
     pub fn metadata(&self) -> &Metadata {
         &self.0.metadata
     }
@@ -49,8 +50,10 @@ impl PartialEq for Peer {
     fn eq(&self, other: &Self) -> bool {
         let a = &self.0;
         let b = &other.0;
-        // The version and the status are left out, so that an announced pause does not count as an update.
-        Arc::ptr_eq(a, b) || (a.identity == b.identity && a.addr == b.addr && a.metadata == b.metadata)
+        // The version and the status are left out, so that an announced pause does not count as an
+        // update.
+        Arc::ptr_eq(a, b)
+            || (a.identity == b.identity && a.addr == b.addr && a.metadata == b.metadata)
     }
 }
 

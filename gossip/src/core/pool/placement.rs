@@ -1,10 +1,12 @@
 //! Weighted rendezvous hashing.
 //!
-//! For each key, each member draws a number u in (0, 1) from a hash, and has the cost −ln(u) / weight. The lowest cost wins. Costs are
-//! exponentially distributed, so a member wins in proportion to its weight.
+//! For each key, each member draws a number u in (0, 1) from a hash, and has the cost −ln(u) /
+//! weight. The lowest cost wins. Costs are exponentially distributed, so a member wins in
+//! proportion to its weight.
 //!
-//! **The result must never change**: nodes of different releases, and clients in other languages, have to agree on it.
-//! `placement.py` is its definition. The logarithm is `libm`'s, because the standard library's differs between platforms.
+//! **The result must never change**: nodes of different releases, and clients in other languages,
+//! have to agree on it. `placement.py` is its definition. The logarithm is `libm`'s, because the
+//! standard library's differs between platforms.
 
 use std::collections::BTreeMap;
 use std::iter;
@@ -12,11 +14,12 @@ use std::iter;
 use super::Peer;
 use crate::hash;
 
-/// How many replicas are found in one pass, without sorting or allocating.
-/// Three is the usual replication factor. Each further one would slow down that pass for all callers.
+/// How many replicas are found in one pass, without sorting or allocating. Three is the usual
+/// replication factor. Each further one would slow down that pass for all callers.
 const REPLICAS_USUAL: usize = 3;
 
-/// The members that have a weight, prepared for placing keys. Results are indices into the list that it was made from.
+/// The members that have a weight, prepared for placing keys. Results are indices into the list
+/// that it was made from.
 #[derive(Debug, Default)]
 pub(super) struct Placement {
     all: Vec<Candidate>,
@@ -70,14 +73,22 @@ impl Placement {
         lowest::<REPLICAS_USUAL>(&self.all, key).chain(rest.flatten()).map(|score| score.index)
     }
 
-    /// The best candidate of each zone, then the second best of each, and so on. Each round is in the order of cost.
-    pub(super) fn replicas_across_zones(&self, key: &[u8]) -> impl Iterator<Item = usize> + use<'_> {
+    /// The best candidate of each zone, then the second best of each, and so on. Each round is in
+    /// the order of cost.
+    pub(super) fn replicas_across_zones(
+        &self,
+        key: &[u8],
+    ) -> impl Iterator<Item = usize> + use<'_> {
         let key = hash::bytes(key);
-        let mut first: Vec<Score> = self.zones.iter().flat_map(|zone| lowest::<1>(zone, key)).collect();
+        let mut first: Vec<Score> =
+            self.zones.iter().flat_map(|zone| lowest::<1>(zone, key)).collect();
         first.sort_unstable_by_key(Score::order);
         // The later rounds are computed only if the caller reads beyond the first.
         let rest = iter::once_with(move || {
-            let rounds = self.zones.iter().flat_map(|zone| sorted(zone, key).into_iter().enumerate().skip(1));
+            let rounds = self
+                .zones
+                .iter()
+                .flat_map(|zone| sorted(zone, key).into_iter().enumerate().skip(1));
             let mut rounds: Vec<(usize, Score)> = rounds.collect();
             rounds.sort_unstable_by_key(|(round, score)| (*round, score.order()));
             rounds.into_iter().map(|(_, score)| score)
@@ -87,7 +98,8 @@ impl Placement {
 }
 
 impl Candidate {
-    /// A number in (0, 1). It has 53 significant bits, so both it and its distance from 1 are exact.
+    /// A number in (0, 1). It has 53 significant bits, so both it and its distance from 1 are
+    /// exact.
     fn draw(&self, key: u64) -> f64 {
         ((hash::mix(key ^ self.name_hash) >> 12) as f64 + 0.5) / (1_u64 << 52) as f64
     }
@@ -113,9 +125,13 @@ impl Score {
 
 /// The `N` lowest scores, in order.
 ///
-/// Since −ln(u) ≥ 1 − u, a candidate's cost has a lower bound that needs no logarithm, and that is close for the winners. One pass
-/// without branches finds the `N` lowest bounds. Usually no other bound is below the costs of those candidates, and they are the result.
-fn lowest<const N: usize>(candidates: &[Candidate], key: u64) -> impl Iterator<Item = Score> + use<N> {
+/// Since −ln(u) ≥ 1 − u, a candidate's cost has a lower bound that needs no logarithm, and that is
+/// close for the winners. One pass without branches finds the `N` lowest bounds. Usually no other
+/// bound is below the costs of those candidates, and they are the result.
+fn lowest<const N: usize>(
+    candidates: &[Candidate],
+    key: u64,
+) -> impl Iterator<Item = Score> + use<N> {
     // A bound's lowest bits are replaced by the candidate's position.
     let position_mask = candidates.len().next_power_of_two() as u64 - 1;
     let mut bounds = [u64::MAX; N];

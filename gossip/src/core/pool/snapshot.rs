@@ -9,8 +9,8 @@ use crate::NodeId;
 
 /// The members of a pool at one moment, sorted by name. It never changes, and cloning it is cheap.
 ///
-/// Take one snapshot for each request, so that all its answers are about the same members. A program that is not a member itself
-/// can [`collect`](Iterator::collect) one from [`Peer`]s.
+/// Take one snapshot for each request, so that all its answers are about the same members. A
+/// program that is not a member itself can [`collect`](Iterator::collect) one from [`Peer`]s.
 #[derive(Clone, Default)]
 pub struct Snapshot(Arc<Inner>);
 
@@ -86,7 +86,8 @@ impl Snapshot {
 
     /// The local node's position among the members, from 0. `None` if it is not in the pool.
     ///
-    /// Use it to stagger work, or let rank 0 do a job that may occasionally run twice: each side of a partition has a rank 0.
+    /// Use it to stagger work, or let rank 0 do a job that may occasionally run twice: each side of
+    /// a partition has a rank 0.
     pub fn rank(&self) -> Option<usize> {
         self.0.rank
     }
@@ -98,7 +99,8 @@ impl Snapshot {
 
     /// The changes that turn this snapshot into `after`, at most one for each name.
     ///
-    /// Removals come first, so a member that takes over the address of another is added after that one is removed.
+    /// Removals come first, so a member that takes over the address of another is added after that
+    /// one is removed.
     pub fn changes_to(&self, after: &Self) -> Vec<Change> {
         if Arc::ptr_eq(&self.0, &after.0) {
             return Vec::new();
@@ -113,37 +115,46 @@ impl Snapshot {
             match self.get(peer.id()) {
                 None => changes.push(Change::Added(peer.clone())),
                 Some(before) if before == peer => {}
-                Some(before) => changes.push(Change::Updated { before: before.clone(), after: peer.clone() }),
+                Some(before) => {
+                    changes.push(Change::Updated { before: before.clone(), after: peer.clone() });
+                }
             }
         }
         changes
     }
 }
 
-/// [Placement](crate::pool#placement). A member of [weight](crate::Metadata::weight) 0 gets no keys. The time of each call is linear in the
-/// number of members.
+/// [Placement](crate::pool#placement). A member of [weight](crate::Metadata::weight) 0 gets no
+/// keys. The time of each call is linear in the number of members.
 impl Snapshot {
-    /// The member that owns a key. `None` if no member has a weight above 0. This does not allocate.
+    /// The member that owns a key. `None` if no member has a weight above 0. This does not
+    /// allocate.
     pub fn owner(&self, key: impl AsRef<[u8]>) -> Option<&Peer> {
         self.0.placement.owner(key.as_ref()).map(|index| &self.0.peers[index])
     }
 
-    /// Whether the local node is the [owner](Self::owner) of a key. Another node may think the same of itself: only a lease excludes.
+    /// Whether the local node is the [owner](Self::owner) of a key. Another node may think the same
+    /// of itself: only a lease excludes.
     pub fn owns(&self, key: impl AsRef<[u8]>) -> bool {
         self.0.rank.is_some() && self.0.placement.owner(key.as_ref()) == self.0.rank
     }
 
-    /// The members in the order in which they would own a key: its [owner](Self::owner), then the member that takes over if the owner
-    /// is removed, and so on. Use `.take(n)` for n replicas. The first three need no allocation.
+    /// The members in the order in which they would own a key: its [owner](Self::owner), then the
+    /// member that takes over if the owner is removed, and so on. Use `.take(n)` for n replicas.
+    /// The first three need no allocation.
     pub fn replicas<K: AsRef<[u8]>>(&self, key: K) -> impl Iterator<Item = &Peer> + use<'_, K> {
         self.0.placement.replicas(key.as_ref()).map(|index| &self.0.peers[index])
     }
 
-    /// Like [`replicas`](Self::replicas), but spread over [zones](crate::Metadata::zone): one member of each zone, beginning with the
-    /// owner, then a second one of each, and so on.
+    /// Like [`replicas`](Self::replicas), but spread over [zones](crate::Metadata::zone): one
+    /// member of each zone, beginning with the owner, then a second one of each, and so on.
     ///
-    /// The first [`zone_count`](Self::zone_count) members are in distinct zones. Members without a zone count as one zone.
-    pub fn replicas_across_zones<K: AsRef<[u8]>>(&self, key: K) -> impl Iterator<Item = &Peer> + use<'_, K> {
+    /// The first [`zone_count`](Self::zone_count) members are in distinct zones. Members without a
+    /// zone count as one zone.
+    pub fn replicas_across_zones<K: AsRef<[u8]>>(
+        &self,
+        key: K,
+    ) -> impl Iterator<Item = &Peer> + use<'_, K> {
         self.0.placement.replicas_across_zones(key.as_ref()).map(|index| &self.0.peers[index])
     }
 

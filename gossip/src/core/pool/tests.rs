@@ -9,7 +9,9 @@ use crate::core::Link;
 use crate::core::types::identity::{BootId, StorageId, Version};
 use crate::core::types::record::Pause;
 use crate::core::view::Epoch;
-use crate::{Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict, hash};
+use crate::{
+    Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict, hash,
+};
 
 const MS: Duration = Duration::from_millis(1);
 
@@ -52,7 +54,9 @@ fn suspected(member: Member) -> Member {
 }
 
 fn peer(name: &str, weight: u64, zone: &str) -> Peer {
-    with(with(member(name), Metadata::WEIGHT, &weight.to_string()), Metadata::ZONE, zone).record.into()
+    with(with(member(name), Metadata::WEIGHT, &weight.to_string()), Metadata::ZONE, zone)
+        .record
+        .into()
 }
 
 fn names<'a>(peers: impl IntoIterator<Item = &'a Peer>) -> String {
@@ -150,7 +154,10 @@ fn rejoining_keeps_the_members_but_extends_no_hold_time() {
     assert!(tracker.update(600 * MS, [member("a"), member("b")]));
     assert_eq!(names(tracker.snapshot()), "a b c");
     assert!(tracker.update(700 * MS, [member("a")]), "b was listed again, and has left since");
-    assert_eq!((names(tracker.snapshot()), tracker.poll_timeout()), ("a c".into(), Some(1200 * MS)));
+    assert_eq!(
+        (names(tracker.snapshot()), tracker.poll_timeout()),
+        ("a c".into(), Some(1200 * MS))
+    );
     tracker.update(1200 * MS, [member("a")]);
     assert_eq!(names(tracker.snapshot()), "a");
 }
@@ -160,23 +167,32 @@ fn filters_require_all_their_conditions() {
     let cache = with(with(member("a"), "role", "cache"), Metadata::ZONE, "x");
     let any = Filter::default;
     assert!(any().with("role", "cache").with_key("role").in_zone("x").admits(&cache));
-    for filter in [any().with("role", "db"), any().with_key("url"), any().with("role", "cache").in_zone("y")]
+    for filter in
+        [any().with("role", "db"), any().with_key("url"), any().with("role", "cache").in_zone("y")]
     {
         assert!(!filter.admits(&cache), "{filter:?}");
     }
     let draining = with(cache.clone(), Metadata::DRAINING, "true");
     assert!(any().include_unready().admits(&draining) && !any().admits(&draining));
     assert!(!any().include_unready().admits(&suspected(cache)));
-    assert!(any().with_key("").check().is_err() && any().with("a", "x".repeat(257)).check().is_err());
+    assert!(
+        any().with_key("").check().is_err() && any().with("a", "x".repeat(257)).check().is_err()
+    );
 }
 
 #[test]
 fn an_application_s_own_keys_and_malformed_values_mean_nothing() {
     let own = [("ready", "false"), ("draining", "true"), ("zone", "x"), ("weight", "0")];
-    let malformed =
-        [(Metadata::READY, "0"), (Metadata::DRAINING, ""), (Metadata::ZONE, ""), (Metadata::WEIGHT, "-1")];
-    let member =
-        own.iter().chain(&malformed).fold(member("a"), |member, (key, value)| with(member, key, value));
+    let malformed = [
+        (Metadata::READY, "0"),
+        (Metadata::DRAINING, ""),
+        (Metadata::ZONE, ""),
+        (Metadata::WEIGHT, "-1"),
+    ];
+    let member = own
+        .iter()
+        .chain(&malformed)
+        .fold(member("a"), |member, (key, value)| with(member, key, value));
     let metadata = &member.record.metadata;
     assert_eq!(
         (metadata.is_ready(), metadata.is_draining(), metadata.zone(), metadata.weight()),
@@ -200,7 +216,8 @@ fn rank_is_the_position_by_name() {
     assert_eq!((tracker.snapshot().rank(), tracker.snapshot().owns("key")), (None, false));
 }
 
-/// The model: a member is in the pool if it is eligible, and has been since it last took work, and its hold time has not ended.
+/// The model: a member is in the pool if it is eligible, and has been since it last took work, and
+/// its hold time has not ended.
 #[test]
 fn random_sequences_match_the_model_and_a_slow_reader_of_changes_ends_with_the_pool() {
     for seed in 0..40 {
@@ -229,7 +246,8 @@ fn random_sequences_match_the_model_and_a_slow_reader_of_changes_ends_with_the_p
             let before = tracker.snapshot().clone();
             let changed = tracker.update(now, table.values().cloned());
             let snapshot = tracker.snapshot();
-            let expected: Vec<Peer> = model.keys().map(|n| table[n].record.clone().into()).collect();
+            let expected: Vec<Peer> =
+                model.keys().map(|n| table[n].record.clone().into()).collect();
             assert_eq!(snapshot.as_slice(), expected, "seed {seed}");
             assert_eq!(changed, !before.changes_to(snapshot).is_empty(), "seed {seed}");
             if below(4) > 0 {
@@ -239,7 +257,9 @@ fn random_sequences_match_the_model_and_a_slow_reader_of_changes_ends_with_the_p
                 let id = change.peer().id().clone();
                 match change {
                     Change::Added(peer) => assert_eq!(mirror.insert(id, peer), None),
-                    Change::Updated { before, after } => assert_eq!(mirror.insert(id, after), Some(before)),
+                    Change::Updated { before, after } => {
+                        assert_eq!(mirror.insert(id, after), Some(before));
+                    }
                     Change::Removed(peer) => assert_eq!(mirror.remove(&id), Some(peer)),
                 }
             }
@@ -249,11 +269,16 @@ fn random_sequences_match_the_model_and_a_slow_reader_of_changes_ends_with_the_p
     }
 }
 
-/// The values are those of `placement.py`. If they changed, nodes of two releases would disagree about the owners of keys.
+/// The values are those of `placement.py`. If they changed, nodes of two releases would disagree
+/// about the owners of keys.
 #[test]
 fn placement_never_changes() {
     let four = |weights: [u64; 4]| -> Snapshot {
-        ["a", "b", "c", "d"].into_iter().zip(weights).map(|(name, weight)| peer(name, weight, "")).collect()
+        ["a", "b", "c", "d"]
+            .into_iter()
+            .zip(weights)
+            .map(|(name, weight)| peer(name, weight, ""))
+            .collect()
     };
     for (key, weighted, equal) in [
         ("", "b a d c", "b a c d"),
@@ -266,7 +291,8 @@ fn placement_never_changes() {
         assert_eq!(names(four([1; 4]).replicas(key)), equal, "{key}");
     }
     let hundred: Snapshot = (0..100).map(|n| peer(&format!("n{n}"), 1 + n % 7, "")).collect();
-    let orders: Vec<String> = (0..200).map(|key| names(hundred.replicas(format!("key/{key}")))).collect();
+    let orders: Vec<String> =
+        (0..200).map(|key| names(hundred.replicas(format!("key/{key}")))).collect();
     assert_eq!(hash::bytes(orders.join(" ").as_bytes()), 0x6ccf_823c_3196_b42c);
 }
 
@@ -281,7 +307,10 @@ fn replicas_list_each_weighted_member_once_and_a_removal_leaves_the_order_of_the
             assert_eq!(all.owner([key]), order.first().copied(), "seed {seed}");
             let mut sorted = order.clone();
             sorted.sort_by_key(|peer| peer.id());
-            assert!(all.iter().filter(|peer| peer.metadata().weight() > 0).eq(sorted), "seed {seed}");
+            assert!(
+                all.iter().filter(|peer| peer.metadata().weight() > 0).eq(sorted),
+                "seed {seed}"
+            );
             assert!(
                 fewer.replicas([key]).eq(order.into_iter().filter(|peer| **peer != peers[0])),
                 "seed {seed}"
@@ -297,7 +326,12 @@ fn replicas_across_zones_take_turns_in_the_order_of_the_replicas() {
         for key in 0..10 {
             let mut taken = BTreeMap::new();
             let mut expected: Vec<(u32, &Peer)> = (all.replicas([key]))
-                .map(|peer| (*taken.entry(peer.metadata().zone()).and_modify(|n| *n += 1).or_insert(0), peer))
+                .map(|peer| {
+                    (
+                        *taken.entry(peer.metadata().zone()).and_modify(|n| *n += 1).or_insert(0),
+                        peer,
+                    )
+                })
                 .collect();
             expected.sort_by_key(|(round, _)| *round);
             assert!(
@@ -305,7 +339,10 @@ fn replicas_across_zones_take_turns_in_the_order_of_the_replicas() {
                 "seed {seed}"
             );
             let first = all.replicas_across_zones([key]).take(all.zone_count());
-            assert_eq!(first.map(|peer| peer.metadata().zone()).collect::<BTreeSet<_>>().len(), taken.len());
+            assert_eq!(
+                first.map(|peer| peer.metadata().zone()).collect::<BTreeSet<_>>().len(),
+                taken.len()
+            );
         }
     }
 }

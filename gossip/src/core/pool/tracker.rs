@@ -6,15 +6,19 @@ use std::time::Duration;
 use super::{Filter, Peer, Snapshot};
 use crate::{Member, NodeId, Status, Verdict};
 
-/// How long a suspected member stays in a pool by default. With the default detector, a crashed member is out within 2 s.
+/// How long a suspected member stays in a pool by default. With the default detector, a crashed
+/// member is out within 2 s.
 ///
-/// With a shorter hold, each brief false suspicion would move keys. With a longer one, requests go to a crashed member for longer.
+/// With a shorter hold, each brief false suspicion would move keys. With a longer one, requests go
+/// to a crashed member for longer.
 pub const HOLD_DEFAULT: Duration = Duration::from_millis(500);
 
-/// A pool as a state machine without I/O, for programs that drive a [`core::Node`](crate::core::Node) themselves.
+/// A pool as a state machine without I/O, for programs that drive a
+/// [`core::Node`](crate::core::Node) themselves.
 ///
 /// Call [`update`](Self::update) with the node's [members](crate::core::Node::members) when its
-/// [revision](crate::core::Node::revision) has changed, and at the time that [`poll_timeout`](Self::poll_timeout) returns.
+/// [revision](crate::core::Node::revision) has changed, and at the time that
+/// [`poll_timeout`](Self::poll_timeout) returns.
 #[derive(Debug, Clone)]
 pub struct Tracker {
     local: NodeId,
@@ -40,7 +44,14 @@ struct Entry {
 impl Tracker {
     /// An empty pool of the node `local`, which keeps a suspected member for `hold`.
     pub fn new(local: NodeId, filter: Filter, hold: Duration) -> Self {
-        Self { local, filter, hold, entries: BTreeMap::new(), snapshot: Snapshot::default(), deadline: None }
+        Self {
+            local,
+            filter,
+            hold,
+            entries: BTreeMap::new(),
+            snapshot: Snapshot::default(),
+            deadline: None,
+        }
     }
 
     /// The members, as of the last update.
@@ -53,7 +64,8 @@ impl Tracker {
         self.deadline
     }
 
-    /// Takes all members that the node knows at `now`, on any monotonic clock. Returns true if the snapshot has changed.
+    /// Takes all members that the node knows at `now`, on any monotonic clock. Returns true if the
+    /// snapshot has changed.
     pub fn update(&mut self, now: Duration, members: impl IntoIterator<Item = Member>) -> bool {
         let mut changed = false;
         for member in members {
@@ -77,7 +89,8 @@ impl Tracker {
 
     /// Notes that the local node has begun a new incarnation, which starts without members.
     ///
-    /// The present members stay for `grace`, or for the hold time if that is longer, so that no keys move while the node rejoins.
+    /// The present members stay for `grace`, or for the hold time if that is longer, so that no
+    /// keys move while the node rejoins.
     pub fn handle_rejoin(&mut self, now: Duration, grace: Duration) {
         let deadline = now.saturating_add(grace.max(self.hold));
         for entry in self.entries.values_mut() {
@@ -88,7 +101,8 @@ impl Tracker {
         self.find_deadline();
     }
 
-    /// Returns true if the member was added or updated. An entry that is not marked as listed is removed afterwards.
+    /// Returns true if the member was added or updated. An entry that is not marked as listed is
+    /// removed afterwards.
     fn on_member(&mut self, now: Duration, member: Member) -> bool {
         let eligible = self.is_eligible(&member);
         let works = member.takes_work();
@@ -97,7 +111,8 @@ impl Tracker {
             // The hold time only keeps members in. A suspected one is not added.
             if eligible && works {
                 let id = peer.id().clone();
-                self.entries.insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
+                self.entries
+                    .insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
             }
             return eligible && works;
         };
@@ -106,7 +121,8 @@ impl Tracker {
         if works {
             entry.deadline = None;
         } else {
-            // The hold time counts from the start of the suspicion, so later updates do not extend it.
+            // The hold time counts from the start of the suspicion, so later updates do not extend
+            // it.
             entry.deadline.get_or_insert(now.saturating_add(self.hold));
         }
         let updated = entry.peer != peer;
@@ -117,7 +133,9 @@ impl Tracker {
     /// Whether nothing but a suspicion, which may be mistaken, could keep the member out.
     fn is_eligible(&self, member: &Member) -> bool {
         let gone = matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. });
-        !gone && member.record.status == Status::Running && self.filter.matches(&member.record.metadata)
+        !gone
+            && member.record.status == Status::Running
+            && self.filter.matches(&member.record.metadata)
     }
 
     fn find_deadline(&mut self) {

@@ -1,13 +1,16 @@
-//! The prober: the one component that sends probes, relays them for other nodes, and says who gets each reply.
+//! The prober: the one component that sends probes, relays them for other nodes, and says who gets
+//! each reply.
 //!
-//! A probe asks a member whether it runs. It goes to the member directly, or indirectly through a *relay*, which tells a crashed member from a bad link:
+//! A probe asks a member whether it runs. It goes to the member directly, or indirectly through a
+//! *relay*, which tells a crashed member from a bad link:
 //!
 //! ```text
 //! direct     prober ──Ping──► target ──Pong──► prober
 //! indirect   prober ──Probe──► relay ──Ping──► target ──Pong──► relay ──Alive──► prober
 //! ```
 //!
-//! The prober has no timer, and never decides that a member is down. Its callers choose when to probe and through which relays, and judge the replies:
+//! The prober has no timer, and never decides that a member is down. Its callers choose when to
+//! probe and through which relays, and judge the replies:
 //!
 //! | caller | probes | nonce | uses relays | [`Purpose`] of the reply |
 //! | --- | --- | --- | --- | --- |
@@ -18,7 +21,8 @@
 //! | `mass_failure` | members that may have failed together | none | no | `Sweep` |
 //! | `quorum` | a suspect whose observers do not answer a voter's poll | the poll's number | no | `ObserverPoll` |
 //!
-//! Indirect probes, and the direct ones for a suspicion, are limited by a [budget](budget). The other callers limit their direct probes themselves.
+//! Indirect probes, and the direct ones for a suspicion, are limited by a [budget](budget). The
+//! other callers limit their direct probes themselves.
 
 mod budget;
 mod relay;
@@ -66,19 +70,23 @@ pub(crate) enum Purpose {
 }
 
 impl Reply {
-    /// Who gets this reply, in order. The prober keeps no list of open probes, so a receiver that used a nonce must compare it.
+    /// Who gets this reply, in order. The prober keeps no list of open probes, so a receiver that
+    /// used a nonce must compare it.
     pub(crate) fn purposes(&self) -> &'static [Purpose] {
         use Purpose::{NameConflict, ObserverPoll, Reachability, Suspicion, Sweep};
         match self.relay {
-            // The sweep is missing here because it has seen this reply already: it takes any datagram from a member as a reply.
+            // The sweep is missing here because it has seen this reply already: it takes any
+            // datagram from a member as a reply.
             None => &[NameConflict, Suspicion, Reachability, ObserverPoll],
-            // The sweep asks no relays, but a reply that another caller gets through one is a sign of life too.
+            // The sweep asks no relays, but a reply that another caller gets through one is a sign
+            // of life too.
             Some(_) => &[Sweep, Suspicion, Reachability],
         }
     }
 }
 
-/// Sending. `peers` is the number of nodes to which this one sends heartbeats, on which the budget depends.
+/// Sending. `peers` is the number of nodes to which this one sends heartbeats, on which the budget
+/// depends.
 impl Prober {
     /// A nonce that tells the replies to one series of probes from replays and from older replies.
     pub(crate) fn random_nonce(cx: &mut Context) -> Tag {
@@ -117,7 +125,8 @@ impl Prober {
         is_allowed
     }
 
-    /// The same, and the relay is also to report an ICMP error, if the wire version that it `reads` has that request.
+    /// The same, and the relay is also to report an ICMP error, if the wire version that it `reads`
+    /// has that request.
     pub(crate) fn probe_port_through(
         &mut self,
         cx: &mut Context,
@@ -142,7 +151,8 @@ impl Prober {
 
 /// Receiving.
 impl Prober {
-    /// Handles any of the four messages of a probe. Returns the reply if the message is one for this node.
+    /// Handles any of the four messages of a probe. Returns the reply if the message is one for
+    /// this node.
     pub(crate) fn on_message(
         &mut self,
         cx: &mut Context,
@@ -161,7 +171,9 @@ impl Prober {
             Head::Pong { nonce, origin } if origin == cx.key => {
                 return Some(Reply { from: frame.from, nonce, relay: None });
             }
-            Head::Alive { nonce, life } => return Some(Reply { from: life, nonce, relay: Some(sender) }),
+            Head::Alive { nonce, life } => {
+                return Some(Reply { from: life, nonce, relay: Some(sender) });
+            }
             // This node is the relay.
             Head::Probe { nonce, target } => {
                 // Only members are served, so that strangers cannot direct this node's traffic.
@@ -181,8 +193,15 @@ impl Prober {
         None
     }
 
-    /// Handles an ICMP "port unreachable" for a datagram that this node `sent` to `to`, in case that was a relayed probe.
-    pub(crate) fn on_refusal(&mut self, cx: &mut Context, to: SocketAddr, sent: Duration, is_believed: bool) {
+    /// Handles an ICMP "port unreachable" for a datagram that this node `sent` to `to`, in case
+    /// that was a relayed probe.
+    pub(crate) fn on_refusal(
+        &mut self,
+        cx: &mut Context,
+        to: SocketAddr,
+        sent: Duration,
+        is_believed: bool,
+    ) {
         self.relayed.on_refusal(cx, to, sent, is_believed);
     }
 }

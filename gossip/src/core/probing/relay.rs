@@ -1,6 +1,8 @@
 //! This node's part as a relay of other nodes' indirect probes.
 //!
-//! Ping and pong name the prober, so a relay needs no state to forward a reply. Each step sends one small datagram for the one that it got, which rules out amplification. A relay remembers only the probes for which it is to report an ICMP error.
+//! Ping and pong name the prober, so a relay needs no state to forward a reply. Each step sends one
+//! small datagram for the one that it got, which rules out amplification. A relay remembers only
+//! the probes for which it is to report an ICMP error.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -12,7 +14,8 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::wire::{Head, Item, More, Tag};
 
-/// The most relayed probes whose refusal can be reported. A reply takes one round trip, so far fewer are outstanding. Beyond this, the prober detects the crash by silence.
+/// The most relayed probes whose refusal can be reported. A reply takes one round trip, so far
+/// fewer are outstanding. Beyond this, the prober detects the crash by silence.
 const REMEMBERED_MAX: usize = 32;
 
 /// What a relay must know about the nodes with which it exchanges heartbeats.
@@ -48,7 +51,8 @@ impl RelayedProbes {
         let (addr, tag) = route_to(target);
         cx.send(addr, tag, &Head::Ping { nonce, origin }, &[]);
 
-        // A process that hands over to another closes its port during an announced pause, so its refusal would mislead.
+        // A process that hands over to another closes its port during an announced pause, so its
+        // refusal would mislead.
         let reports_refusal = items.contains(&Item::More(More::ReportRefusal))
             && cx.config.icmp
             && target.status == Status::Running;
@@ -76,13 +80,25 @@ impl RelayedProbes {
         cx.send(addr, tag, &Head::Alive { nonce, life: target }, &[]);
     }
 
-    /// Ends the probes that a refusal concerns. Their probers are told, unless this link has refused datagrams for a live node before.
-    pub(super) fn on_refusal(&mut self, cx: &mut Context, to: SocketAddr, sent: Duration, is_believed: bool) {
+    /// Ends the probes that a refusal concerns. Their probers are told, unless this link has
+    /// refused datagrams for a live node before.
+    pub(super) fn on_refusal(
+        &mut self,
+        cx: &mut Context,
+        to: SocketAddr,
+        sent: Duration,
+        is_believed: bool,
+    ) {
         self.0.retain(|probe| {
             let is_refused = is_same_addr(probe.target, to) && sent >= probe.sent;
             if is_refused && is_believed {
                 let (addr, tag) = probe.prober;
-                cx.send_newest(addr, tag, &Head::Delta, &[Item::More(More::ProbeRefused(probe.nonce))]);
+                cx.send_newest(
+                    addr,
+                    tag,
+                    &Head::Delta,
+                    &[Item::More(More::ProbeRefused(probe.nonce))],
+                );
             }
             !is_refused
         });

@@ -45,14 +45,16 @@ impl<R: Register> Quorum<R> {
         Envelope { genesis: cluster_id, from: self.cx.identity.storage, message }
     }
 
-    /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of an existing cluster.
+    /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of
+    /// an existing cluster.
     #[doc(alias = "set_waiting")]
     #[doc(hidden)]
     pub fn set_awaiting_seeds(&mut self, waits: bool) {
         self.bootstrap.set_waiting(waits);
     }
 
-    /// Records the epoch that any other node reports. If there is one, a cluster exists and this node bootstraps none.
+    /// Records the epoch that any other node reports. If there is one, a cluster exists and this
+    /// node bootstraps none.
     #[doc(alias = "hear_of_history")]
     #[doc(hidden)]
     pub fn note_cluster_epoch(&mut self, epoch: Option<Epoch>) {
@@ -71,7 +73,8 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Polls the voters in turn for new views, for a node that has no neighbours to learn them from.
+    /// Polls the voters in turn for new views, for a node that has no neighbours to learn them
+    /// from.
     pub(crate) fn poll_voters(&mut self, turn: u64) {
         self.catchup.poll_voter(&mut self.cx, turn);
     }
@@ -96,15 +99,23 @@ impl<R: Register> Quorum<R> {
 
 /// Evidence about other nodes.
 impl<R: Register> Quorum<R> {
-    /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent it.
+    /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent
+    /// it.
     #[doc(alias = "handle_pong")]
     #[doc(hidden)]
-    pub fn handle_probe_reply(&mut self, now: Now, question: u32, id: &NodeId, incarnation: Incarnation) {
+    pub fn handle_probe_reply(
+        &mut self,
+        now: Now,
+        question: u32,
+        id: &NodeId,
+        incarnation: Incarnation,
+    ) {
         self.advance(now);
         self.eviction.on_probe_reply(&mut self.cx, &self.vouchers, question, id, incarnation);
     }
 
-    /// Records that a probe could not be sent, because this node does not know the subject's address.
+    /// Records that a probe could not be sent, because this node does not know the subject's
+    /// address.
     #[doc(alias = "handle_uncallable")]
     #[doc(hidden)]
     pub fn handle_address_unknown(&mut self, question: u32) {
@@ -126,13 +137,15 @@ impl<R: Register> Quorum<R> {
         self.vouchers.quorum_status()
     }
 
-    /// Until when this node stays in quorum if it receives no more vouchers. In the past if it is not in quorum.
+    /// Until when this node stays in quorum if it receives no more vouchers. In the past if it is
+    /// not in quorum.
     pub fn lease_until(&self) -> Moment {
         self.vouchers.in_quorum_until()
     }
 
-    /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of the voter
-    /// configuration and the length to put into the voucher, or `None` if this node does not vouch for the sender.
+    /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of
+    /// the voter configuration and the length to put into the voucher, or `None` if this node does
+    /// not vouch for the sender.
     #[doc(hidden)]
     pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, LeaseLength)> {
         if self.is_confirmed(receipt) { self.vouchers.give(&self.cx, whom, receipt) } else { None }
@@ -140,7 +153,8 @@ impl<R: Register> Quorum<R> {
 
     /// Counts a voucher that acknowledges a heartbeat which this incarnation sent at `sent`.
     ///
-    /// The caller has checked that the voucher is bound to this cluster, this incarnation and that voter.
+    /// The caller has checked that the voucher is bound to this cluster, this incarnation and that
+    /// voter.
     #[doc(hidden)]
     pub fn handle_voucher(
         &mut self,
@@ -157,13 +171,15 @@ impl<R: Register> Quorum<R> {
     #[doc(hidden)]
     pub fn vouch_for_self(&mut self, sent: Moment) {
         if self.is_confirmed(sent)
-            && let Some((voter_config, length)) = self.vouchers.give(&self.cx, &self.cx.identity, sent)
+            && let Some((voter_config, length)) =
+                self.vouchers.give(&self.cx, &self.cx.identity, sent)
         {
             self.handle_voucher(self.cx.identity.storage, voter_config, length, sent);
         }
     }
 
-    /// Sets whether this node always exchanges heartbeats with the voters, rather than only while it needs a lease.
+    /// Sets whether this node always exchanges heartbeats with the voters, rather than only while
+    /// it needs a lease.
     #[doc(hidden)]
     pub fn set_renewing(&mut self, renews: bool) {
         self.vouchers.set_renewing(renews);
@@ -189,24 +205,27 @@ impl<R: Register> Quorum<R> {
         self.vouchers.is_missing(&self.cx, voter)
     }
 
-    /// Whether this node is in quorum, and will have warned of the expiry by `then` unless new vouchers arrive.
+    /// Whether this node is in quorum, and will have warned of the expiry by `then` unless new
+    /// vouchers arrive.
     pub(crate) fn warns_of_expiry_by(&self, then: Duration) -> bool {
         self.vouchers.warns_by(then)
     }
 
-    /// Records that a member has refused this incarnation as ended. If it was never in quorum, it merely started too
-    /// low.
+    /// Records that a member has refused this incarnation as ended. If it was never in quorum, it
+    /// merely started too low.
     #[doc(alias = "hear_of_own_end")]
     #[doc(hidden)]
     pub fn handle_own_refusal(&mut self) {
         self.vouchers.on_refused(&mut self.cx, &mut self.leases);
     }
 
-    /// Whether the incarnation `whom`, which has reported the epoch `shown`, would know if it had been evicted.
+    /// Whether the incarnation `whom`, which has reported the epoch `shown`, would know if it had
+    /// been evicted.
     ///
-    /// Once the low-water mark has passed an incarnation, its tombstone may have been dropped, so other nodes cannot
-    /// tell. The incarnation itself knows if it has stored the view that raised the floor, or a later one. It is also
-    /// safe if this node has all deltas since `shown`, and none of them ends it.
+    /// Once the low-water mark has passed an incarnation, its tombstone may have been dropped, so
+    /// other nodes cannot tell. The incarnation itself knows if it has stored the view that raised
+    /// the floor, or a later one. It is also safe if this node has all deltas since `shown`, and
+    /// none of them ends it.
     #[doc(hidden)]
     pub fn has_seen_floor(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
         let Some(view) = self.view() else { return true };
@@ -217,7 +236,8 @@ impl<R: Register> Quorum<R> {
         shown.is_some_and(|shown| shown >= since || self.catchup.survives(whom, shown, view.epoch))
     }
 
-    /// Whether this incarnation has seen the low-water mark rise to `floor` without getting a tombstone itself (S4).
+    /// Whether this incarnation has seen the low-water mark rise to `floor` without getting a
+    /// tombstone itself (S4).
     #[doc(hidden)]
     pub fn outlives_floor(&self, floor: Incarnation) -> bool {
         self.vouchers.lifecycle().outlives_floor(&self.cx, floor)
@@ -225,10 +245,10 @@ impl<R: Register> Quorum<R> {
 
     /// Whether this incarnation ignores a refusal for being below the low-water mark `floor`.
     ///
-    /// It does if it has outlived that floor. If it has not seen that floor yet, it does so for a limited time,
-    /// provided that it is in quorum or was once above a floor: the refusing member may be a few views ahead and know
-    /// few nodes. Waiting is safe. In quorum, this incarnation cannot be dead (S4); otherwise it may not use a lease
-    /// anyway.
+    /// It does if it has outlived that floor. If it has not seen that floor yet, it does so for a
+    /// limited time, provided that it is in quorum or was once above a floor: the refusing member
+    /// may be a few views ahead and know few nodes. Waiting is safe. In quorum, this incarnation
+    /// cannot be dead (S4); otherwise it may not use a lease anyway.
     #[doc(alias = "spared_by_floor")]
     #[doc(hidden)]
     pub fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
@@ -246,8 +266,8 @@ impl<R: Register> Quorum<R> {
 impl<R: Register> Quorum<R> {
     /// Requests a lease until it is granted, or until [`release`](Self::release) is called.
     ///
-    /// If the lease is being released, the node requests it again afterwards. Returns false if the node already holds
-    /// or requests the lease, or if it has too many leases.
+    /// If the lease is being released, the node requests it again afterwards. Returns false if the
+    /// node already holds or requests the lease, or if it has too many leases.
     #[doc(hidden)]
     pub fn acquire(&mut self, lease: &LeaseName) -> bool {
         self.leases.acquire(&mut self.cx, self.vouchers.quorum_status(), lease)
@@ -275,11 +295,13 @@ impl<R: Register> Quorum<R> {
     /// Asks for these nodes to become the voters.
     #[doc(hidden)]
     pub fn change_voters(&mut self, voters: Names) {
-        // The epoch is a placeholder. The request is bound to the current configuration each time that it is sent.
+        // The epoch is a placeholder. The request is bound to the current configuration each time
+        // that it is sent.
         self.submit(RequestKind::Change { voters, since: Epoch::GENESIS });
     }
 
-    /// On a voter: starts or continues a change to these voters without a request, or gives it up (K7).
+    /// On a voter: starts or continues a change to these voters without a request, or gives it up
+    /// (K7).
     pub(crate) fn enlist(&mut self, voters: Option<&Names>) {
         self.reconfig.on_choice(&mut self.cx, voters);
     }
@@ -290,22 +312,27 @@ impl<R: Register> Quorum<R> {
         self.store().is_none_or(|store| store.is_registered(id))
     }
 
-    /// Asks for another lease length. A voter proposes it only if its own settings allow that length. No node changes
-    /// the length on its own initiative.
+    /// Asks for another lease length. A voter proposes it only if its own settings allow that
+    /// length. No node changes the length on its own initiative.
     ///
     /// # Errors
     ///
-    /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent then.
+    /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent
+    /// then.
     #[doc(alias = "set_vouch")]
     #[doc(hidden)]
     pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
         self.cx.settings.check_vouch(length)?;
-        self.leases.set_length(&mut self.cx, self.vouchers.quorum_status(), LeaseLength::clamped(length));
+        self.leases.set_length(
+            &mut self.cx,
+            self.vouchers.quorum_status(),
+            LeaseLength::clamped(length),
+        );
         Ok(())
     }
 
-    /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it hears all voters, and all
-    /// support it.
+    /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it
+    /// hears all voters, and all support it.
     #[doc(alias = "raise_level")]
     #[doc(hidden)]
     pub fn raise_cluster_version(&mut self, version: Minor) {
@@ -314,7 +341,8 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Asks the voters to abort a joint configuration before it times out. No node asks for this on its own initiative.
+    /// Asks the voters to abort a joint configuration before it times out. No node asks for this on
+    /// its own initiative.
     #[doc(alias = "unseal")]
     #[doc(hidden)]
     pub fn abort_reconfig(&mut self) {
@@ -325,7 +353,8 @@ impl<R: Register> Quorum<R> {
         self.leases.submit(&mut self.cx, self.vouchers.quorum_status(), kind);
     }
 
-    /// The fencing token of a lease whose handle is valid now. It stays valid until [`lease_until`](Self::lease_until).
+    /// The fencing token of a lease whose handle is valid now. It stays valid until
+    /// [`lease_until`](Self::lease_until).
     pub fn holds(&self, lease: &LeaseName) -> Option<Epoch> {
         if self.quorum_status() == QuorumStatus::InQuorum { self.leases.token(lease) } else { None }
     }
@@ -335,7 +364,8 @@ impl<R: Register> Quorum<R> {
         self.leases.iter()
     }
 
-    /// Whether this node is idle: it holds, requests and releases no lease, and has no other pending request.
+    /// Whether this node is idle: it holds, requests and releases no lease, and has no other
+    /// pending request.
     #[doc(alias = "owes_nothing")]
     pub fn is_idle(&self) -> bool {
         self.leases.is_idle()

@@ -1,4 +1,5 @@
-//! The state that all parts of the quorum share: identity, settings, time, hard state and the output queue.
+//! The state that all parts of the quorum share: identity, settings, time, hard state and the
+//! output queue.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,10 +16,12 @@ use crate::core::types::identity::Identity;
 use crate::core::types::time::Now;
 use crate::core::view::{Epoch, View};
 
-/// The rank delay in round trips: one each for the earlier voter's query and the two phases of its ballot (D4). With fewer, voters
-/// compete. With more, a verdict is slower when the earlier voter does not act.
+/// The rank delay in round trips: one each for the earlier voter's query and the two phases of its
+/// ballot (D4). With fewer, voters compete. With more, a verdict is slower when the earlier voter
+/// does not act.
 const RANK_DELAY_ROUND_TRIPS: u32 = 3;
-/// The longest rank delay, in ballot timeouts. A phase lasts no longer, so one extreme round trip need not hold up the next voter.
+/// The longest rank delay, in ballot timeouts. A phase lasts no longer, so one extreme round trip
+/// need not hold up the next voter.
 const RANK_DELAY_TIMEOUTS_MAX: u32 = 8;
 
 #[derive(Debug, Clone)]
@@ -39,10 +42,11 @@ pub(super) struct Context {
     pub(super) round_trip: Duration,
     /// The number of refused messages.
     pub(super) refused: u64,
-    /// Whether the cluster version is too high for this release. The node then stays at the last view that it could
-    /// read, and does not vote.
+    /// Whether the cluster version is too high for this release. The node then stays at the last
+    /// view that it could read, and does not vote.
     pub(super) outdated: bool,
-    /// Whether this node's cluster has turned out to duplicate another (I5). The node then neither votes nor vouches.
+    /// Whether this node's cluster has turned out to duplicate another (I5). The node then neither
+    /// votes nor vouches.
     pub(super) duplicate: bool,
     /// Whether this node decides views in a store.
     pub(super) has_store: bool,
@@ -80,7 +84,8 @@ impl Context {
             return None;
         }
         let view = self.view()?;
-        // The vote belongs to the storage id, so a voter keeps it while it is suspended or evicted (D3).
+        // The vote belongs to the storage id, so a voter keeps it while it is suspended or evicted
+        // (D3).
         view.electorate.votes(&self.identity.storage).then_some(view)
     }
 
@@ -89,8 +94,9 @@ impl Context {
         self.voting().filter(|view| self.hard_state.newest_epoch() == Some(view.epoch))
     }
 
-    /// Whether this node may adopt a view of this epoch. A cluster of voters with disks has no takeover, so such a view is from a
-    /// misconfigured node: one of 0.3.0, or one that has started before the bootstrap (K8).
+    /// Whether this node may adopt a view of this epoch. A cluster of voters with disks has no
+    /// takeover, so such a view is from a misconfigured node: one of 0.3.0, or one that has started
+    /// before the bootstrap (K8).
     pub(super) fn may_follow(&self, epoch: Epoch) -> bool {
         let is_embedded = match self.newest_view() {
             Some(own) => !own.epoch.is_from_store(),
@@ -121,7 +127,8 @@ impl Context {
         }
     }
 
-    /// This voter's rank: the number of voters before it that it trusts and that are not suspended (D4).
+    /// This voter's rank: the number of voters before it that it trusts and that are not suspended
+    /// (D4).
     pub(super) fn rank(&self, view: &View, observations: &dyn Observations) -> u32 {
         let mut rank = 0;
         for (storage, name) in view.electorate.voters.iter() {
@@ -135,8 +142,8 @@ impl Context {
         rank
     }
 
-    /// How long a voter of this rank waits for those before it to act. Each needs a round trip for its query, and
-    /// its ballot must have arrived here.
+    /// How long a voter of this rank waits for those before it to act. Each needs a round trip for
+    /// its query, and its ballot must have arrived here.
     pub(super) fn rank_delay(&self, rank: u32) -> Duration {
         let timeout = self.settings.ballot_timeout;
         self.round_trip

@@ -9,8 +9,9 @@ use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::Identity;
 use crate::core::view::{Delta, Grant, Subject, View};
 
-/// The maximum number of notices. Beyond that the oldest is dropped, which only makes its eviction as slow as any other.
-/// A voter has no more suspicion rounds than this, so it could not act on more notices at once.
+/// The maximum number of notices. Beyond that the oldest is dropped, which only makes its eviction
+/// as slow as any other. A voter has no more suspicion rounds than this, so it could not act on
+/// more notices at once.
 const NOTICES_MAX: usize = 256;
 
 #[derive(Debug, Clone, Default)]
@@ -43,7 +44,8 @@ impl Exits {
         self.notices.retain(|subject, _| !view.is_gone(&subject.id, subject.incarnation));
     }
 
-    /// Whether the process of this subject has ended. Not if this node hears another that an eviction would end too.
+    /// Whether the process of this subject has ended. Not if this node hears another that an
+    /// eviction would end too.
     pub(super) fn covers(&self, subject: &Subject, observations: &dyn Observations) -> bool {
         let Some((notice, _)) = self.notices.get(subject) else { return false };
         let Some(heard) = observations.identity(&subject.id) else { return true };

@@ -1,4 +1,5 @@
-//! The quorum's part of a handover (H1): the leases that this incarnation holds, and the vouchers that they rest on.
+//! The quorum's part of a handover (H1): the leases that this incarnation holds, and the vouchers
+//! that they rest on.
 
 use std::sync::Arc;
 
@@ -11,7 +12,8 @@ use crate::core::types::identity::Identity;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::{Epoch, LeaseName, View};
 
-/// What the next process needs of the quorum's volatile state. It loses the rest, as after any restart.
+/// What the next process needs of the quorum's volatile state. It loses the rest, as after any
+/// restart.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct QuorumHandover {
     /// The stored view. A node without storage has no other copy of it.
@@ -23,19 +25,23 @@ pub(crate) struct QuorumHandover {
 }
 
 impl QuorumHandover {
-    /// Whether the incarnation can continue from this view: it is no older than the one that the previous process has
-    /// shown to others, and it still has a grant of that process. An eviction would have freed all of them.
+    /// Whether the incarnation can continue from this view: it is no older than the one that the
+    /// previous process has shown to others, and it still has a grant of that process. An eviction
+    /// would have freed all of them.
     pub(crate) fn continues_in(&self, view: &View, own: &Identity) -> bool {
         view.genesis == self.view.genesis
             && view.epoch >= self.view.epoch
             && self.leases.iter().any(|(lease, token)| {
-                view.leases.get(lease).is_some_and(|grant| grant.owner == *own && grant.token == *token)
+                view.leases
+                    .get(lease)
+                    .is_some_and(|grant| grant.owner == *own && grant.token == *token)
             })
     }
 }
 
 impl Quorum {
-    /// `None` unless this node holds a lease now. `None` also with a store, where a vote ends with its process.
+    /// `None` unless this node holds a lease now. `None` also with a store, where a vote ends with
+    /// its process.
     pub(crate) fn handover(&self) -> Option<QuorumHandover> {
         let mut leases = Vec::new();
         for (lease, _) in self.leases() {
@@ -51,8 +57,8 @@ impl Quorum {
         Some(QuorumHandover { view, leases, vouchers, round: self.register.round() })
     }
 
-    /// Continues from the previous process. If the vouchers have expired meanwhile, the leases are released, as after a
-    /// long pause.
+    /// Continues from the previous process. If the vouchers have expired meanwhile, the leases are
+    /// released, as after a long pause.
     pub(crate) fn take_over(&mut self, handover: QuorumHandover) {
         let Some(view) = self.view().cloned() else { return };
         self.register.take_over(handover.round);

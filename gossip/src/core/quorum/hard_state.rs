@@ -1,7 +1,7 @@
 //! The hard state: what a node must persist, and how far the writes have progressed.
 //!
-//! A change takes effect in memory at once, where it can only make this node more conservative. Any output that would
-//! let other nodes rely on the change is held back until the change is persisted.
+//! A change takes effect in memory at once, where it can only make this node more conservative. Any
+//! output that would let other nodes rely on the change is held back until the change is persisted.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -15,7 +15,8 @@ use crate::core::view::{Epoch, InitialVoters, LeaseLength, View};
 /// Everything that a node must remember across restarts, besides its identity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Durable {
-    /// The initial voters that this storage id has agreed to. A storage id agrees to at most one list, ever.
+    /// The initial voters that this storage id has agreed to. A storage id agrees to at most one
+    /// list, ever.
     #[doc(alias = "initial_voters")]
     pub founders: Option<InitialVoters>,
     /// The newest view. There is none before all initial voters have agreed.
@@ -28,10 +29,11 @@ pub struct Durable {
 }
 
 impl Durable {
-    /// The incarnation in which the node starts next: `next`, or a higher one that is above the stored low-water mark.
+    /// The incarnation in which the node starts next: `next`, or a higher one that is above the
+    /// stored low-water mark.
     ///
-    /// An incarnation at or below the floor would be refused by every member that does not know its name, such as all
-    /// members that have just started.
+    /// An incarnation at or below the floor would be refused by every member that does not know its
+    /// name, such as all members that have just started.
     pub fn begins_at(&self, next: Incarnation) -> Incarnation {
         if let Some(view) = &self.view
             && let Some(floor) = view.floor
@@ -51,8 +53,9 @@ pub enum StorageState {
     None,
     /// Everything that was to be written has been written, or is being written.
     Good,
-    /// A write has failed, or the storage was rolled back ([`Refusal::Rewound`](crate::member::Refusal::Rewound)). This state
-    /// lasts for the rest of the incarnation.
+    /// A write has failed, or the storage was rolled back
+    /// ([`Refusal::Rewound`](crate::member::Refusal::Rewound)). This state lasts for the rest of
+    /// the incarnation.
     Failed,
 }
 
@@ -61,8 +64,8 @@ pub enum StorageState {
 pub struct HardState {
     wanted: Durable,
     written: Durable,
-    /// The number of changes to `wanted` so far. The next two fields name the change being written and the last one
-    /// written.
+    /// The number of changes to `wanted` so far. The next two fields name the change being written
+    /// and the last one written.
     version: u64,
     in_flight: Option<(u64, Durable)>,
     written_version: u64,
@@ -73,7 +76,8 @@ pub struct HardState {
 }
 
 impl HardState {
-    /// Starts from the state that was read from storage. `disk` is false for a node without storage.
+    /// Starts from the state that was read from storage. `disk` is false for a node without
+    /// storage.
     pub fn new(found: Durable, disk: bool) -> Self {
         Self {
             wanted: found.clone(),
@@ -146,7 +150,10 @@ impl HardState {
     }
 
     /// Changes what this voter has promised and accepted.
-    pub fn change_ballots(&mut self, act: impl FnOnce(&mut Ballots) -> RegisterMessage) -> RegisterMessage {
+    pub fn change_ballots(
+        &mut self,
+        act: impl FnOnce(&mut Ballots) -> RegisterMessage,
+    ) -> RegisterMessage {
         self.change(|durable| act(&mut durable.ballots))
     }
 
@@ -168,7 +175,8 @@ impl HardState {
 
     /// Handles the outcome of the latest write.
     ///
-    /// After a failed write this node follows views in memory only, and sends nothing that requires persisted state.
+    /// After a failed write this node follows views in memory only, and sends nothing that requires
+    /// persisted state.
     pub fn on_written(&mut self, succeeded: bool) {
         let Some((version, durable)) = self.in_flight.take() else { return };
         debug_assert!(

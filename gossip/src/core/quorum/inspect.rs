@@ -48,12 +48,13 @@ impl<R: Register> Quorum<R> {
 }
 
 impl<R: Register + Hash> Quorum<R> {
-    /// Hashes all state that determines what this node does next. The hash of `register` must do the same for the
-    /// engine.
+    /// Hashes all state that determines what this node does next. The hash of `register` must do
+    /// the same for the engine.
     ///
-    /// Two states with the same hash behave alike from now on. Times are hashed relative to now, since nothing depends
-    /// on a clock's origin. Expired entries are left out, since they stay expired. Retry timers are left out too, so
-    /// the caller must set all intervals to zero, or call `handle_timeout` at arbitrary times.
+    /// Two states with the same hash behave alike from now on. Times are hashed relative to now,
+    /// since nothing depends on a clock's origin. Expired entries are left out, since they stay
+    /// expired. Retry timers are left out too, so the caller must set all intervals to zero, or
+    /// call `handle_timeout` at arbitrary times.
     #[doc(hidden)]
     pub fn gist(&self, into: &mut impl Hasher) {
         let cx = &self.cx;
@@ -81,7 +82,8 @@ impl<R: Register + Hash> Quorum<R> {
         self.cx.hard_state.stored()
     }
 
-    /// The state that is being written. After a crash, the storage holds either this state or the previous one.
+    /// The state that is being written. After a crash, the storage holds either this state or the
+    /// previous one.
     #[doc(hidden)]
     pub fn writing(&self) -> Option<&Durable> {
         self.cx.hard_state.writing()

@@ -1,4 +1,5 @@
-//! The state machine, which owns the parts of the quorum and routes messages, timers and new views to them.
+//! The state machine, which owns the parts of the quorum and routes messages, timers and new views
+//! to them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,13 +31,15 @@ use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
 use crate::core::view::{ClusterId, Delta, Epoch, View};
 
-/// With a backlog, messages trigger at most this many evaluations of the rules in one interval.
-/// It is a round figure: fewer would delay each step of a verdict, and more would spend the voter's CPU on scanning its rounds.
+/// With a backlog, messages trigger at most this many evaluations of the rules in one interval. It
+/// is a round figure: fewer would delay each step of a verdict, and more would spend the voter's
+/// CPU on scanning its rounds.
 const EVALUATIONS_MAX: u32 = 32;
 
 /// One node's part in the quorum: its view, its quorum status and its leases.
 ///
-/// A driver reads it through [`Node::quorum`](crate::core::Node::quorum). The answers are as of the last call to the node that took a time.
+/// A driver reads it through [`Node::quorum`](crate::core::Node::quorum). The answers are as of the
+/// last call to the node that took a time.
 #[derive(Debug, Clone)]
 pub struct Quorum<R = Paxos> {
     pub(super) cx: Context,
@@ -105,7 +108,8 @@ impl<R: Register> Quorum<R> {
             deferred: DeferredMessages::default(),
             bootstrap: Bootstrap::default(),
             catchup: Catchup::default(),
-            // The numbers of queries, polls and requests start at random, so that replies to a previous incarnation match nothing.
+            // The numbers of queries, polls and requests start at random, so that replies to a
+            // previous incarnation match nothing.
             eviction: Eviction::new(cx.rng.word() as u32, cx.rng.word() as u32),
             leases: Leases::new(cx.rng.word() >> 16),
             requests: RequestQueue::default(),
@@ -130,10 +134,12 @@ impl<R: Register> Quorum<R> {
             self.cx.refused += 1;
             return;
         }
-        // This comes first, so that no message completes a list that it has itself shown to be void (I1).
+        // This comes first, so that no message completes a list that it has itself shown to be void
+        // (I1).
         self.bootstrap.note_other_cluster(&self.cx, envelope);
         self.dispatch(observations, sender, envelope);
-        // A backlog means hundreds of suspicion rounds to evaluate, and thousands of messages about them.
+        // A backlog means hundreds of suspicion rounds to evaluate, and thousands of messages about
+        // them.
         let soon = self.evaluated + self.cx.settings.interval / EVALUATIONS_MAX;
         if self.eviction.has_backlog() && now.boot < soon {
             self.evaluation_due = Some(soon);
@@ -144,7 +150,8 @@ impl<R: Register> Quorum<R> {
 
     /// Handles timers, and reads the node's current opinions.
     ///
-    /// Call this at [`poll_timeout`](Self::poll_timeout), once in every interval, and whenever an opinion has changed.
+    /// Call this at [`poll_timeout`](Self::poll_timeout), once in every interval, and whenever an
+    /// opinion has changed.
     pub fn handle_timeout(&mut self, now: Now, observations: &dyn Observations) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
@@ -168,7 +175,8 @@ impl<R: Register> Quorum<R> {
         self.evaluate(observations);
     }
 
-    /// Handles a report that a process has ended (X1). Update `observations` first, so that it no longer trusts that process.
+    /// Handles a report that a process has ended (X1). Update `observations` first, so that it no
+    /// longer trusts that process.
     pub fn handle_exit(&mut self, now: Now, observations: &dyn Observations, notice: &ExitNotice) {
         self.advance(now);
         // This process evidently runs, whatever a notice says.
@@ -187,12 +195,14 @@ impl<R: Register> Quorum<R> {
         self.handle_timeout(now, observations);
     }
 
-    /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `succeeded` is false if it failed.
+    /// Handles the outcome of the write that [`poll_write`](Self::poll_write) began. `succeeded` is
+    /// false if it failed.
     pub fn handle_written(&mut self, now: Now, observations: &dyn Observations, succeeded: bool) {
         self.advance(now);
         let before = self.cx.view().cloned();
         if !succeeded {
-            // Giving up on the storage releases all waiting outputs, so the messages that rely on this write must go first (P1).
+            // Giving up on the storage releases all waiting outputs, so the messages that rely on
+            // this write must go first (P1).
             self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
             self.cx.emit(Event::StorageFailed);
         }
@@ -202,8 +212,8 @@ impl<R: Register> Quorum<R> {
         self.evaluate(observations);
     }
 
-    /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This node no longer votes
-    /// or vouches.
+    /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This
+    /// node no longer votes or vouches.
     #[doc(alias = "distrust_disk")]
     pub fn disable_storage(&mut self) {
         let before = self.cx.view().cloned();
@@ -212,7 +222,8 @@ impl<R: Register> Quorum<R> {
         self.on_stored(before.as_deref());
     }
 
-    /// Takes a reading of the clocks. This precedes any input, so that input cannot renew what has already expired.
+    /// Takes a reading of the clocks. This precedes any input, so that input cannot renew what has
+    /// already expired.
     pub fn advance(&mut self, now: Now) {
         self.cx.now = now;
         self.update_status();
@@ -257,37 +268,52 @@ impl<R: Register> Quorum<R> {
         timers.into_iter().flatten().min()
     }
 
-    /// Whether a message is from this node's cluster, or is of a kind that is accepted from any cluster.
+    /// Whether a message is from this node's cluster, or is of a kind that is accepted from any
+    /// cluster.
     fn accepts(&self, envelope: &Envelope) -> bool {
         use Message::{Decided, Enlist, Fetch, Founding, Inquire, Misfounded, Snapshot, Testimony};
         match (&envelope.message, self.cx.view()) {
             // These are sent before the two nodes are known to share a cluster id.
             (Founding { .. } | Misfounded { .. } | Enlist | Fetch { .. }, _) => true,
             (Inquire { .. } | Snapshot { .. } | Decided { .. }, None) => true,
-            // An observer that has just joined may have no view yet. The number of the poll identifies its reply.
+            // An observer that has just joined may have no view yet. The number of the poll
+            // identifies its reply.
             (Testimony { .. }, Some(_)) if envelope.genesis == ClusterId(0) => true,
             (_, view) => view.is_some_and(|view| envelope.genesis == view.genesis),
         }
     }
 
-    fn dispatch(&mut self, observations: &dyn Observations, sender: Recipient, envelope: &Envelope) {
+    fn dispatch(
+        &mut self,
+        observations: &dyn Observations,
+        sender: Recipient,
+        envelope: &Envelope,
+    ) {
         let cx = &mut self.cx;
         let from = envelope.from;
         let evidence = Evidence { observations, vouchers: &self.vouchers };
         match envelope.message {
             // With a store there is neither a bootstrap nor Paxos, so the sender is misconfigured.
-            Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => cx.refused += 1,
-            Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. } if !cx.may_follow(epoch) => {
+            Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => {
                 cx.refused += 1;
             }
-            // Otherwise nodes that stop and start again could pass a dead cluster's view among themselves for ever (K8).
-            Message::Fetch { .. } if self.store.as_ref().is_some_and(|store| store.lacks_own_cluster()) => {}
+            Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. }
+                if !cx.may_follow(epoch) =>
+            {
+                cx.refused += 1;
+            }
+            // Otherwise nodes that stop and start again could pass a dead cluster's view among
+            // themselves for ever (K8).
+            Message::Fetch { .. }
+                if self.store.as_ref().is_some_and(|store| store.lacks_own_cluster()) => {}
             Message::Founding { ref founders, complete } => {
                 let before = cx.view().cloned();
                 self.bootstrap.on_announcement(cx, sender, from, founders, complete);
                 self.on_stored(before.as_deref());
             }
-            Message::Misfounded { ref names } if Bootstrap::is_duplicate(cx, envelope.genesis, names) => {
+            Message::Misfounded { ref names }
+                if Bootstrap::is_duplicate(cx, envelope.genesis, names) =>
+            {
                 cx.duplicate = true;
                 cx.emit(Event::DuplicateCluster { genesis: envelope.genesis });
                 self.vouchers.drop_received(cx, &mut self.leases);
@@ -305,12 +331,16 @@ impl<R: Register> Quorum<R> {
             Message::Certificate { ref subject, since } => {
                 self.eviction.on_certificate(cx, from, subject, since);
             }
-            Message::Inquire { question, ref subject } => evidence.answer_poll(cx, sender, question, subject),
+            Message::Inquire { question, ref subject } => {
+                evidence.answer_poll(cx, sender, question, subject);
+            }
             Message::Testimony { question, opinion, silent_ms } => {
                 let silent = Duration::from_millis(u64::from(silent_ms));
                 self.eviction.on_observer_reply(cx, evidence, sender, question, (opinion, silent));
             }
-            Message::Sealed { epoch, certified } => self.reconfig.on_progress(cx, from, epoch, certified),
+            Message::Sealed { epoch, certified } => {
+                self.reconfig.on_progress(cx, from, epoch, certified);
+            }
             Message::Enlist => match &mut self.store {
                 Some(store) => store.on_enlist(cx, sender),
                 None => Reconfig::on_enlist(cx, sender),
@@ -321,7 +351,9 @@ impl<R: Register> Quorum<R> {
                 }
                 self.reconfig.on_enlisted(cx, from, name);
             }
-            Message::Fetch { after, snapshot } => self.catchup.on_fetch(cx, sender, after, snapshot),
+            Message::Fetch { after, snapshot } => {
+                self.catchup.on_fetch(cx, sender, after, snapshot);
+            }
             Message::Decided { epoch, before, ref delta } => {
                 let is_next = self.catchup.accepts_decision(cx, sender, (epoch, before), delta);
                 if is_next {
@@ -329,19 +361,29 @@ impl<R: Register> Quorum<R> {
                 } else if let Some(store) = &mut self.store
                     && cx.hard_state.newest_epoch().map(Epoch::next) == Some(epoch)
                 {
-                    // The decision follows another view of the same epoch, so the store was restored.
+                    // The decision follows another view of the same epoch, so the store was
+                    // restored.
                     store.read_again();
                 }
             }
             Message::Snapshot { epoch, hash, len, at, ref part } => {
                 let cluster = self.bootstrap.bound_cluster(cx);
-                if let Some(view) = self.catchup.on_part(cx, sender, (epoch, hash, len), at, part, cluster) {
+                if let Some(view) =
+                    self.catchup.on_part(cx, sender, (epoch, hash, len), at, part, cluster)
+                {
                     self.adopt_snapshot(view);
                 }
             }
             Message::Request { ref owner, number, wish: ref kind } => {
-                let request = Request { owner: owner.clone(), number, kind: kind.clone(), from: sender };
-                self.requests.on_request(cx, observations, &mut self.catchup, &mut self.reconfig, request);
+                let request =
+                    Request { owner: owner.clone(), number, kind: kind.clone(), from: sender };
+                self.requests.on_request(
+                    cx,
+                    observations,
+                    &mut self.catchup,
+                    &mut self.reconfig,
+                    request,
+                );
             }
             Message::Denied { number, reason } => self.leases.on_denied(cx, number, reason),
         }
@@ -374,7 +416,10 @@ impl<R: Register> Quorum<R> {
         self.cx.exits.set_due(None);
         let may_decide = self.run_store(observations);
         let Some(view) = self.cx.voting().cloned() else { return };
-        if !may_decide || !self.cx.hard_state.is_settled() || self.register.is_busy(self.cx.now.boot) {
+        if !may_decide
+            || !self.cx.hard_state.is_settled()
+            || self.register.is_busy(self.cx.now.boot)
+        {
             return;
         }
         let Some(delta) = self.next_delta(observations, &view) else { return };
@@ -384,18 +429,20 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// The ready delta with the highest priority. Verdicts go before changes of voters, and those before requests (D2).
+    /// The ready delta with the highest priority. Verdicts go before changes of voters, and those
+    /// before requests (D2).
     fn next_delta(&mut self, observations: &dyn Observations, view: &View) -> Option<Delta> {
         let cx = &mut self.cx;
         let evidence = Evidence { observations, vouchers: &self.vouchers };
-        let applies =
-            |delta: &Delta| view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta));
+        let applies = |delta: &Delta| {
+            view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta))
+        };
         // A failover must not wait for the verdicts on the rest of a lost zone.
         if let Some(grant) = self.requests.next_failover(cx, observations, view).filter(applies) {
             return Some(grant);
         }
-        // With a backlog, suspensions go before evictions, because they take members out of service (M3). The view has room for only so
-        // many, so they cannot starve the evictions.
+        // With a backlog, suspensions go before evictions, because they take members out of service
+        // (M3). The view has room for only so many, so they cannot starve the evictions.
         if self.eviction.has_backlog()
             && let Some(verdict) = self.eviction.next_suspension(cx, evidence, view).filter(applies)
         {
@@ -413,7 +460,8 @@ impl<R: Register> Quorum<R> {
         if let Some(step) = self.reconfig.next_delta(cx, observations, view).filter(applies) {
             return Some(step);
         }
-        let urgent = |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, view);
+        let urgent =
+            |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, view);
         self.requests.next_delta(cx, observations, view, urgent).filter(applies)
     }
 
@@ -432,7 +480,8 @@ impl<R: Register> Quorum<R> {
                 self.catchup.serve(&mut self.cx, sender, Some(base));
             }
         } else if base > view.epoch {
-            // This voter may be writing that view just now. It must not reply before it has stored it (P2).
+            // This voter may be writing that view just now. It must not reply before it has stored
+            // it (P2).
             self.deferred.keep(from, base, hash, message);
             if self.cx.hard_state.newest_epoch() < Some(base) {
                 self.catchup.fetch(&mut self.cx, sender);
@@ -442,8 +491,8 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Passes on the deferred messages about the view that has just been stored. The voter that decided the view stored
-    /// it slightly earlier, and would retransmit only much later.
+    /// Passes on the deferred messages about the view that has just been stored. The voter that
+    /// decided the view stored it slightly earlier, and would retransmit only much later.
     fn replay_deferred(&mut self) {
         let Some(stored) = self.cx.deciding() else { return };
         for (from, hash, message) in self.deferred.take(stored.epoch) {
@@ -453,8 +502,12 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Calls the register if this node may vote on the next view, and adopts the delta that it decides, if any.
-    fn run_register(&mut self, work: impl FnOnce(&mut R, &mut RegisterContext<'_>) -> Option<Delta>) {
+    /// Calls the register if this node may vote on the next view, and adopts the delta that it
+    /// decides, if any.
+    fn run_register(
+        &mut self,
+        work: impl FnOnce(&mut R, &mut RegisterContext<'_>) -> Option<Delta>,
+    ) {
         if self.store.is_some() {
             return;
         }
@@ -487,8 +540,8 @@ impl<R: Register> Quorum<R> {
         }
     }
 
-    /// Adopts a verified snapshot. If the low-water mark has passed this incarnation, the skipped views may have
-    /// evicted it.
+    /// Adopts a verified snapshot. If the low-water mark has passed this incarnation, the skipped
+    /// views may have evicted it.
     pub(super) fn adopt_snapshot(&mut self, view: View) {
         let floor_before = self.cx.newest_view().and_then(|view| view.floor);
         let mut too_low = false;
@@ -514,15 +567,19 @@ impl<R: Register> Quorum<R> {
         let stored = self.cx.view().cloned();
         let before = self.cx.newest_view().cloned();
         debug_assert!(
-            before.as_ref().is_none_or(|before| before.genesis == view.genesis && before.epoch <= view.epoch),
+            before
+                .as_ref()
+                .is_none_or(|before| before.genesis == view.genesis && before.epoch <= view.epoch),
             "a node follows one cluster, and never returns to an earlier view (I1, S1)"
         );
         self.cx.newest_hash = view.hash();
         self.vouchers.on_learned(&self.cx, &view);
         self.catchup.on_learned();
-        // One write stores the view, drops the ballots about its predecessor (P2) and raises the longest lease length (V3).
+        // One write stores the view, drops the ballots about its predecessor (P2) and raises the
+        // longest lease length (V3).
         self.cx.hard_state.change(|durable| {
-            durable.vouch_for_max = durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
+            durable.vouch_for_max =
+                durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
             durable.ballots = Default::default();
             durable.view = Some(view.clone());
         });
@@ -545,7 +602,11 @@ impl<R: Register> Quorum<R> {
         let cx = &mut self.cx;
         let now = cx.now.boot;
         // Hashing a view is expensive, and the stored one is usually the newest.
-        cx.hash = if cx.hard_state.newest_epoch() == Some(view.epoch) { cx.newest_hash } else { view.hash() };
+        cx.hash = if cx.hard_state.newest_epoch() == Some(view.epoch) {
+            cx.newest_hash
+        } else {
+            view.hash()
+        };
         self.vouchers.on_stored(cx, before, &view);
         self.register.rebase(now);
         self.eviction.on_stored(before, &view, now);

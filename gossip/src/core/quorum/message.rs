@@ -9,7 +9,9 @@ use crate::core::paxos::RegisterMessage;
 use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::quorum_status::Denial;
-use crate::core::view::{ClusterId, Delta, Epoch, InitialVoters, LeaseLength, LeaseName, Names, Subject};
+use crate::core::view::{
+    ClusterId, Delta, Epoch, InitialVoters, LeaseLength, LeaseName, Names, Subject,
+};
 
 /// A quorum message with the sender's cluster id and storage id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -35,8 +37,9 @@ pub enum Message {
         /// Whether the sender has received the same list from all nodes on it.
         complete: bool,
     },
-    /// Bootstrap conflict, between nodes with different lists: the names on the sender's list. To a node of another
-    /// cluster: the receiver's name, which is that of a voter in the sender's cluster.
+    /// Bootstrap conflict, between nodes with different lists: the names on the sender's list. To a
+    /// node of another cluster: the receiver's name, which is that of a voter in the sender's
+    /// cluster.
     #[doc(alias = "BootstrapConflict")]
     Misfounded {
         /// The names.
@@ -51,7 +54,8 @@ pub enum Message {
         /// The message of the register.
         message: RegisterMessage,
     },
-    /// A query between voters, for the receiver's opinion of a subject, and for its certificate if it has issued one.
+    /// A query between voters, for the receiver's opinion of a subject, and for its certificate if
+    /// it has issued one.
     #[doc(alias = "Query")]
     Ask {
         /// The number of the query, which the reply repeats.
@@ -68,8 +72,8 @@ pub enum Message {
         /// The voter's opinion of the subject.
         opinion: Opinion,
     },
-    /// Between voters: the subject is suspended in the sender's stored view, the sender still suspects it, and all
-    /// vouchers that the sender gave it have expired.
+    /// Between voters: the subject is suspended in the sender's stored view, the sender still
+    /// suspects it, and all vouchers that the sender gave it have expired.
     Certificate {
         /// The subject.
         subject: Subject,
@@ -91,8 +95,8 @@ pub enum Message {
         question: u32,
         /// The observer's opinion of the subject.
         opinion: Opinion,
-        /// For how many milliseconds a suspected subject has been silent. `u32::MAX` if it is suspected for another
-        /// reason.
+        /// For how many milliseconds a suspected subject has been silent. `u32::MAX` if it is
+        /// suspected for another reason.
         silent_ms: u32,
     },
     /// The sender's progress in a joint configuration, between the old and the new voters.
@@ -100,7 +104,8 @@ pub enum Message {
     Sealed {
         /// The epoch of the newest view that the sender has stored.
         epoch: Epoch,
-        /// The epoch of the joint configuration, if all vouchers that the sender gave before it have expired.
+        /// The epoch of the joint configuration, if all vouchers that the sender gave before it
+        /// have expired.
         certified: Option<Epoch>,
     },
     /// From a voter to a candidate voter: a query for its storage id.
@@ -114,7 +119,8 @@ pub enum Message {
     Fetch {
         /// The epoch of the newest view that the sender knows.
         after: Option<Epoch>,
-        /// The snapshot that the sender is downloading, and the offset of the next byte that it needs.
+        /// The snapshot that the sender is downloading, and the offset of the next byte that it
+        /// needs.
         snapshot: Option<(Epoch, u32)>,
     },
     /// One decision.
@@ -159,7 +165,8 @@ pub enum Message {
 }
 
 impl Message {
-    /// The cluster version that this message needs. Release 0.1.0 rejects any but the first as malformed.
+    /// The cluster version that this message needs. Release 0.1.0 rejects any but the first as
+    /// malformed.
     pub(crate) fn cluster_version(&self) -> Minor {
         use RegisterMessage::{Accept, Promise};
         match self {
@@ -196,7 +203,8 @@ pub enum RequestKind {
         /// The epoch of the voter configuration that they are to replace.
         since: Epoch,
     },
-    /// To change the lease length or, if `length` carries a higher cluster version than the view, to raise the version.
+    /// To change the lease length or, if `length` carries a higher cluster version than the view,
+    /// to raise the version.
     #[doc(alias = "SetLeaseLength")]
     SetVouch {
         /// The new length.
@@ -231,7 +239,8 @@ impl RequestKind {
         }
     }
 
-    /// Whether the voter configuration has changed since the request, so that a late duplicate must be ignored.
+    /// Whether the voter configuration has changed since the request, so that a late duplicate must
+    /// be ignored.
     pub(super) fn is_stale(&self, current: Epoch) -> bool {
         match self {
             Self::Change { since, .. } | Self::Unseal { since } => *since != current,

@@ -2,19 +2,22 @@
 //!
 //! A driver needs three types from this module:
 //!
-//! - [`Quorum`], which [`Node::quorum`](crate::core::Node::quorum) lends out, answers queries. [`Quorum::holds`] gives the fencing token
-//!   of a lease, and [`Quorum::lease_until`] the [`Moment`] from which the lease must not be used.
+//! - [`Quorum`], which [`Node::quorum`](crate::core::Node::quorum) lends out, answers queries.
+//!   [`Quorum::holds`] gives the fencing token of a lease, and [`Quorum::lease_until`] the
+//!   [`Moment`] from which the lease must not be used.
 //! - [`Wanted`] says whether the node requests, holds or is releasing a lease.
-//! - [`Durable`] is the state that the driver writes to stable storage, and reads back at the next start.
+//! - [`Durable`] is the state that the driver writes to stable storage, and reads back at the next
+//!   start.
 //!
-//! All input and all commands go through the [`Node`](crate::core::Node). The view and its parts are documented in
-//! [`voters`](crate::voters).
+//! All input and all commands go through the [`Node`](crate::core::Node). The view and its parts
+//! are documented in [`voters`](crate::voters).
 //!
 //! # Implementation
 //!
-//! The state machine takes messages, time and the node's local observations. It produces messages, adopted views and
-//! events through one queue that waits for stable storage. It does no I/O, keeps no member list and forms no opinions
-//! from heartbeats. Consensus on the next view is left to a `Register`, which knows none of the rules here.
+//! The state machine takes messages, time and the node's local observations. It produces messages,
+//! adopted views and events through one queue that waits for stable storage. It does no I/O, keeps
+//! no member list and forms no opinions from heartbeats. Consensus on the next view is left to a
+//! `Register`, which knows none of the rules here.
 //!
 //! | folder | subject | uses |
 //! | --- | --- | --- |
@@ -26,11 +29,11 @@
 //! | `vouchers` | vouchers given and received, and when a holder steps down | `leases` |
 //! | `eviction` | suspending, restoring and evicting nodes | `vouchers` |
 //!
-//! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and routes input to
-//! them, and `api` exposes their commands and queries.
+//! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and
+//! routes input to them, and `api` exposes their commands and queries.
 //!
-//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/protocol.md`, which also says why each is needed.
-//! The K rules are in `docs/store-protocol.md`.
+//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/protocol.md`, which also says
+//! why each is needed. The K rules are in `docs/store-protocol.md`.
 
 mod api;
 mod bootstrap;
@@ -63,15 +66,15 @@ pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
 
 pub use crate::core::types::time::Moment;
 
-// What a simulator or a model checker needs to drive a `Quorum` alone. The types that applications use are documented in the
-// modules `lease` and `voters`.
+// What a simulator or a model checker needs to drive a `Quorum` alone. The types that applications
+// use are documented in the modules `lease` and `voters`.
 #[doc(hidden)]
 pub use {
     crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus},
     crate::core::view::{
         Cause, ClusterId, Delta, Epoch, GONE_MAX, Grant, Inapplicable, InitialVoters, LEASES_MAX,
-        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table, Tombstone,
-        VOTERS_MAX, View, VoterConfig, Voters, majority,
+        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table,
+        Tombstone, VOTERS_MAX, View, VoterConfig, Voters, majority,
     },
     hard_state::{HardState, StorageState},
     inspect::Load,
@@ -87,7 +90,8 @@ pub use {
 // The names in earlier releases.
 #[doc(hidden)]
 pub use self::{
-    ClusterId as GenesisId, HardState as Journal, InitialVoters as Founders, LeaseLength as VouchFor,
-    Observation as Sighting, Observations as Witness, QuorumStatus as Standing, RegisterContext as Desk,
-    RequestKind as Wish, Tombstone as Gone, VoterConfig as Electorate,
+    ClusterId as GenesisId, HardState as Journal, InitialVoters as Founders,
+    LeaseLength as VouchFor, Observation as Sighting, Observations as Witness,
+    QuorumStatus as Standing, RegisterContext as Desk, RequestKind as Wish, Tombstone as Gone,
+    VoterConfig as Electorate,
 };

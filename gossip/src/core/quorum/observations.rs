@@ -13,7 +13,8 @@ pub struct Observation {
     pub opinion: Opinion,
     /// When the subject was last heard, moved forward by any time that does not count as silence.
     pub heard: Duration,
-    /// Whether a higher incarnation of the same name is heard directly, which means that the subject has ended.
+    /// Whether a higher incarnation of the same name is heard directly, which means that the
+    /// subject has ended.
     pub outlived: bool,
     /// Whether the subject is heard, but has not heard this node for a long time.
     pub deaf: bool,
@@ -33,14 +34,16 @@ pub trait Observations {
     /// What this node observes of a subject. `None` if it does not observe the subject.
     fn sight(&self, subject: &Subject) -> Option<Observation>;
 
-    /// The subjects that this node or many others suspect. A voter queries the other voters about them.
+    /// The subjects that this node or many others suspect. A voter queries the other voters about
+    /// them.
     fn suspects(&self) -> Vec<Subject>;
 
-    /// Whether this node hears and trusts a voter, that is, the node with this name and this storage id.
+    /// Whether this node hears and trusts a voter, that is, the node with this name and this
+    /// storage id.
     fn trusts(&self, voter: &StorageId, name: &NodeId) -> bool;
 
-    /// Since when a voter's heartbeats have been arriving, whether or not it is trusted yet. `None` if none arrive, or
-    /// none has arrived since the voter was last suspected.
+    /// Since when a voter's heartbeats have been arriving, whether or not it is trusted yet. `None`
+    /// if none arrive, or none has arrived since the voter was last suspected.
     fn heard_since(&self, voter: &StorageId, name: &NodeId) -> Option<Duration>;
 
     /// The round-trip time to a voter that this node trusts, if it is known.
@@ -51,7 +54,8 @@ pub trait Observations {
     /// The process that this node hears directly under this name.
     fn identity(&self, name: &NodeId) -> Option<Identity>;
 
-    /// Since when a subject has answered none of this node's probes. `None` if it was not probed often enough.
+    /// Since when a subject has answered none of this node's probes. `None` if it was not probed
+    /// often enough.
     fn absent_since(&self, _subject: &Subject) -> Option<Duration> {
         None
     }

@@ -1,4 +1,5 @@
-//! The quorum's output queue, which holds each output back until the state that it depends on is persisted.
+//! The quorum's output queue, which holds each output back until the state that it depends on is
+//! persisted.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -36,7 +37,8 @@ pub enum Output {
         /// The number of the poll, which the reply repeats.
         question: u32,
     },
-    /// The low-water mark has passed this incarnation, which has ended or started too low. The node must restart above the mark.
+    /// The low-water mark has passed this incarnation, which has ended or started too low. The node
+    /// must restart above the mark.
     #[doc(alias = "BelowLowWaterMark")]
     BelowFloor {
         /// The low-water mark of the view that has just been stored.
@@ -55,18 +57,22 @@ pub struct Outputs {
 }
 
 impl Outputs {
-    /// The length from which messages are dropped. It bounds the memory that a hanging write costs, and is a round figure above
-    /// the burst of a voter that sends a query for each of its rounds to nine voters.
+    /// The length from which messages are dropped. It bounds the memory that a hanging write costs,
+    /// and is a round figure above the burst of a voter that sends a query for each of its rounds
+    /// to nine voters.
     const MAX: usize = 4096;
-    /// The maximum number of views that wait for a write. Beyond that, the newest two are merged into one output.
-    /// Each keeps a whole view in memory, while merging hides the views in between from the user. The value is a round figure.
+    /// The maximum number of views that wait for a write. Beyond that, the newest two are merged
+    /// into one output. Each keeps a whole view in memory, while merging hides the views in between
+    /// from the user. The value is a round figure.
     const ADOPTED_MAX: usize = 64;
 
     /// Queues an output that may leave once `version` is persisted.
     pub fn push(&mut self, output: Output, version: u64) {
-        // While a write hangs, messages may be dropped, as in a network. Decisions are never dropped.
+        // While a write hangs, messages may be dropped, as in a network. Decisions are never
+        // dropped.
         if self.queue.len() >= Self::MAX
-            && let Some(at) = self.queue.iter().position(|(_, output)| matches!(output, Output::Send { .. }))
+            && let Some(at) =
+                self.queue.iter().position(|(_, output)| matches!(output, Output::Send { .. }))
         {
             self.queue.remove(at);
             self.dropped += 1;
@@ -89,7 +95,8 @@ impl Outputs {
 
     /// The next output whose changes are persisted.
     ///
-    /// A waiting output does not block others, so the expiry of a lease is reported even while a write hangs.
+    /// A waiting output does not block others, so the expiry of a lease is reported even while a
+    /// write hangs.
     pub fn pop(&mut self, written: u64) -> Option<Output> {
         let at = self.queue.iter().position(|(version, _)| *version <= written)?;
         let (_, output) = self.queue.remove(at)?;
@@ -98,7 +105,9 @@ impl Outputs {
 
     /// Drops all messages that wait for a later version than `written`.
     pub fn forget_unwritten(&mut self, written: u64) {
-        self.queue.retain(|(version, output)| *version <= written || !matches!(output, Output::Send { .. }));
+        self.queue.retain(|(version, output)| {
+            *version <= written || !matches!(output, Output::Send { .. })
+        });
     }
 
     /// How many outputs wait.
@@ -121,7 +130,8 @@ impl Outputs {
         self.dropped
     }
 
-    /// Hashes the outputs that wait for a write, as a set, since the network duplicates and reorders messages anyway.
+    /// Hashes the outputs that wait for a write, as a set, since the network duplicates and
+    /// reorders messages anyway.
     ///
     /// Queries are periodic and events only inform the user, so both are left out.
     pub(super) fn hash_state(&self, written: u64, into: &mut impl Hasher) {
@@ -130,7 +140,9 @@ impl Outputs {
             let mut hasher = std::hash::DefaultHasher::new();
             version.saturating_sub(written).hash(&mut hasher);
             match output {
-                Output::Send { message: Message::Ask { .. } | Message::Inquire { .. }, .. } => continue,
+                Output::Send { message: Message::Ask { .. } | Message::Inquire { .. }, .. } => {
+                    continue;
+                }
                 Output::Send { to, message } => (to, message).hash(&mut hasher),
                 Output::Adopted { view, .. } => view.epoch.hash(&mut hasher),
                 Output::Call { .. } | Output::BelowFloor { .. } | Output::Event(_) => continue,

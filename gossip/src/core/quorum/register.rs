@@ -1,4 +1,5 @@
-//! The interface to consensus, which is a compare-and-swap on the epoch, and its implementation by [`Paxos`].
+//! The interface to consensus, which is a compare-and-swap on the epoch, and its implementation by
+//! [`Paxos`].
 
 use std::borrow::Cow;
 use std::fmt::Debug;
@@ -14,17 +15,18 @@ use crate::core::view::{Delta, View};
 
 /// A consensus engine, which decides the one delta that follows each view.
 ///
-/// An engine must never let two deltas follow one view. Only voters run it. The quorum notifies it of each newly stored
-/// view, which invalidates its state about earlier views.
+/// An engine must never let two deltas follow one view. Only voters run it. The quorum notifies it
+/// of each newly stored view, which invalidates its state about earlier views.
 pub trait Register: Debug {
     /// Resets the engine, because another view has been stored.
     fn rebase(&mut self, now: Duration);
 
-    /// Tries to make `delta` follow the stored view. Returns the delta that does follow it, if that is known at once.
+    /// Tries to make `delta` follow the stored view. Returns the delta that does follow it, if that
+    /// is known at once.
     fn propose(&mut self, cx: &mut RegisterContext<'_>, delta: Delta) -> Option<Delta>;
 
-    /// Handles a message about the stored view from another voter's engine or from this one. Returns the delta that
-    /// follows the view, if it is now known.
+    /// Handles a message about the stored view from another voter's engine or from this one.
+    /// Returns the delta that follows the view, if it is now known.
     fn handle_message(
         &mut self,
         cx: &mut RegisterContext<'_>,
@@ -65,7 +67,8 @@ pub struct RegisterContext<'a> {
 }
 
 impl RegisterContext<'_> {
-    /// Runs one step of the embedded engine. Its messages are held back until its ballots are persisted.
+    /// Runs one step of the embedded engine. Its messages are held back until its ballots are
+    /// persisted.
     fn with_context<T>(&mut self, act: impl FnOnce(&mut PaxosContext<'_>) -> T) -> T {
         let mut cx = PaxosContext {
             now: self.now,
@@ -84,7 +87,8 @@ impl RegisterContext<'_> {
         }
         for (to, message) in messages {
             let message = Message::Register { base: self.view.epoch, hash: self.hash, message };
-            self.outputs.push(Output::Send { to: Recipient::Voter(to), message }, self.journal.version());
+            self.outputs
+                .push(Output::Send { to: Recipient::Voter(to), message }, self.journal.version());
         }
         result
     }

@@ -7,21 +7,24 @@ use crate::core::view::LeaseLength;
 use crate::input_error::ConfigError;
 use crate::range::duration;
 
-/// The shortest lease length, and the shortest W, in intervals. With fewer, a short burst of lost heartbeats would end a lease.
+/// The shortest lease length, and the shortest W, in intervals. With fewer, a short burst of lost
+/// heartbeats would end a lease.
 const LEASE_INTERVALS_MIN: u32 = 5;
-/// How many intervals of a lease length drift and margin must leave. With fewer, a voucher could expire after one lost heartbeat,
-/// before the next is acknowledged.
+/// How many intervals of a lease length drift and margin must leave. With fewer, a voucher could
+/// expire after one lost heartbeat, before the next is acknowledged.
 const USABLE_INTERVALS_MIN: u32 = 3;
-/// The margin is at most the lease length divided by this. It only has to cover the granularity of clocks, so a larger one is
-/// taken for a mistake. The value is a round figure.
+/// The margin is at most the lease length divided by this. It only has to cover the granularity of
+/// clocks, so a larger one is taken for a mistake. The value is a round figure.
 const MARGIN_DIVISOR: u32 = 4;
-/// The longest W. It is a round figure above the longest lease length, which W must be able to reach.
+/// The longest W. It is a round figure above the longest lease length, which W must be able to
+/// reach.
 const DEAF_AFTER_MAX: Duration = Duration::from_secs(3600);
 
 /// The quorum settings of a node. All durations are measured on its own clocks.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Settings {
-    /// The initial voters, by their configured names. Empty for a node that only joins an existing cluster.
+    /// The initial voters, by their configured names. Empty for a node that only joins an existing
+    /// cluster.
     #[doc(alias = "initial_voters")]
     pub founders: Vec<NodeId>,
     /// The lease length, L_v, of a cluster that this node bootstraps.
@@ -37,7 +40,8 @@ pub struct Settings {
     pub ballot_timeout: Duration,
     /// How old an answer may be and still count: T.
     pub answer_max: Duration,
-    /// How long a node must be deaf or isolated to count as silent: W. The lease length applies if it is longer.
+    /// How long a node must be deaf or isolated to count as silent: W. The lease length applies if
+    /// it is longer.
     pub deaf_after: Duration,
 }
 
@@ -50,7 +54,8 @@ impl Settings {
     pub fn check_vouch(&self, length: Duration) -> Result<(), ConfigError> {
         // W grows with the lease length.
         let &Self { rho: drift, margin, interval, deaf_after, .. } = self;
-        LeaseConstraints { interval, drift, margin, deaf_after: deaf_after.max(length) }.check(length)
+        LeaseConstraints { interval, drift, margin, deaf_after: deaf_after.max(length) }
+            .check(length)
     }
 
     /// Whether leases of this length are long enough for the heartbeat interval.
@@ -63,8 +68,8 @@ impl Settings {
     }
 }
 
-/// How long the holder of a voucher may rely on it, L_n: its length, minus the drift of two clocks that each err by a
-/// rate of `rho`, minus a margin.
+/// How long the holder of a voucher may rely on it, L_n: its length, minus the drift of two clocks
+/// that each err by a rate of `rho`, minus a margin.
 pub fn lease_of(voucher: LeaseLength, rho: f64, margin: Duration) -> Duration {
     // At worst, the voter's clock runs fast and the holder's runs slow (section 7).
     let length = voucher.get().as_secs_f64() * (1.0 - rho) / (1.0 + rho);
@@ -91,7 +96,12 @@ impl LeaseConstraints {
         duration("lease", lease, shortest.max(LeaseLength::MIN), LeaseLength::MAX)?;
         duration("lease_margin", margin, Duration::ZERO, lease / MARGIN_DIVISOR)?;
         let usable = lease_of(LeaseLength::clamped(lease), drift, margin);
-        duration("what drift and margin leave of lease", usable, USABLE_INTERVALS_MIN * interval, lease)?;
+        duration(
+            "what drift and margin leave of lease",
+            usable,
+            USABLE_INTERVALS_MIN * interval,
+            lease,
+        )?;
         duration("deaf_after", deaf_after, shortest.max(lease), DEAF_AFTER_MAX)?;
         Ok(())
     }

@@ -1,4 +1,5 @@
-//! Connects the [`StoreEngine`] to the rest of the quorum, in place of the register and the bootstrap.
+//! Connects the [`StoreEngine`] to the rest of the quorum, in place of the register and the
+//! bootstrap.
 
 use std::time::Duration;
 
@@ -11,7 +12,8 @@ use crate::core::types::store::{StoreReply, StoreStatus};
 use crate::core::types::time::{Moment, Now};
 
 impl<R: Register> Quorum<R> {
-    /// Decides views in a store from now on. The hard state then lives in memory, and ends with the process, as its vote does.
+    /// Decides views in a store from now on. The hard state then lives in memory, and ends with the
+    /// process, as its vote does.
     pub(crate) fn use_store(&mut self, mut engine: Box<StoreEngine>) {
         self.cx.hard_state = HardState::new(self.cx.hard_state.stored().clone(), false);
         self.cx.has_store = true;
@@ -33,12 +35,18 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Handles the outcome of a request to the store, and adopts the view of a record that fits.
-    pub(crate) fn handle_store(&mut self, now: Now, observations: &dyn Observations, reply: StoreReply) {
+    pub(crate) fn handle_store(
+        &mut self,
+        now: Now,
+        observations: &dyn Observations,
+        reply: StoreReply,
+    ) {
         self.advance(now);
         if let Some(store) = &mut self.store
             && let Some(record) = store.on_reply(&mut self.cx, reply)
         {
-            // Deltas are preferred to the whole view, because they show whether this node was evicted on the way.
+            // Deltas are preferred to the whole view, because they show whether this node was
+            // evicted on the way.
             if let Some(view) = self.cx.view()
                 && let Some(deltas) = record.deltas_after(view)
             {
@@ -59,8 +67,9 @@ impl<R: Register> Quorum<R> {
         self.evaluate(observations);
     }
 
-    /// Lets the engine make the request that is due. Returns false if this node cannot propose now because of its store: a request
-    /// is in progress, or the node hears no majority of the voters (K1).
+    /// Lets the engine make the request that is due. Returns false if this node cannot propose now
+    /// because of its store: a request is in progress, or the node hears no majority of the voters
+    /// (K1).
     pub(super) fn run_store(&mut self, observations: &dyn Observations) -> bool {
         let Some(store) = &mut self.store else { return true };
         let cx = &mut self.cx;

@@ -1,8 +1,8 @@
 //! Reachability checks: a few rounds of direct and indirect probes to one member.
 //!
-//! A node marks a member as unreachable, or as reachable again, when a check of its own says so. What other nodes report only starts a
-//! check. So a node with a broken network, or the far side of a partition that has just healed, cannot take a running member out of
-//! service.
+//! A node marks a member as unreachable, or as reachable again, when a check of its own says so.
+//! What other nodes report only starts a check. So a node with a broken network, or the far side of
+//! a partition that has just healed, cannot take a running member out of service.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
@@ -16,9 +16,11 @@ use crate::core::probing::Prober;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::Tag;
 
-/// The most checks under way. Each sends a probe in every interval, and the replies must fit in the socket's buffer. A report that finds no room is repeated by anti-entropy.
+/// The most checks under way. Each sends a probe in every interval, and the replies must fit in the
+/// socket's buffer. A report that finds no room is repeated by anti-entropy.
 pub(super) const CHECKS_MAX: usize = 128;
-/// After a member has answered, it is not checked again for this long. Copies of the report that started the check may keep arriving meanwhile.
+/// After a member has answered, it is not checked again for this long. Copies of the report that
+/// started the check may keep arriving meanwhile.
 const COOLDOWN_INTERVALS: u32 = 10;
 
 #[derive(Debug, Clone, Default)]
@@ -26,7 +28,8 @@ pub(super) struct Checks {
     open: BTreeMap<Key, Check>,
     /// Members that have answered lately, and when their cooldown ends.
     answered: BTreeMap<Key, Duration>,
-    /// Members that have answered through a relay, with that relay, oldest first. It may be the only one that reaches them.
+    /// Members that have answered through a relay, with that relay, oldest first. It may be the
+    /// only one that reaches them.
     relays: VecDeque<(Key, Route)>,
 }
 
@@ -54,7 +57,8 @@ pub(super) enum Cause {
     ReportedUnreachable,
     /// The same, and an operator has asked to forget the member.
     ReportedForgotten,
-    /// The member is unreachable or forgotten here, but this node, which may be the member itself, suggests that it runs.
+    /// The member is unreachable or forgotten here, but this node, which may be the member itself,
+    /// suggests that it runs.
     Rumoured(InstanceId),
     /// The member is unreachable or forgotten here, and it is its turn to be probed.
     Retry,
@@ -71,7 +75,9 @@ struct Check {
 
 impl Check {
     fn has_sent_all(&self) -> bool {
-        // One round is sent in each interval. In five, an observer asks all its other neighbours to relay. A second opinion needs fewer rounds than a first one, and a retry is repeated anyway.
+        // One round is sent in each interval. In five, an observer asks all its other neighbours to
+        // relay. A second opinion needs fewer rounds than a first one, and a retry is repeated
+        // anyway.
         let rounds = match self.target.cause {
             Cause::Silent => 5,
             Cause::ReportedUnreachable | Cause::ReportedForgotten | Cause::Rumoured(_) => 3,
@@ -82,7 +88,8 @@ impl Check {
 }
 
 impl Checks {
-    /// Starts a check and sends its first probe, unless the member is being checked or has answered lately, or there is no room.
+    /// Starts a check and sends its first probe, unless the member is being checked or has answered
+    /// lately, or there is no room.
     pub(super) fn start(&mut self, env: &mut Surroundings<'_>, target: Target) {
         if let Some(open) = self.open.get_mut(&target.key) {
             // Any cause outranks a retry, and an operator's request outranks any other.
@@ -98,7 +105,8 @@ impl Checks {
 
     /// Sends the next round of each check, and returns the targets that have answered none.
     pub(super) fn advance(&mut self, env: &mut Surroundings<'_>) -> Vec<Target> {
-        let (now, interval, detection) = (env.cx.now.boot, env.cx.config.interval, env.known.detection);
+        let (now, interval, detection) =
+            (env.cx.now.boot, env.cx.config.interval, env.known.detection);
         self.answered.retain(|_, until| now < *until);
         // After a local pause, replies may still wait in the socket.
         if self.open.is_empty() || now < detection.local_health.quiet_until() {
@@ -140,12 +148,14 @@ impl Checks {
         if rounds == 1 || neighbour.is_some_and(Peer::is_reported_twice) {
             return;
         }
-        // An observer's check is the first opinion, and asks every peer in the course of its rounds. Other nodes ask one in each.
+        // An observer's check is the first opinion, and asks every peer in the course of its
+        // rounds. Other nodes ask one in each.
         let mut count = env.cx.config.indirect_probes;
         if neighbour.is_none() {
             count = count.min(1);
         }
-        // The node that has heard the member, or the relay that reached it last time, is asked first.
+        // The node that has heard the member, or the relay that reached it last time, is asked
+        // first.
         let promising = match target.cause {
             Cause::Rumoured(source) if source != target.instance => detection.route(source),
             _ => self.relays.iter().find(|(member, _)| *member == key).map(|(_, relay)| *relay),
@@ -156,7 +166,8 @@ impl Checks {
             .filter(|peer| peer.is_trusted() && peer.key != key)
             .map(Peer::route)
             .collect();
-        // The nonce picks the first of the others at random, and each round goes on where the last one stopped.
+        // The nonce picks the first of the others at random, and each round goes on where the last
+        // one stopped.
         let first = (nonce.0 as usize).wrapping_add(rounds as usize * count) % others.len().max(1);
         others.rotate_left(first);
         for relay in promising.into_iter().chain(others).take(count) {

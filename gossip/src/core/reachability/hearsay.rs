@@ -9,11 +9,13 @@ use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::{Head, Item, Minor, More, Reach, Reachability};
 
-/// The most unreachable members in one report to the voters. About so many records without metadata fit in a datagram.
+/// The most unreachable members in one report to the voters. About so many records without metadata
+/// fit in a datagram.
 const REPORTED_MAX: usize = 8;
 
 impl ReachabilityTracker {
-    /// Handles a report from `source`. If it came with a heartbeat it `is_recent`; otherwise it may date from before a partition healed.
+    /// Handles a report from `source`. If it came with a heartbeat it `is_recent`; otherwise it may
+    /// date from before a partition healed.
     pub(crate) fn on_report(
         &mut self,
         env: &mut Surroundings<'_>,
@@ -34,8 +36,11 @@ impl ReachabilityTracker {
             Reach::Reachable => self.check_rumour(env, key, source),
             Reach::Forgotten if is_reachable => self.check(env, key, Cause::ReportedForgotten),
             Reach::Forgotten => return Some(Change::Forget(key)),
-            // Two observers have probed the member in vain. If every node did so again, a crash would cost probes from all of them.
-            Reach::Unreachable if is_recent && known.is_suspected_by_two(key) && !known.has_majority() => {
+            // Two observers have probed the member in vain. If every node did so again, a crash
+            // would cost probes from all of them.
+            Reach::Unreachable
+                if is_recent && known.is_suspected_by_two(key) && !known.has_majority() =>
+            {
                 return Some(Change::Unreachable(key));
             }
             Reach::Unreachable => self.check(env, key, Cause::ReportedUnreachable),
@@ -43,8 +48,14 @@ impl ReachabilityTracker {
         None
     }
 
-    /// Starts a check of a member, if it is unreachable or forgotten here, because `source` suggests that it runs.
-    pub(crate) fn check_rumour(&mut self, env: &mut Surroundings<'_>, key: Key, source: InstanceId) {
+    /// Starts a check of a member, if it is unreachable or forgotten here, because `source`
+    /// suggests that it runs.
+    pub(crate) fn check_rumour(
+        &mut self,
+        env: &mut Surroundings<'_>,
+        key: Key,
+        source: InstanceId,
+    ) {
         if let Some(mark) = env.known.members().unreachable().mark_or_tombstone(key) {
             self.checks.start(env, Target::of(mark, Cause::Rumoured(source)));
         }
@@ -59,8 +70,9 @@ impl ReachabilityTracker {
         }
     }
 
-    /// Tells a peer which of the records that it has sent belong to members that are unreachable or forgotten here. Both sides then check
-    /// these members, and the one that was wrong corrects its table.
+    /// Tells a peer which of the records that it has sent belong to members that are unreachable or
+    /// forgotten here. Both sides then check these members, and the one that was wrong corrects its
+    /// table.
     pub(crate) fn dispute(
         &mut self,
         env: &mut Surroundings<'_>,
@@ -82,14 +94,15 @@ impl ReachabilityTracker {
         }
     }
 
-    /// Sends a random voter the records of the members that have been unreachable longest. It may have started after they failed, and
-    /// anti-entropy does not bring it unreachable members.
+    /// Sends a random voter the records of the members that have been unreachable longest. It may
+    /// have started after they failed, and anti-entropy does not bring it unreachable members.
     pub(super) fn report_to_voter(env: &mut Surroundings<'_>) {
         let (members, voters) = (env.known.members(), env.known.voter_keys());
         let chosen = env.cx.rng.below(voters.len().max(1));
         let Some(&voter) = voters.get(chosen) else { return };
         let Some(slot) = members.of(voter) else { return };
-        if voter == env.cx.key || Minor::announced(slot.record.identity.boot) < Minor::REACHABILITY {
+        if voter == env.cx.key || Minor::announced(slot.record.identity.boot) < Minor::REACHABILITY
+        {
             return;
         }
         let mut items = Vec::new();

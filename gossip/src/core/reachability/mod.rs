@@ -1,4 +1,5 @@
-//! Finds out which members are unreachable, and which of them are back, without help from the voters.
+//! Finds out which members are unreachable, and which of them are back, without help from the
+//! voters.
 //!
 //! ```text
 //!              no answer to a check               forget_after, without voters
@@ -7,7 +8,9 @@
 //!     └───────────────────────────────────┴──────────────────────────────────────────┘
 //! ```
 //!
-//! [`ReachabilityTracker`] decides whom to check, and concludes from the answers. It reads the rest of the node, and returns each [`Failure`] and [`Change`] for the node to apply. Each node keeps these states for itself. `docs/membership.md` has the reasons.
+//! [`ReachabilityTracker`] decides whom to check, and concludes from the answers. It reads the rest
+//! of the node, and returns each [`Failure`] and [`Change`] for the node to apply. Each node keeps
+//! these states for itself. `docs/membership.md` has the reasons.
 //!
 //! | file | job |
 //! | --- | --- |
@@ -33,13 +36,15 @@ use crate::core::probing::{Prober, Reply};
 use crate::core::status::knowledge::Knowledge;
 use crate::core::types::identity::Key;
 
-/// Without a majority, a member that two observers have reported is unreachable if no node refutes that for this long. It is the time that a check would take.
+/// Without a majority, a member that two observers have reported is unreachable if no node refutes
+/// that for this long. It is the time that a check would take.
 const UNREFUTED_INTERVALS: u32 = 6;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ReachabilityTracker {
     checks: Checks,
-    /// Reachable members that were suspected, and have not been heard since. This node is unsure of them, so they take no work even if their accusers have gone.
+    /// Reachable members that were suspected, and have not been heard since. This node is unsure of
+    /// them, so they take no work even if their accusers have gone.
     unsure: BTreeSet<Key>,
     /// Where the checks of members that this node does not observe go on.
     unobserved_from: Option<Key>,
@@ -70,7 +75,9 @@ pub(crate) enum Change {
     Forget(Key),
     /// It has answered at this address.
     Reachable(Key, SocketAddr),
-    /// It was forgotten, or another process runs at its address, which may be its next incarnation. It needs a join request. If only a relay reaches it, anti-entropy has to bring its record back, so its tombstone must go.
+    /// It was forgotten, or another process runs at its address, which may be its next incarnation.
+    /// It needs a join request. If only a relay reaches it, anti-entropy has to bring its record
+    /// back, so its tombstone must go.
     Rejoin { key: Key, addr: SocketAddr, lift_tombstone: bool },
 }
 
@@ -88,7 +95,8 @@ impl ReachabilityTracker {
         failures
     }
 
-    /// The members that are unreachable by their reports. Their observers would have heard a live one, so this node sends no probe.
+    /// The members that are unreachable by their reports. Their observers would have heard a live
+    /// one, so this node sends no probe.
     pub(crate) fn unrefuted(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         if !known.members().reports().is_empty() && !known.has_majority() {
@@ -104,7 +112,11 @@ impl ReachabilityTracker {
     }
 
     /// Concludes a check that has been answered.
-    pub(crate) fn on_probe_reply(&mut self, env: &mut Surroundings<'_>, reply: Reply) -> Option<Change> {
+    pub(crate) fn on_probe_reply(
+        &mut self,
+        env: &mut Surroundings<'_>,
+        reply: Reply,
+    ) -> Option<Change> {
         let Target { key, instance, addr, .. } = self.checks.target_of(reply.nonce)?;
         let (members, is_expected) = (env.known.members(), reply.from == instance);
         if is_expected {
@@ -117,7 +129,8 @@ impl ReachabilityTracker {
                 return Some(Change::Reachable(key, addr));
             }
         }
-        if members.unreachable().mark_or_tombstone(key).is_none() || members.by_instance(reply.from).is_some()
+        if members.unreachable().mark_or_tombstone(key).is_none()
+            || members.by_instance(reply.from).is_some()
         {
             return None;
         }
@@ -130,7 +143,8 @@ impl ReachabilityTracker {
         self.checks.pass(cx, key);
     }
 
-    /// Notes that a member is back. If this node trusts no other, it was probably cut off itself. The probes that it has sent so far then say nothing about their targets.
+    /// Notes that a member is back. If this node trusts no other, it was probably cut off itself.
+    /// The probes that it has sent so far then say nothing about their targets.
     pub(crate) fn on_return(&mut self, detection: &Detection, key: Key) {
         if detection.trusted().all(|peer| peer.key == key) {
             self.checks.start_over();
@@ -142,7 +156,8 @@ impl ReachabilityTracker {
         self.checks.cancel(key);
     }
 
-    /// Drops all doubts about a member that has started a new incarnation, or that another node has heard.
+    /// Drops all doubts about a member that has started a new incarnation, or that another node has
+    /// heard.
     pub(crate) fn clear(&mut self, cx: &mut Context, key: Key) {
         self.checks.cancel(key);
         self.end_unsure(cx, key);

@@ -5,15 +5,20 @@ use super::{ReachabilityTracker, Surroundings};
 use crate::core::membership::unreachable::Mark;
 use crate::wire::{Head, Item};
 
-/// The gap between two retries is this part of the time since the last failure, so a retry makes an outage at most an eighth longer.
+/// The gap between two retries is this part of the time since the last failure, so a retry makes an
+/// outage at most an eighth longer.
 const GAP_DIVISOR: u32 = 8;
-/// The longest gap while a member is unreachable. One probe in ten intervals is little next to the heartbeats, and even a long partition heals in about a second by default.
+/// The longest gap while a member is unreachable. One probe in ten intervals is little next to the
+/// heartbeats, and even a long partition heals in about a second by default.
 const GAP_MAX_INTERVALS: u32 = 10;
-/// In a large cluster, about this many nodes retry each unreachable member, or report it to the voters. It is about the number of its observers, so a member that returns gets no more probes than it had heartbeats.
+/// In a large cluster, about this many nodes retry each unreachable member, or report it to the
+/// voters. It is about the number of its observers, so a member that returns gets no more probes
+/// than it had heartbeats.
 const RETRYING_NODES: usize = 8;
 
 impl ReachabilityTracker {
-    /// Probes one member if that is due. The gap between two probes does not depend on how many members have failed.
+    /// Probes one member if that is due. The gap between two probes does not depend on how many
+    /// members have failed.
     pub(super) fn retry_unreachable(&mut self, env: &mut Surroundings<'_>) {
         let (now, members) = (env.cx.now.boot, env.known.members());
         let unreachable = members.unreachable();
@@ -34,8 +39,10 @@ impl ReachabilityTracker {
         let lot = env.cx.rng.below(members.len());
         let count = unreachable.len() + unreachable.tombstones();
         if lot < RETRYING_NODES * count {
-            // Recent failures are the likeliest to end, so each doubling of the rank gets the same share of the probes.
-            let doublings = env.cx.rng.below(count.next_power_of_two().trailing_zeros() as usize + 1);
+            // Recent failures are the likeliest to end, so each doubling of the rank gets the same
+            // share of the probes.
+            let doublings =
+                env.cx.rng.below(count.next_power_of_two().trailing_zeros() as usize + 1);
             let rank = env.cx.rng.below(count.min(1 << doublings));
             if let Some(mark) = unreachable.by_rank(rank) {
                 self.retry(env, mark);
@@ -49,7 +56,8 @@ impl ReachabilityTracker {
     fn retry(&mut self, env: &mut Surroundings<'_>, mark: &Mark) {
         self.checks.start(env, Target::of(mark, Cause::Retry));
 
-        // The member may have left while it was out of reach. Anti-entropy does not cover it, so a random neighbour is asked.
+        // The member may have left while it was out of reach. Anti-entropy does not cover it, so a
+        // random neighbour is asked.
         let detection = env.known.detection;
         let chosen = env.cx.rng.below(detection.trusted().count().max(1));
         if let Some(peer) = detection.trusted().nth(chosen)

@@ -1,6 +1,7 @@
 //! Which of the reachable members to check.
 //!
-//! While a majority of the voters is available, they remove crashed members, and hardly any check starts here.
+//! While a majority of the voters is available, they remove crashed members, and hardly any check
+//! starts here.
 
 use std::collections::BTreeSet;
 
@@ -12,16 +13,21 @@ use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::Status;
 
-/// A neighbour that is not trusted is checked after this much silence. By then the detector's own probes have failed, which takes two and a half intervals.
+/// A neighbour that is not trusted is checked after this much silence. By then the detector's own
+/// probes have failed, which takes two and a half intervals.
 pub(crate) const CHECK_AFTER_INTERVALS: u32 = 3;
-/// While a majority of the voters is available, they get a lease length and this much more to decide before a check starts. It is far more than any verdict takes, so it matters only if they are heard but cannot write.
+/// While a majority of the voters is available, they get a lease length and this much more to
+/// decide before a check starts. It is far more than any verdict takes, so it matters only if they
+/// are heard but cannot write.
 const VERDICT_TIMEOUT_INTERVALS: u32 = 300;
 
 impl ReachabilityTracker {
-    /// Once an interval: starts the checks that are called for. Returns whether any neighbour is silent.
+    /// Once an interval: starts the checks that are called for. Returns whether any neighbour is
+    /// silent.
     pub(crate) fn start_checks(&mut self, env: &mut Surroundings<'_>) -> bool {
         let silence = CHECK_AFTER_INTERVALS * env.cx.config.interval;
-        let has_silent_neighbours = env.known.detection.silent_neighbours(env.cx, silence).next().is_some();
+        let has_silent_neighbours =
+            env.known.detection.silent_neighbours(env.cx, silence).next().is_some();
         if has_silent_neighbours {
             self.check_silent_neighbours(env);
         }
@@ -35,8 +41,11 @@ impl ReachabilityTracker {
         let (known, interval) = (env.known, env.cx.config.interval);
         let has_majority = known.has_majority();
         let silence = match known.view {
-            // A verdict needs the observers' records of the silence, which end when the member is marked.
-            Some(view) if has_majority => view.vouch_for.get() + VERDICT_TIMEOUT_INTERVALS * interval,
+            // A verdict needs the observers' records of the silence, which end when the member is
+            // marked.
+            Some(view) if has_majority => {
+                view.vouch_for.get() + VERDICT_TIMEOUT_INTERVALS * interval
+            }
             _ => CHECK_AFTER_INTERVALS * interval,
         };
         let silent: Vec<Key> = known.detection.silent_neighbours(env.cx, silence).collect();
@@ -53,7 +62,8 @@ impl ReachabilityTracker {
         }
     }
 
-    /// Checks the next members that this node does not observe, because their observers may have failed with them.
+    /// Checks the next members that this node does not observe, because their observers may have
+    /// failed with them.
     fn check_unobserved(&mut self, env: &mut Surroundings<'_>) {
         let members = env.known.members();
         // Nodes start at random places, so that together they cover the list sooner.
@@ -71,21 +81,27 @@ impl ReachabilityTracker {
         self.unobserved_from = Some(from);
     }
 
-    /// A legacy observer publishes its doubt and does nothing more, so this node makes the check for it.
+    /// A legacy observer publishes its doubt and does nothing more, so this node makes the check
+    /// for it.
     fn check_doubted_by_legacy(&mut self, env: &mut Surroundings<'_>) {
         let (known, members) = (env.known, env.known.members());
         if members.has_legacy() && members.doubt_targets().len() > 0 && !known.has_majority() {
-            for key in members.doubt_targets().filter(|&key| runs_unobserved(known, key)).take(CHECKS_MAX) {
+            for key in
+                members.doubt_targets().filter(|&key| runs_unobserved(known, key)).take(CHECKS_MAX)
+            {
                 self.check(env, key, Cause::Silent);
             }
         }
     }
 
-    /// A suspicion also ends when its observer crashes or gets other neighbours. So without a majority, a suspected member has to answer a
-    /// check before it takes work again.
+    /// A suspicion also ends when its observer crashes or gets other neighbours. So without a
+    /// majority, a suspected member has to answer a check before it takes work again.
     fn check_formerly_suspected(&mut self, env: &mut Surroundings<'_>) {
         let (known, members) = (env.known, env.known.members());
-        if self.unsure.is_empty() && members.doubt_targets().len() == 0 && members.reports().is_empty() {
+        if self.unsure.is_empty()
+            && members.doubt_targets().len() == 0
+            && members.reports().is_empty()
+        {
             return;
         }
         // With a majority the set becomes empty, because the voters decide.
@@ -119,12 +135,15 @@ impl ReachabilityTracker {
         let Some(slot) = known.members().of(key) else { return };
         let is_needless = match cause {
             // The member becomes unreachable unless its reports are refuted.
-            Cause::Silent => known.members().reports().is_reported_twice(key) && !known.has_majority(),
+            Cause::Silent => {
+                known.members().reports().is_reported_twice(key) && !known.has_majority()
+            }
             // This node knows better than the one that reports it.
             _ => known.detection.trusts(key),
         };
         if key != env.cx.key && !is_needless {
-            let (instance, addr) = (slot.record.identity.instance_id(), known.addr_of(key, &slot.record));
+            let (instance, addr) =
+                (slot.record.identity.instance_id(), known.addr_of(key, &slot.record));
             self.checks.start(env, Target { key, instance, addr, cause });
         }
     }

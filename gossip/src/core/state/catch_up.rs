@@ -1,9 +1,11 @@
 //! Decides when a node that has joined has the state of the cluster.
 //!
-//! It is not enough to have what the neighbours have, because they may be newcomers too. So until it has caught up, a node says in its
-//! heartbeats how many rounds it has completed. It completes a round once it has all that its neighbours had in their latest ones, and
-//! so after `n` rounds it has what the members within `n` links had. It has caught up once one of these neighbours has. If all nodes
-//! start together, none has, and each stops when its rounds exceed the longest path between two members.
+//! It is not enough to have what the neighbours have, because they may be newcomers too. So until
+//! it has caught up, a node says in its heartbeats how many rounds it has completed. It completes a
+//! round once it has all that its neighbours had in their latest ones, and so after `n` rounds it
+//! has what the members within `n` links had. It has caught up once one of these neighbours has. If
+//! all nodes start together, none has, and each stops when its rounds exceed the longest path
+//! between two members.
 
 use std::collections::BTreeMap;
 
@@ -38,9 +40,17 @@ impl CatchUp {
         self.rounds
     }
 
-    pub(crate) fn on_heartbeat(&mut self, from: InstanceId, rounds: Option<StateRounds>, latest: u64) {
-        // Only the first report of each round counts. A neighbour's later changes would be a target that keeps moving.
-        if self.rounds.is_some() && self.reports.get(&from).is_none_or(|report| report.rounds != rounds) {
+    pub(crate) fn on_heartbeat(
+        &mut self,
+        from: InstanceId,
+        rounds: Option<StateRounds>,
+        latest: u64,
+    ) {
+        // Only the first report of each round counts. A neighbour's later changes would be a target
+        // that keeps moving.
+        if self.rounds.is_some()
+            && self.reports.get(&from).is_none_or(|report| report.rounds != rounds)
+        {
             self.reports.insert(from, Report { rounds, latest });
         }
     }
@@ -50,7 +60,8 @@ impl CatchUp {
         self.reports.retain(|from, _| is_neighbour(*from));
     }
 
-    /// Completes a round if it can. `has_all` says whether this node has what a neighbour had at one of its change numbers.
+    /// Completes a round if it can. `has_all` says whether this node has what a neighbour had at
+    /// one of its change numbers.
     pub(crate) fn advance(
         &mut self,
         awaited: impl Iterator<Item = InstanceId>,

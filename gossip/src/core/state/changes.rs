@@ -23,7 +23,8 @@ pub enum Change {
         /// The new value. All readers share a large one.
         value: Arc<[u8]>,
     },
-    /// A key was removed or has expired, or this node has dropped the state of a member that is gone.
+    /// A key was removed or has expired, or this node has dropped the state of a member that is
+    /// gone.
     #[non_exhaustive]
     Removed {
         /// The owner of the key.
@@ -31,7 +32,8 @@ pub enum Change {
         /// The whole key, with the prefix.
         key: String,
     },
-    /// A member's state is new or has another status. This precedes the changes of its keys, and does not depend on the prefix.
+    /// A member's state is new or has another status. This precedes the changes of its keys, and
+    /// does not depend on the prefix.
     #[non_exhaustive]
     Status {
         /// The member.
@@ -43,12 +45,13 @@ pub enum Change {
 
 /// A reader's position in the changes of the keys with one prefix. It needs no runtime.
 ///
-/// It compares what it has reported with the latest snapshot, so it queues nothing for a slow reader, who only misses the values in
-/// between.
+/// It compares what it has reported with the latest snapshot, so it queues nothing for a slow
+/// reader, who only misses the values in between.
 #[derive(Debug, Clone)]
 pub struct Cursor {
     prefix: String,
-    /// What precedes `member` and `key` has been reported as in `target`, and the rest as in `reported`.
+    /// What precedes `member` and `key` has been reported as in `target`, and the rest as in
+    /// `reported`.
     reported: Snapshot,
     target: Snapshot,
     /// The member whose keys are being reported, and the last of these.
@@ -60,13 +63,20 @@ impl Cursor {
     /// A cursor that has reported nothing yet.
     pub fn new(prefix: impl Into<String>) -> Self {
         let empty = Snapshot::default();
-        Self { prefix: prefix.into(), reported: empty.clone(), target: empty, member: None, key: None }
+        Self {
+            prefix: prefix.into(),
+            reported: empty.clone(),
+            target: empty,
+            member: None,
+            key: None,
+        }
     }
 
     /// The next change on the way to `latest`, or `None` if all are reported.
     pub fn next(&mut self, latest: &Snapshot) -> Option<Change> {
         loop {
-            // The cursor finishes one target before it takes the next, so that a busy member cannot starve those that sort after it.
+            // The cursor finishes one target before it takes the next, so that a busy member cannot
+            // starve those that sort after it.
             if self.reported.is_same(&self.target) {
                 if self.target.is_same(latest) {
                     return None;
@@ -97,7 +107,8 @@ impl Cursor {
 
     /// Moves on to the next member, and returns the change of its status.
     fn next_member(&mut self) -> Option<Change> {
-        let range = (self.member.as_ref().map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded);
+        let range =
+            (self.member.as_ref().map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded);
         // A member may be in only one of the two snapshots.
         let in_reported = self.reported.0.range::<NodeId, _>(range).next();
         let in_target = self.target.0.range::<NodeId, _>(range).next();

@@ -1,15 +1,19 @@
-//! Compresses a reply in independent blocks, so that no step takes long and no block can expand without bound.
+//! Compresses a reply in independent blocks, so that no step takes long and no block can expand
+//! without bound.
 //!
-//! A block is its plain length as a varint, then its bytes after their length. They are raw DEFLATE (RFC 1951) if they are fewer.
+//! A block is its plain length as a varint, then its bytes after their length. They are raw DEFLATE
+//! (RFC 1951) if they are fewer.
 
 use miniz_oxide::{deflate, inflate};
 
 use crate::wire::varint::{Reader, put, put_bytes};
 
-/// The most plain bytes in a block. Compressing them takes about a millisecond.
-/// Shorter blocks compress worse, and longer ones delay heartbeats. Receivers reject longer ones, so this is part of the wire format.
+/// The most plain bytes in a block. Compressing them takes about a millisecond. Shorter blocks
+/// compress worse, and longer ones delay heartbeats. Receivers reject longer ones, so this is part
+/// of the wire format.
 pub(super) const BLOCK_LEN: usize = 1 << 16;
-/// The most bytes that a block adds to its plain bytes: two lengths, each a varint of up to three bytes.
+/// The most bytes that a block adds to its plain bytes: two lengths, each a varint of up to three
+/// bytes.
 const BLOCK_OVERHEAD: usize = 6;
 /// Below this length, setting up the compressor costs more than the saved bytes.
 const COMPRESSED_MIN: usize = 256;
@@ -50,13 +54,15 @@ pub(super) struct Unpacker {
 }
 
 impl Unpacker {
-    /// Takes the next bytes. Returns `None` if they are invalid, or if all blocks together exceed `max` plain bytes.
+    /// Takes the next bytes. Returns `None` if they are invalid, or if all blocks together exceed
+    /// `max` plain bytes.
     pub(super) fn push(&mut self, bytes: &[u8], max: usize) -> Option<()> {
         self.partial.extend_from_slice(bytes);
         loop {
             let mut from = Reader(&self.partial);
             let Some((len, block)) = read_block(&mut from) else {
-                // An invalid block looks like an incomplete one until more bytes have arrived than any block has.
+                // An invalid block looks like an incomplete one until more bytes have arrived than
+                // any block has.
                 return (self.partial.len() < BLOCK_LEN + BLOCK_OVERHEAD).then_some(());
             };
             let start = self.plain.len();
@@ -70,8 +76,12 @@ impl Unpacker {
                 self.plain.resize(start + len, 0);
                 // The output has exactly the claimed length, so a block that expands further fails.
                 let to = &mut self.plain[start..];
-                let written =
-                    inflate::decompress_slice_iter_to_slice(to, std::iter::once(block), false, true);
+                let written = inflate::decompress_slice_iter_to_slice(
+                    to,
+                    std::iter::once(block),
+                    false,
+                    true,
+                );
                 if written != Ok(len) {
                     return None;
                 }

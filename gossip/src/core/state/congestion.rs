@@ -1,7 +1,9 @@
-//! How fast state may flow: the receiver's window, its round-trip estimates, the sender's pacing, and the steps of the work.
+//! How fast state may flow: the receiver's window, its round-trip estimates, the sender's pacing,
+//! and the steps of the work.
 //!
-//! The window yields to queueing delay, as LEDBAT does (RFC 6817), because heartbeats wait in the same queues. Light loss only causes
-//! retransmission: a window that halved at each loss would stay at a few pieces on a link that loses one datagram in twenty.
+//! The window yields to queueing delay, as LEDBAT does (RFC 6817), because heartbeats wait in the
+//! same queues. Light loss only causes retransmission: a window that halved at each loss would stay
+//! at a few pieces on a link that loses one datagram in twenty.
 
 use std::time::Duration;
 
@@ -15,10 +17,13 @@ pub(super) struct RoundTrip {
 }
 
 impl RoundTrip {
-    /// The round trip that is assumed before the first sample. It is a round figure for a distant peer: with less, the first pull to one would be repeated needlessly, and with more, a lost one is repeated late.
+    /// The round trip that is assumed before the first sample. It is a round figure for a distant
+    /// peer: with less, the first pull to one would be repeated needlessly, and with more, a lost
+    /// one is repeated late.
     const INITIAL: Duration = Duration::from_millis(100);
-    /// Covers the time that the sender needs to be scheduled and to prepare a reply.
-    /// With less, a steady link would time out at every such delay. With more, each loss stalls a transfer for longer.
+    /// Covers the time that the sender needs to be scheduled and to prepare a reply. With less, a
+    /// steady link would time out at every such delay. With more, each loss stalls a transfer for
+    /// longer.
     const MARGIN_MIN: Duration = Duration::from_millis(20);
 
     /// Records a round trip, and returns how much of it was spent in queues.
@@ -26,7 +31,9 @@ impl RoundTrip {
         // The gains of 1/8 and 1/4 are those of RFC 6298, section 2.
         self.estimate = Some(match self.estimate {
             None => (sample, sample / 2),
-            Some((mean, deviation)) => ((7 * mean + sample) / 8, (3 * deviation + mean.abs_diff(sample)) / 4),
+            Some((mean, deviation)) => {
+                ((7 * mean + sample) / 8, (3 * deviation + mean.abs_diff(sample)) / 4)
+            }
         });
         let base = self.base.unwrap_or(sample).min(sample);
         self.base = Some(base);
@@ -61,9 +68,11 @@ pub(super) struct Window {
     max: usize,
     /// The queueing delay above which the window shrinks.
     target: Duration,
-    /// The window grows by one for this many pieces: 1 in slow start, which doubles it in each round trip.
+    /// The window grows by one for this many pieces: 1 in slow start, which doubles it in each
+    /// round trip.
     pieces_per_step: usize,
-    /// Pieces since the window last grew, and consecutive pieces that were delayed by more than `target`.
+    /// Pieces since the window last grew, and consecutive pieces that were delayed by more than
+    /// `target`.
     credited: usize,
     delayed: usize,
     /// The outcomes in the current sample of the loss rate.
@@ -76,28 +85,39 @@ pub(super) struct Window {
 }
 
 impl Window {
-    /// With a single piece in flight, every loss would stop the flow for a whole timeout. TCP has the same minimum.
+    /// With a single piece in flight, every loss would stop the flow for a whole timeout. TCP has
+    /// the same minimum.
     const MIN: usize = 2;
-    /// As many pieces as a pull asks for. A larger first burst could fill the queue of a slow link before any delay is measured.
+    /// As many pieces as a pull asks for. A larger first burst could fill the queue of a slow link
+    /// before any delay is measured.
     const INITIAL: usize = 4;
-    /// About a mebibyte in flight, which carries the default `state_rate` over a round trip of up to 68 ms. A sender queues no more than this for one receiver.
+    /// About a mebibyte in flight, which carries the default `state_rate` over a round trip of up
+    /// to 68 ms. A sender queues no more than this for one receiver.
     const MAX: usize = 1024;
-    /// The limit until the driver reports the size of the receive buffer: half of the hundred or so datagrams that Linux's default holds.
+    /// The limit until the driver reports the size of the receive buffer: half of the hundred or so
+    /// datagrams that Linux's default holds.
     const MAX_DEFAULT: usize = 48;
-    /// This many delayed pieces in a row are a queue, and not jitter.
-    /// With fewer, jitter would shrink the window. With more, heartbeats would wait in the queue for longer.
+    /// This many delayed pieces in a row are a queue, and not jitter. With fewer, jitter would
+    /// shrink the window. With more, heartbeats would wait in the queue for longer.
     const DELAYED_MAX: usize = 4;
-    /// The loss rate is judged over this many pieces. In a smaller sample, light random loss would often look heavy, and a larger one reacts later.
+    /// The loss rate is judged over this many pieces. In a smaller sample, light random loss would
+    /// often look heavy, and a larger one reacts later.
     const LOSS_SAMPLE: usize = 128;
-    /// Loss is heavy from one piece in eight, which is well above the one in twenty that a transfer should tolerate.
+    /// Loss is heavy from one piece in eight, which is well above the one in twenty that a transfer
+    /// should tolerate.
     const LOST_MAX: usize = 16;
-    /// After this long without a transfer, the size says little about the network. It is a round figure above any usual round trip, so that the gaps within a transfer do not count.
+    /// After this long without a transfer, the size says little about the network. It is a round
+    /// figure above any usual round trip, so that the gaps within a transfer do not count.
     const IDLE: Duration = Duration::from_secs(1);
-    /// The lower bound of the target delay. Below it, the scheduling of the two processes would look like a queue.
+    /// The lower bound of the target delay. Below it, the scheduling of the two processes would
+    /// look like a queue.
     const TARGET_MIN: Duration = Duration::from_millis(5);
-    /// The upper bound of the target delay, so that a long heartbeat interval does not permit queues that delay probes and ballots.
+    /// The upper bound of the target delay, so that a long heartbeat interval does not permit
+    /// queues that delay probes and ballots.
     const TARGET_MAX: Duration = Duration::from_millis(25);
-    /// After a reduction, the window grows by at most an eighth in each round trip. Faster growth would overshoot the target delay again at once, and slower growth would leave the link half used for long.
+    /// After a reduction, the window grows by at most an eighth in each round trip. Faster growth
+    /// would overshoot the target delay again at once, and slower growth would leave the link half
+    /// used for long.
     const PIECES_PER_STEP_MIN: usize = 8;
 
     pub(super) fn new(interval: Duration) -> Self {
@@ -135,7 +155,8 @@ impl Window {
         self.max = (datagrams / 2).clamp(1, Self::MAX);
     }
 
-    /// Notes a request for more than the first pieces of a reply. After an idle time, the window starts small again.
+    /// Notes a request for more than the first pieces of a reply. After an idle time, the window
+    /// starts small again.
     pub(super) fn on_request(&mut self, now: Duration) {
         if now > self.used_at + Self::IDLE {
             self.size = self.size.min(Self::INITIAL);
@@ -144,15 +165,17 @@ impl Window {
         self.used_at = now;
     }
 
-    /// How long to wait after a request for `count` pieces, so that a window's requests are spread over a round trip.
+    /// How long to wait after a request for `count` pieces, so that a window's requests are spread
+    /// over a round trip.
     pub(super) fn spacing(&self, count: usize, round_trip: &RoundTrip) -> Duration {
-        // The pace is faster than the window alone allows, so that it can grow: twice as fast in slow start, and by a quarter after it.
+        // The pace is faster than the window alone allows, so that it can grow: twice as fast in
+        // slow start, and by a quarter after it.
         let eighths = if self.pieces_per_step == 1 { 16 } else { 10 };
         round_trip.mean() * (8 * count) as u32 / (eighths * self.size()) as u32
     }
 
-    /// Notes a piece that was requested at `sent` and spent `queued` in queues. Returns whether the delay persists at the smallest
-    /// window, so that this node's transfers cannot be its cause.
+    /// Notes a piece that was requested at `sent` and spent `queued` in queues. Returns whether the
+    /// delay persists at the smallest window, so that this node's transfers cannot be its cause.
     pub(super) fn on_piece(
         &mut self,
         now: Duration,
@@ -183,7 +206,13 @@ impl Window {
     }
 
     /// Notes how many pieces of a request from `sent` have arrived, and how many never will.
-    pub(super) fn on_outcome(&mut self, now: Duration, sent: Duration, arrived: usize, lost: usize) {
+    pub(super) fn on_outcome(
+        &mut self,
+        now: Duration,
+        sent: Duration,
+        arrived: usize,
+        lost: usize,
+    ) {
         if sent < self.reduced_at {
             return;
         }
@@ -220,7 +249,8 @@ pub(super) struct Pacer {
 }
 
 impl Pacer {
-    /// Two ticks of a timer with a resolution of a millisecond. A smaller bucket would lose rate to late timers, and a larger one allows longer bursts.
+    /// Two ticks of a timer with a resolution of a millisecond. A smaller bucket would lose rate to
+    /// late timers, and a larger one allows longer bursts.
     const BURST: Duration = Duration::from_millis(2);
 
     pub(super) fn new(bytes_per_second: usize) -> Self {
@@ -243,13 +273,14 @@ impl Pacer {
     }
 }
 
-/// Divides the encoding and applying of copies into steps, between which the node handles its timers and datagrams.
+/// Divides the encoding and applying of copies into steps, between which the node handles its
+/// timers and datagrams.
 #[derive(Debug, Clone)]
 pub(super) struct Steps(Pacer);
 
 impl Steps {
-    /// A step takes no further copy once it has handled this many bytes of them.
-    /// Larger steps delay heartbeats for longer, and smaller ones need more wake-ups for the same work.
+    /// A step takes no further copy once it has handled this many bytes of them. Larger steps delay
+    /// heartbeats for longer, and smaller ones need more wake-ups for the same work.
     pub(super) const BYTES: usize = 1 << 20;
     /// At this rate, one step fills the pacer's burst exactly.
     const PER_SECOND: usize = 500;
@@ -262,7 +293,8 @@ impl Steps {
         self.0.allows(now)
     }
 
-    /// The pause after a large copy is no longer than that after any full step, because it only has to let other work in.
+    /// The pause after a large copy is no longer than that after any full step, because it only has
+    /// to let other work in.
     pub(super) fn spend(&mut self, now: Duration, bytes: usize) {
         self.0.spend(now, bytes.min(Self::BYTES));
     }

@@ -1,4 +1,5 @@
-//! The receiving side of one transfer: which pieces to ask for, which are lost, and their reassembly.
+//! The receiving side of one transfer: which pieces to ask for, which are lost, and their
+//! reassembly.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
@@ -7,24 +8,32 @@ use super::compression::{self, Unpacker};
 use super::congestion::{RoundTrip, Window};
 use crate::wire::state::{Message, Piece, Position};
 
-/// How many pieces a pull asks for, before the receiver knows how many there are.
-/// A small write then arrives in one round trip. More would reserve much of the window for pieces that may not exist.
+/// How many pieces a pull asks for, before the receiver knows how many there are. A small write
+/// then arrives in one round trip. More would reserve much of the window for pieces that may not
+/// exist.
 const PULL_CREDIT: usize = 4;
-/// A transfer is given up after this many timeouts in a row without a sign of the sender. With fewer, random loss would abort transfers. With more, a crashed sender would keep its copies from being pulled elsewhere for longer.
+/// A transfer is given up after this many timeouts in a row without a sign of the sender. With
+/// fewer, random loss would abort transfers. With more, a crashed sender would keep its copies from
+/// being pulled elsewhere for longer.
 const TIMEOUTS_MAX: u32 = 6;
-/// The limit while the sender is preparing the reply, or has begun to send it and its heartbeats still arrive. It is a round multiple of [`TIMEOUTS_MAX`], because starting again elsewhere wastes the work so far. It is finite, because a path may pass heartbeats and drop full datagrams.
+/// The limit while the sender is preparing the reply, or has begun to send it and its heartbeats
+/// still arrive. It is a round multiple of [`TIMEOUTS_MAX`], because starting again elsewhere
+/// wastes the work so far. It is finite, because a path may pass heartbeats and drop full
+/// datagrams.
 const HEARD_TIMEOUTS_MAX: u32 = 24;
 /// Stamps are rounded down to this unit, so comparisons with them allow for that error.
 const STAMP_UNIT: Duration = Duration::from_micros(1);
 /// Requests are not spaced more finely than timers can.
 const PACING_SLACK: Duration = Duration::from_millis(1);
-/// The timeout doubles at most this often.
-/// Eight times the timeout outlasts a queue that has built up suddenly. More would leave a transfer idle for long after the link has recovered.
+/// The timeout doubles at most this often. Eight times the timeout outlasts a queue that has built
+/// up suddenly. More would leave a transfer idle for long after the link has recovered.
 const BACKOFF_MAX: u32 = 3;
 
-/// The most pieces in flight from a sender that has timed out repeatedly. Two can show that it is back even if one is lost.
+/// The most pieces in flight from a sender that has timed out repeatedly. Two can show that it is
+/// back even if one is lost.
 const STALLED_IN_FLIGHT_MAX: usize = 2;
-/// A request asks for at most this fraction of the window. Smaller parts need more requests, and larger ones make longer bursts.
+/// A request asks for at most this fraction of the window. Smaller parts need more requests, and
+/// larger ones make longer bursts.
 const REQUESTS_PER_WINDOW: usize = 8;
 
 /// A pull or a fetch whose pieces have not all arrived.
@@ -66,7 +75,8 @@ pub(super) struct Download {
     reply: Option<(u32, u32)>,
     began: Duration,
     first_piece: Duration,
-    /// The pieces below `unpacked` are in `unpacker`, and those from `requested` on were never asked for.
+    /// The pieces below `unpacked` are in `unpacker`, and those from `requested` on were never
+    /// asked for.
     unpacked: u32,
     requested: u32,
     early: BTreeMap<u32, Vec<u8>>,
@@ -80,7 +90,12 @@ pub(super) struct Download {
 }
 
 impl Download {
-    pub(super) fn new(now: Duration, transfer: u32, after: Vec<Position>, plain_max: usize) -> Self {
+    pub(super) fn new(
+        now: Duration,
+        transfer: u32,
+        after: Vec<Position>,
+        plain_max: usize,
+    ) -> Self {
         Self {
             transfer,
             after,
@@ -113,7 +128,8 @@ impl Download {
         self.requested as usize > Message::FETCH_MAX
     }
 
-    /// How many pieces the next request would have if `free` may be added to those in flight. Zero if none is due.
+    /// How many pieces the next request would have if `free` may be added to those in flight. Zero
+    /// if none is due.
     pub(super) fn wants(&self, now: Duration, free: usize, window: usize) -> usize {
         let Some((_, count)) = self.reply else {
             // Small writes must not wait for a full window.
@@ -127,7 +143,8 @@ impl Download {
         };
         let remaining = self.lost.len() + (count - self.requested) as usize;
         let next = remaining.min(limit).min(window.div_ceil(REQUESTS_PER_WINDOW));
-        // The request waits until all of it fits, so that the window does not break up into requests for single pieces.
+        // The request waits until all of it fits, so that the window does not break up into
+        // requests for single pieces.
         if free >= next && self.paused_until(now).is_none() { next } else { 0 }
     }
 
@@ -144,9 +161,11 @@ impl Download {
     pub(super) fn request(&mut self, now: Duration, count: usize) -> Message {
         let transfer = self.transfer;
         let stamp = now.as_micros() as u32;
-        // Until a piece has arrived, the sender may not know of the transfer, so the pull itself is repeated.
+        // Until a piece has arrived, the sender may not know of the transfer, so the pull itself is
+        // repeated.
         let is_pull = self.reply.is_none();
-        let mut missing: Vec<u32> = std::iter::from_fn(|| self.lost.pop_first()).take(count).collect();
+        let mut missing: Vec<u32> =
+            std::iter::from_fn(|| self.lost.pop_first()).take(count).collect();
         let fresh = (count - missing.len()) as u32;
         missing.extend(self.requested..self.requested + fresh);
         self.requested += fresh;
@@ -183,8 +202,10 @@ impl Download {
             return Progress::Invalid;
         }
         self.measure(now, piece.stamp, round_trip, window, in_flight);
-        let is_awaited = (self.unpacked..self.requested).contains(&index) && !self.early.contains_key(&index);
-        // A repeated pull may get a newer reply, whose pieces must not be mixed with those of the first.
+        let is_awaited =
+            (self.unpacked..self.requested).contains(&index) && !self.early.contains_key(&index);
+        // A repeated pull may get a newer reply, whose pieces must not be mixed with those of the
+        // first.
         if !is_awaited || self.reply.is_some_and(|known| known != (reply, count)) {
             return Progress::Pending;
         }
@@ -223,7 +244,9 @@ impl Download {
     /// Stops waiting for a piece, and drops the requests that are complete.
     fn mark_arrived(&mut self, now: Duration, index: u32, window: &mut Window) {
         self.lost.remove(&index);
-        if let Some(request) = self.requests.iter_mut().find(|request| request.missing.contains(&index)) {
+        if let Some(request) =
+            self.requests.iter_mut().find(|request| request.missing.contains(&index))
+        {
             request.missing.retain(|&missing| missing != index);
             request.arrived += 1;
             if request.missing.is_empty() && !request.is_pull {
@@ -233,7 +256,8 @@ impl Download {
         self.requests.retain(|request| !request.missing.is_empty());
     }
 
-    /// Takes the round trip of a piece, even of a late or duplicate one, which shows that the timeout is too short.
+    /// Takes the round trip of a piece, even of a late or duplicate one, which shows that the
+    /// timeout is too short.
     fn measure(
         &mut self,
         now: Duration,
@@ -269,11 +293,19 @@ impl Download {
 
     /// When the oldest request times out.
     pub(super) fn deadline(&self, round_trip: &RoundTrip) -> Option<Duration> {
-        Some(self.requests.front()?.active + round_trip.timeout() * (1 << self.timeouts.min(BACKOFF_MAX)))
+        Some(
+            self.requests.front()?.active
+                + round_trip.timeout() * (1 << self.timeouts.min(BACKOFF_MAX)),
+        )
     }
 
     /// Marks the pieces of overdue requests as lost, and returns their number.
-    pub(super) fn expire(&mut self, now: Duration, round_trip: &RoundTrip, window: &mut Window) -> usize {
+    pub(super) fn expire(
+        &mut self,
+        now: Duration,
+        round_trip: &RoundTrip,
+        window: &mut Window,
+    ) -> usize {
         let mut lost = 0;
         let mut silent = false;
         while self.deadline(round_trip).is_some_and(|deadline| deadline <= now)

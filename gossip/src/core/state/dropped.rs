@@ -1,4 +1,5 @@
-//! Remembers the versions of dropped copies, so that a member that returns does not come back with keys that it had removed.
+//! Remembers the versions of dropped copies, so that a member that returns does not come back with
+//! keys that it had removed.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -6,11 +7,14 @@ use std::time::Duration;
 use crate::core::types::identity::Key;
 use crate::wire::state::Position;
 
-/// How many owners are remembered. Beyond that, the one that was dropped first is forgotten.
-/// It is a round figure that covers one side of a partition in a large cluster, and takes a few hundred kilobytes.
+/// How many owners are remembered. Beyond that, the one that was dropped first is forgotten. It is
+/// a round figure that covers one side of a partition in a large cluster, and takes a few hundred
+/// kilobytes.
 const OWNERS_MAX: usize = 4096;
-/// If an owner has been back for so long and nobody has offered its version, it has lost that version in a rollback of its machine.
-/// It is a round figure, far longer than a transfer takes. With less, a slow transfer could bring removed keys back. With more, the state of a restored machine stays missing for longer.
+/// If an owner has been back for so long and nobody has offered its version, it has lost that
+/// version in a rollback of its machine. It is a round figure, far longer than a transfer takes.
+/// With less, a slow transfer could bring removed keys back. With more, the state of a restored
+/// machine stays missing for longer.
 const AWAITED_MAX: Duration = Duration::from_secs(600);
 
 #[derive(Debug, Clone, Copy)]
@@ -33,7 +37,8 @@ impl Dropped {
         self.count += 1;
         self.owners.insert(at.owner, Last { at, order: self.count, returned: None });
         if self.owners.len() > OWNERS_MAX
-            && let Some(first) = self.owners.values().min_by_key(|last| last.order).map(|last| last.at.owner)
+            && let Some(first) =
+                self.owners.values().min_by_key(|last| last.order).map(|last| last.at.owner)
         {
             self.remove(first);
         }
@@ -45,7 +50,9 @@ impl Dropped {
 
     /// Whether this node has had a later version than `at`.
     pub(super) fn is_after(&self, at: Position) -> bool {
-        self.owners.get(&at.owner).is_some_and(|last| last.at.run == at.run && last.at.version > at.version)
+        self.owners
+            .get(&at.owner)
+            .is_some_and(|last| last.at.run == at.run && last.at.version > at.version)
     }
 
     /// Forgets the versions that were awaited for too long. Returns when the next one is due.
@@ -55,7 +62,8 @@ impl Dropped {
         is_reachable: impl Fn(Position) -> bool,
     ) -> Option<Duration> {
         self.owners.retain(|_, last| {
-            // The wait starts again at each return, because an unreachable owner cannot offer its version.
+            // The wait starts again at each return, because an unreachable owner cannot offer its
+            // version.
             if !is_reachable(last.at) {
                 last.returned = None;
                 return true;

@@ -1,7 +1,8 @@
 //! What this node and one neighbour have told each other about their copies.
 //!
-//! Each node numbers the changes to its copies. A neighbour keeps a cursor into these numbers, and asks for what lies beyond it when a
-//! heartbeat shows a higher number and another digest. So a lost offer is noticed, and no regular message lists all members.
+//! Each node numbers the changes to its copies. A neighbour keeps a cursor into these numbers, and
+//! asks for what lies beyond it when a heartbeat shows a higher number and another digest. So a
+//! lost offer is noticed, and no regular message lists all members.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -20,9 +21,11 @@ pub(super) struct Link {
     /// This node knows of all the neighbour's changes up to this number.
     cursor: u64,
     list_due: bool,
-    /// The neighbour's latest offer for each owner, with the change number up to which that offer went.
+    /// The neighbour's latest offer for each owner, with the change number up to which that offer
+    /// went.
     offered: BTreeMap<Key, (Offered, u64)>,
-    /// The neighbour has been sent this node's changes up to `sent`, and needs none of those from there up to `skipped`.
+    /// The neighbour has been sent this node's changes up to `sent`, and needs none of those from
+    /// there up to `skipped`.
     sent: u64,
     skipped: u64,
     /// The neighbour has asked for the changes after this number.
@@ -51,7 +54,8 @@ impl Link {
             download.on_heartbeat();
         }
         let Some(summary) = summary else { return };
-        // With equal digests, neither side has anything to tell the other, whatever offers were lost.
+        // With equal digests, neither side has anything to tell the other, whatever offers were
+        // lost.
         if summary.digest == store.digest() {
             self.cursor = self.cursor.max(summary.latest);
             self.skipped = store.latest();
@@ -64,11 +68,18 @@ impl Link {
     }
 
     /// Records an offer. It keeps the offers of at most `max` owners.
-    pub(super) fn on_offer(&mut self, offer: &Offer, max: usize, store: &Store, members: &impl Members) {
+    pub(super) fn on_offer(
+        &mut self,
+        offer: &Offer,
+        max: usize,
+        store: &Store,
+        members: &impl Members,
+    ) {
         // The offers that this node cannot use make way first.
         if self.offered.len() + offer.copies.len() > max {
-            self.offered
-                .retain(|_, (copy, _)| !matches!(store.need(*copy, members), Need::Nothing | Need::Unknown));
+            self.offered.retain(|_, (copy, _)| {
+                !matches!(store.need(*copy, members), Need::Nothing | Need::Unknown)
+            });
         }
         for &copy in &offer.copies {
             match self.offered.get(&copy.at.owner) {
@@ -105,7 +116,8 @@ impl Link {
         downloading.chain(self.received.iter().flat_map(|received| &received.after))
     }
 
-    /// Starts again from the neighbour's first change, because this node has dropped a copy that it may need again.
+    /// Starts again from the neighbour's first change, because this node has dropped a copy that it
+    /// may need again.
     pub(super) fn rewind(&mut self) {
         self.cursor = 0;
     }
@@ -114,7 +126,8 @@ impl Link {
         self.offered.values().map(|(copy, _)| *copy)
     }
 
-    /// Replaces an offer by what a reply has shown, unless the neighbour has offered something newer.
+    /// Replaces an offer by what a reply has shown, unless the neighbour has offered something
+    /// newer.
     pub(super) fn correct(&mut self, copy: Offered) {
         if let Some((known, _)) = self.offered.get_mut(&copy.at.owner)
             && known.at.run == copy.at.run
@@ -124,7 +137,8 @@ impl Link {
         }
     }
 
-    /// Forgets an offer that the neighbour did not honour. If it still has the copy, its next listing says so.
+    /// Forgets an offer that the neighbour did not honour. If it still has the copy, its next
+    /// listing says so.
     pub(super) fn retract(&mut self, owner: Key) {
         self.offered.remove(&owner);
         self.rewind();
@@ -147,7 +161,8 @@ impl Link {
         self.push_due = true;
     }
 
-    /// Skips all changes so far, unless the neighbour may lack one that it has not been offered. Returns whether it may.
+    /// Skips all changes so far, unless the neighbour may lack one that it has not been offered.
+    /// Returns whether it may.
     pub(super) fn skip_unless_lacking(&mut self, store: &Store) -> bool {
         let lacks = store.changes_after(self.skipped).any(|(_, copy)| !self.has(&copy));
         if !lacks {
@@ -186,7 +201,8 @@ impl Link {
 
     /// The offer that the neighbour has asked for, or else the one that is to be pushed.
     fn next_offer(&mut self, store: &Store) -> Option<Offer> {
-        // A listing omits nothing, because the neighbour may have dropped a copy that it once offered.
+        // A listing omits nothing, because the neighbour may have dropped a copy that it once
+        // offered.
         if let Some(after) = self.asked.take()
             && after < store.latest()
         {

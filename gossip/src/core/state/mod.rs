@@ -1,4 +1,5 @@
-//! Key/value state with one writer for each member, and its replication. `docs/state.md` describes both.
+//! Key/value state with one writer for each member, and its replication. `docs/state.md` describes
+//! both.
 //!
 //! | files | contents |
 //! | --- | --- |

@@ -1,4 +1,5 @@
-//! Decides what to pull from which neighbour, shares the window between the transfers, and applies their replies.
+//! Decides what to pull from which neighbour, shares the window between the transfers, and applies
+//! their replies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -15,11 +16,12 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::state::{Message, Offered, Piece, Position};
 use crate::wire::varint::Reader;
 
-/// The most transfers at a time. Each buffers at most one member's state and [`REPLY_TARGET`].
-/// With fewer, a few slow neighbours could hold up all copies. More would take memory and gain nothing, because all transfers share one window.
+/// The most transfers at a time. Each buffers at most one member's state and [`REPLY_TARGET`]. With
+/// fewer, a few slow neighbours could hold up all copies. More would take memory and gain nothing,
+/// because all transfers share one window.
 const DOWNLOADS_MAX: usize = 8;
-/// How long a neighbour is not asked after a failed transfer.
-/// It is a round figure: long enough for another neighbour to take over, and short enough if this one is the only source.
+/// How long a neighbour is not asked after a failed transfer. It is a round figure: long enough for
+/// another neighbour to take over, and short enough if this one is the only source.
 const AVOIDED: Duration = Duration::from_secs(1);
 
 pub(super) type Links = BTreeMap<InstanceId, Link>;
@@ -34,13 +36,16 @@ pub(super) struct Puller {
 impl Puller {
     pub(super) fn new(config: &Config, first_transfer: u32) -> Self {
         // A reply that is just below its target takes one more delta.
-        let plain_max = REPLY_TARGET + DELTA_PREFIX_LEN + Replica::delta_max(config.state_member_max);
+        let plain_max =
+            REPLY_TARGET + DELTA_PREFIX_LEN + Replica::delta_max(config.state_member_max);
         Self { window: Window::new(config.interval), next_transfer: first_transfer, plain_max }
     }
 
-    /// Starts transfers from idle neighbours, the nearest first. Each owner's state comes from one neighbour at a time.
+    /// Starts transfers from idle neighbours, the nearest first. Each owner's state comes from one
+    /// neighbour at a time.
     ///
-    /// Missing copies go first, and then those that changed longest ago. Members that keep writing could otherwise fill all transfers.
+    /// Missing copies go first, and then those that changed longest ago. Members that keep writing
+    /// could otherwise fill all transfers.
     pub(super) fn start(
         &mut self,
         now: Duration,
@@ -48,10 +53,12 @@ impl Puller {
         store: &mut Store,
         members: &impl Members,
     ) {
-        let mut free =
-            DOWNLOADS_MAX.saturating_sub(links.values().filter(|link| link.is_transferring()).count());
-        let mut pulled: BTreeSet<Key> = links.values().flat_map(Link::pulled).map(|at| at.owner).collect();
-        let mut idle: Vec<&mut Link> = links.values_mut().filter(|link| link.can_pull(now)).collect();
+        let mut free = DOWNLOADS_MAX
+            .saturating_sub(links.values().filter(|link| link.is_transferring()).count());
+        let mut pulled: BTreeSet<Key> =
+            links.values().flat_map(Link::pulled).map(|at| at.owner).collect();
+        let mut idle: Vec<&mut Link> =
+            links.values_mut().filter(|link| link.can_pull(now)).collect();
         idle.sort_by_key(|link| link.round_trip.mean());
         for link in idle {
             if free == 0 {
@@ -67,7 +74,11 @@ impl Puller {
     }
 
     /// The next request. The transfer with the fewest pieces in flight goes first.
-    pub(super) fn poll(&mut self, now: Duration, links: &mut Links) -> Option<(InstanceId, Message)> {
+    pub(super) fn poll(
+        &mut self,
+        now: Duration,
+        links: &mut Links,
+    ) -> Option<(InstanceId, Message)> {
         let window = self.window.size();
         let free = window.saturating_sub(in_flight(links));
         let (to, download, round_trip) = links
@@ -96,13 +107,16 @@ impl Puller {
     ) -> bool {
         let in_flight = in_flight(links);
         let Some(link) = links.get_mut(&from) else { return false };
-        let Some(mut download) = link.download.take_if(|download| download.transfer == piece.transfer) else {
+        let Some(mut download) =
+            link.download.take_if(|download| download.transfer == piece.transfer)
+        else {
             return false;
         };
         match download.on_piece(now, piece, &mut link.round_trip, &mut self.window, in_flight) {
             Progress::Pending => link.download = Some(download),
             Progress::Done(reply) => {
-                // A small reply is not worth a datagram to free it. The sender drops it once it is idle.
+                // A small reply is not worth a datagram to free it. The sender drops it once it is
+                // idle.
                 link.finished = download.is_large().then_some(download.transfer);
                 link.received = Some(Received { after: download.after.into(), reply, offset: 0 });
             }
@@ -127,7 +141,8 @@ impl Puller {
     }
 }
 
-/// Chooses the positions to pull from one neighbour, and adds their owners to `pulled`. Marks the copies that do not fit as stale.
+/// Chooses the positions to pull from one neighbour, and adds their owners to `pulled`. Marks the
+/// copies that do not fit as stale.
 fn choose_copies(
     link: &Link,
     pulled: &mut BTreeSet<Key>,
@@ -136,10 +151,14 @@ fn choose_copies(
 ) -> Vec<Position> {
     let mut wanted: Vec<Offered> = link
         .offers()
-        .filter(|copy| !pulled.contains(&copy.at.owner) && store.need(*copy, members) != Need::Nothing)
+        .filter(|copy| {
+            !pulled.contains(&copy.at.owner) && store.need(*copy, members) != Need::Nothing
+        })
         .collect();
     // A missing copy has the key `None`, which sorts first.
-    wanted.sort_by_cached_key(|copy| store.replica(copy.at).map(|_| store.last_change(copy.at.owner)));
+    wanted.sort_by_cached_key(|copy| {
+        store.replica(copy.at).map(|_| store.last_change(copy.at.owner))
+    });
     let mut after = Vec::new();
     let mut expected = 0;
     for copy in wanted {
@@ -169,7 +188,8 @@ fn in_flight(links: &Links) -> usize {
 fn fail(now: Duration, link: &mut Link, stats: &mut Stats) {
     link.download = None;
     link.avoided_until = now + AVOIDED;
-    // The offers stay, so the same copies are pulled again, from another neighbour if one has offered them.
+    // The offers stay, so the same copies are pulled again, from another neighbour if one has
+    // offered them.
     stats.transfers_failed += 1;
 }
 
@@ -202,7 +222,8 @@ pub(super) fn apply(
     has_ended
 }
 
-/// Applies the next delta of a reply. Returns the size of the copy, all of which it may have rewritten, or `None` if it is invalid.
+/// Applies the next delta of a reply. Returns the size of the copy, all of which it may have
+/// rewritten, or `None` if it is invalid.
 fn apply_next(
     received: &mut Received,
     link: &mut Link,
@@ -224,9 +245,11 @@ fn apply_next(
         return None;
     }
     let copy = Offered { at: Position { version, ..at }, size };
-    // Without the true version and size, a copy that has outgrown the limits would be pulled again and again.
+    // Without the true version and size, a copy that has outgrown the limits would be pulled again
+    // and again.
     link.correct(copy);
-    // The copy may have grown since it was offered, and this node's members and free space may have changed.
+    // The copy may have grown since it was offered, and this node's members and free space may have
+    // changed.
     if store.need(copy, members) == Need::After(at.version) {
         store.apply(copy, delta, members)?;
     }

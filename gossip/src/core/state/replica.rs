@@ -1,4 +1,5 @@
-//! One member's state with enough history to bring any older copy up to date, and the encoding of such a delta.
+//! One member's state with enough history to bring any older copy up to date, and the encoding of
+//! such a delta.
 //!
 //! ```text
 //! delta   version, size, kind of list (0: removed, 1: kept), count, ids as ascending differences, rows to the end
@@ -6,8 +7,8 @@
 //! key     bytes shared with the previous key, rest
 //! ```
 //!
-//! Numbers are varints, and byte strings follow their length. A row has a key only if its id is above the version that the receiver
-//! has: otherwise the receiver knows the key by its id.
+//! Numbers are varints, and byte strings follow their length. A row has a key only if its id is
+//! above the version that the receiver has: otherwise the receiver knows the key by its id.
 
 use std::collections::VecDeque;
 
@@ -16,12 +17,15 @@ use super::write_batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
 use crate::wire::state::COUNTER_MAX;
 use crate::wire::varint::{Reader, put, put_bytes};
 
-/// The most tombstones. A copy that has missed more gets the ids of all keys instead, at one or two bytes each.
-/// With fewer, that list would be needed after shorter absences. More would take memory for every copy, and receivers reject them.
+/// The most tombstones. A copy that has missed more gets the ids of all keys instead, at one or two
+/// bytes each. With fewer, that list would be needed after shorter absences. More would take memory
+/// for every copy, and receivers reject them.
 const TOMBSTONES_MAX: usize = 1024;
-/// Even an empty state keeps this many tombstones, so that removing a few keys does not force a list of all. Any small number works.
+/// Even an empty state keeps this many tombstones, so that removing a few keys does not force a
+/// list of all. Any small number works.
 const TOMBSTONES_MIN: usize = 8;
-/// A state keeps one more tombstone for this many keys. At 16 bytes each, tombstones then add little to the memory of the keys.
+/// A state keeps one more tombstone for this many keys. At 16 bytes each, tombstones then add
+/// little to the memory of the keys.
 const KEYS_PER_TOMBSTONE: usize = 4;
 /// The longest varint of an id, with a byte to spare: ids have at most 49 bits.
 const ID_LEN_MAX: usize = 8;
@@ -31,7 +35,8 @@ const HEADER_LEN_MAX: usize = 32;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Replica {
     pub(super) table: Table,
-    /// Zero before the first write. A batch advances it by the number of keys that it creates, and at least by one.
+    /// Zero before the first write. A batch advances it by the number of keys that it creates, and
+    /// at least by one.
     pub(super) version: u64,
     /// The version by which a key was removed, and its id, oldest first.
     tombstones: VecDeque<(u64, u64)>,
@@ -108,9 +113,11 @@ impl Replica {
         Ok(())
     }
 
-    /// Creates all keys anew after version `after`, so that this state replaces every copy up to that version.
+    /// Creates all keys anew after version `after`, so that this state replaces every copy up to
+    /// that version.
     pub(super) fn renumber(&mut self, after: u64) {
-        // Every id is above `after`, so a delta names all keys in full, and the floor makes receivers drop their old ones.
+        // Every id is above `after`, so a delta names all keys in full, and the floor makes
+        // receivers drop their old ones.
         let version = after + 1 + self.table.len() as u64;
         let rows = self.table.rows_from("").zip(after + 1..);
         let edits: Vec<_> =
@@ -139,17 +146,24 @@ impl Replica {
 
     /// Appends the delta for a copy at version `after`, which must be below this one's.
     pub(super) fn encode(&self, after: u64, to: &mut Vec<u8>) {
-        // Tombstones cannot serve a copy that has missed some that are gone. An empty copy needs none.
+        // Tombstones cannot serve a copy that has missed some that are gone. An empty copy needs
+        // none.
         let lists_kept = after < self.floor || after == 0;
         let mut ids: Vec<u64> = if lists_kept {
             self.table.rows_by_id(|id| id <= after).map(|row| row.id).collect()
         } else {
-            // The receiver also needs the tombstones of keys that it never had, for the copies that it supplies in turn.
-            self.tombstones.iter().filter(|(version, _)| *version > after).map(|(_, id)| *id).collect()
+            // The receiver also needs the tombstones of keys that it never had, for the copies that
+            // it supplies in turn.
+            self.tombstones
+                .iter()
+                .filter(|(version, _)| *version > after)
+                .map(|(_, id)| *id)
+                .collect()
         };
         ids.sort_unstable();
         ids.dedup();
-        for number in [self.version, self.table.size() as u64, lists_kept.into(), ids.len() as u64] {
+        for number in [self.version, self.table.size() as u64, lists_kept.into(), ids.len() as u64]
+        {
             put(to, number);
         }
         let mut last_id = 0;
@@ -164,7 +178,8 @@ impl Replica {
             put(to, row.id.abs_diff(last_id) << 1 | u64::from(row.id < last_id));
             put(to, self.version - row.version);
             if row.id > after {
-                let shared = row.key.bytes().zip(last_key.bytes()).take_while(|(a, b)| a == b).count();
+                let shared =
+                    row.key.bytes().zip(last_key.bytes()).take_while(|(a, b)| a == b).count();
                 put(to, shared as u64);
                 put_bytes(to, &row.key.as_bytes()[shared..]);
                 last_key = row.key;
@@ -174,8 +189,9 @@ impl Replica {
         }
     }
 
-    /// Applies the rest of a delta that was encoded for this copy's version. If it is invalid, returns `None` and changes nothing.
-    /// It allocates in proportion to `header.size`, which the caller has checked, and to the size of this copy.
+    /// Applies the rest of a delta that was encoded for this copy's version. If it is invalid,
+    /// returns `None` and changes nothing. It allocates in proportion to `header.size`, which the
+    /// caller has checked, and to the size of this copy.
     pub(super) fn apply(&mut self, header: Header, mut from: Reader<'_>) -> Option<()> {
         let after = self.version;
         let Header { version, size } = header;
@@ -185,10 +201,11 @@ impl Replica {
         }
         let lists_kept = from.up_to(1)? == 1;
         let mut last_id = 0;
-        let ids = from.list(if lists_kept { self.table.len() } else { TOMBSTONES_MAX }, |from| {
-            last_id += from.up_to(version - last_id)?;
-            Some(last_id)
-        })?;
+        let ids =
+            from.list(if lists_kept { self.table.len() } else { TOMBSTONES_MAX }, |from| {
+                last_id += from.up_to(version - last_id)?;
+                Some(last_id)
+            })?;
         let rows = Rows::decode(from, after, header)?;
         let mut edits: Vec<Edit<'_>> = rows.created().map(Edit::Put).collect();
         // `ids` names either the keys that stay or those that go.
@@ -208,10 +225,12 @@ impl Replica {
                 edits.push(Edit::Put(Row::new(old.key, new.value, old.id, new.version)));
             }
         }
-        // A key that was removed and created again has two edits. The sort is stable, so the creation stays.
+        // A key that was removed and created again has two edits. The sort is stable, so the
+        // creation stays.
         edits.sort_by_key(Edit::key);
         edits.dedup_by_key(|edit| edit.key());
-        // The size is checked before the table is built, because rows with equal ids would each get a copy of one value.
+        // The size is checked before the table is built, because rows with equal ids would each get
+        // a copy of one value.
         let written: usize = edits.iter().map(Edit::size).sum();
         if unmatched > 0 || written > size as usize {
             return None;
@@ -224,7 +243,8 @@ impl Replica {
         self.table = table;
         self.version = version;
         if lists_kept {
-            // This copy has not learnt when the missing keys were removed, so it can supply older copies only with a full list too.
+            // This copy has not learnt when the missing keys were removed, so it can supply older
+            // copies only with a full list too.
             self.tombstones = VecDeque::new();
             self.floor = version;
         } else {
@@ -248,7 +268,8 @@ impl<'a> Rows<'a> {
         let mut rows = Self { updated: Vec::new(), created: Vec::new(), keys: String::new() };
         let mut id = after;
         let mut key = Vec::new();
-        // Shared prefixes let a short delta expand, so each row is charged against the size in the header.
+        // Shared prefixes let a short delta expand, so each row is charged against the size in the
+        // header.
         let mut room = header.size as usize;
         while !from.is_empty() {
             let step = from.up_to(2 * COUNTER_MAX + 1)?;

@@ -17,17 +17,21 @@ use crate::core::types::identity::{Identity, InstanceId};
 use crate::wire::StateSummary;
 use crate::wire::state::Message;
 
-/// To how many neighbours a node offers another member's change at once. The others have it by then, or see it in a heartbeat.
-/// With fewer, more nodes would wait for a heartbeat and a listing. With more, most offers would name what the receiver already has.
+/// To how many neighbours a node offers another member's change at once. The others have it by
+/// then, or see it in a heartbeat. With fewer, more nodes would wait for a heartbeat and a listing.
+/// With more, most offers would name what the receiver already has.
 const FANOUT: usize = 4;
-/// In heartbeat intervals: how long a node that rejoins may take to learn the members again, before their state counts as gone.
-/// It is a round figure that covers a join and a few rounds of anti-entropy. With less, live members would be reported as gone. With more, members that did go are reported later.
+/// In heartbeat intervals: how long a node that rejoins may take to learn the members again, before
+/// their state counts as gone. It is a round figure that covers a join and a few rounds of
+/// anti-entropy. With less, live members would be reported as gone. With more, members that did go
+/// are reported later.
 const REJOIN_INTERVALS: u32 = 10;
 
-/// More than a process writes between a snapshot of its machine and the restoration.
-/// It is also so far below the largest version that a process survives tens of thousands of restorations.
+/// More than a process writes between a snapshot of its machine and the restoration. It is also so
+/// far below the largest version that a process survives tens of thousands of restorations.
 const LOST_VERSIONS_MAX: u64 = 1 << 32;
-/// A node pushes its changes at most this often in an interval. More pushes would cost a busy writer more offers, and with fewer, a push would be no faster than a heartbeat.
+/// A node pushes its changes at most this often in an interval. More pushes would cost a busy
+/// writer more offers, and with fewer, a push would be no faster than a heartbeat.
 const PUSHES_PER_INTERVAL: u32 = 2;
 
 /// The cluster as replication sees it.
@@ -40,7 +44,8 @@ pub(crate) trait Cluster: Members {
     fn revision(&self) -> u64;
 }
 
-/// One node's state and its copies of the others', as a state machine without I/O. After any input, drain [`poll`](Self::poll).
+/// One node's state and its copies of the others', as a state machine without I/O. After any input,
+/// drain [`poll`](Self::poll).
 #[derive(Debug, Clone)]
 pub(crate) struct Replicator {
     store: Store,
@@ -54,11 +59,13 @@ pub(crate) struct Replicator {
     interval: Duration,
     kept: Duration,
     members_max: usize,
-    /// The latest change, and this node's own version, when changes were last pushed; and the earliest time of the next push.
+    /// The latest change, and this node's own version, when changes were last pushed; and the
+    /// earliest time of the next push.
     pushed_change: u64,
     pushed_version: u64,
     push_at: Duration,
-    /// The revision of the members that the copies were last compared with, and when one of them is to be dropped.
+    /// The revision of the members that the copies were last compared with, and when one of them is
+    /// to be dropped.
     reviewed: Option<u64>,
     review_at: Option<Duration>,
     rejoining_until: Duration,
@@ -122,18 +129,27 @@ impl Replicator {
             .then_some(StateSummary { latest: self.store.latest(), digest: self.store.digest() })
     }
 
-    /// Whether this node has some version of each copy that a neighbour had at this change number, as far as its limits allow.
-    pub(crate) fn has_all_of(&self, neighbour: InstanceId, change: u64, cluster: &impl Cluster) -> bool {
+    /// Whether this node has some version of each copy that a neighbour had at this change number,
+    /// as far as its limits allow.
+    pub(crate) fn has_all_of(
+        &self,
+        neighbour: InstanceId,
+        change: u64,
+        cluster: &impl Cluster,
+    ) -> bool {
         let Some(link) = self.links.get(&neighbour) else { return change == 0 };
-        // Only a copy of which this node has no version counts, because a busy writer is always ahead.
-        link.knows(change) && link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0))
+        // Only a copy of which this node has no version counts, because a busy writer is always
+        // ahead.
+        link.knows(change)
+            && link.offers().all(|copy| self.store.need(copy, cluster) != Need::After(0))
     }
 
     pub(crate) fn is_downloading(&self) -> bool {
         self.links.values().any(|link| link.download.is_some())
     }
 
-    /// The latest change number and this node's own version, which a process with the same boot id must not repeat.
+    /// The latest change number and this node's own version, which a process with the same boot id
+    /// must not repeat.
     pub(crate) fn counters(&self) -> (u64, u64) {
         (self.store.latest(), self.store.own_version())
     }
@@ -143,14 +159,21 @@ impl Replicator {
         self.may_send = true;
     }
 
-    /// Skips the versions that this process may have written before it was restored from a snapshot.
+    /// Skips the versions that this process may have written before it was restored from a
+    /// snapshot.
     pub(crate) fn skip_lost_versions(&mut self) {
         self.store.overtake(self.store.own_version() + LOST_VERSIONS_MAX);
     }
 
-    /// Prepares for a new incarnation of the process, which keeps all state. `None` if `identity` is another process.
-    pub(crate) fn rejoin(mut self: Box<Self>, now: Duration, identity: &Identity) -> Option<Box<Self>> {
-        // The neighbours know the new incarnation by another instance id, so they start their links afresh too.
+    /// Prepares for a new incarnation of the process, which keeps all state. `None` if `identity`
+    /// is another process.
+    pub(crate) fn rejoin(
+        mut self: Box<Self>,
+        now: Duration,
+        identity: &Identity,
+    ) -> Option<Box<Self>> {
+        // The neighbours know the new incarnation by another instance id, so they start their links
+        // afresh too.
         self.links.clear();
         self.uploads.tick(now, |_| false);
         self.reviewed = None;
@@ -174,7 +197,8 @@ impl Replicator {
             || summary.is_some_and(|summary| summary.digest != self.store.digest());
     }
 
-    /// Handles a message from a neighbour. The caller has checked that it came from that neighbour's address.
+    /// Handles a message from a neighbour. The caller has checked that it came from that
+    /// neighbour's address.
     pub(crate) fn on_message(
         &mut self,
         now: Duration,
@@ -187,11 +211,14 @@ impl Replicator {
         match message {
             Message::List { after } => link.on_list(*after),
             Message::Offer(offer) => {
-                // A neighbour has at most one copy for each member. The margin leaves room for one more offer.
+                // A neighbour has at most one copy for each member. The margin leaves room for one
+                // more offer.
                 link.on_offer(offer, self.members_max + Message::COPIES_MAX, &self.store, cluster);
                 self.may_pull = true;
                 // As with records, the owner must have the newest version.
-                if let Some(copy) = offer.copies.iter().find(|copy| self.store.is_ahead_of_own(copy.at)) {
+                if let Some(copy) =
+                    offer.copies.iter().find(|copy| self.store.is_ahead_of_own(copy.at))
+                {
                     self.store.overtake(copy.at.version);
                 }
             }
@@ -203,7 +230,8 @@ impl Replicator {
             }
             Message::Piece(piece) => {
                 self.stats.received_bytes += piece.bytes.len() as u64;
-                let has_ended = self.puller.on_piece(now, from, piece, &mut self.links, &mut self.stats);
+                let has_ended =
+                    self.puller.on_piece(now, from, piece, &mut self.links, &mut self.stats);
                 self.may_pull |= has_ended;
             }
             Message::Cookie { cookie, is_echo: false } => link.return_path.on_challenge(*cookie),
@@ -219,15 +247,18 @@ impl Replicator {
     pub(crate) fn tick(&mut self, now: Duration, cluster: &impl Cluster) {
         self.update_links(cluster);
         self.uploads.tick(now, |to| self.links.contains_key(&to));
-        let is_due = self.reviewed != Some(cluster.revision()) || self.review_at.is_some_and(|at| at <= now);
-        // A review visits every copy, so it runs only when the members have changed or a copy is due.
+        let is_due =
+            self.reviewed != Some(cluster.revision()) || self.review_at.is_some_and(|at| at <= now);
+        // A review visits every copy, so it runs only when the members have changed or a copy is
+        // due.
         if is_due && now >= self.rejoining_until {
             self.reviewed = Some(cluster.revision());
             self.review_at = self.store.review(now, self.kept, cluster);
         }
         for link in self.links.values_mut() {
             link.prune(&self.store, cluster);
-            // An offer that was of no use may be now: its owner may have become known, or room may have been freed.
+            // An offer that was of no use may be now: its owner may have become known, or room may
+            // have been freed.
             self.may_pull |= link.offers().next().is_some();
         }
         self.may_send = true;
@@ -246,7 +277,8 @@ impl Replicator {
         }
     }
 
-    /// When to call [`handle_timeout`](Self::handle_timeout). It is current once [`poll`](Self::poll) has returned `None`.
+    /// When to call [`handle_timeout`](Self::handle_timeout). It is current once
+    /// [`poll`](Self::poll) has returned `None`.
     pub(crate) fn poll_timeout(&self) -> Option<Duration> {
         self.wake_at
     }
@@ -266,8 +298,13 @@ impl Replicator {
         }
     }
 
-    /// The next message to send. Only cookies go to an address that is not confirmed; a transfer to it loses its messages.
-    pub(crate) fn poll(&mut self, now: Duration, cluster: &impl Cluster) -> Option<(InstanceId, Message)> {
+    /// The next message to send. Only cookies go to an address that is not confirmed; a transfer to
+    /// it loses its messages.
+    pub(crate) fn poll(
+        &mut self,
+        now: Duration,
+        cluster: &impl Cluster,
+    ) -> Option<(InstanceId, Message)> {
         if !self.may_send {
             return None;
         }
@@ -292,10 +329,14 @@ impl Replicator {
     fn next_deadline(&self, now: Duration) -> Option<Duration> {
         let transfers = self.links.values().filter_map(|link| link.next_timeout(now));
         let push = (self.pushed_change < self.store.latest()).then_some(self.push_at);
-        let has_work =
-            self.uploads.has_replies_to_encode() || self.links.values().any(|link| link.received.is_some());
-        let others =
-            [push, has_work.then_some(self.steps.ready_at()), self.uploads.next_poll(), self.expiry.next()];
+        let has_work = self.uploads.has_replies_to_encode()
+            || self.links.values().any(|link| link.received.is_some());
+        let others = [
+            push,
+            has_work.then_some(self.steps.ready_at()),
+            self.uploads.next_poll(),
+            self.expiry.next(),
+        ];
         transfers.chain(others.into_iter().flatten()).min()
     }
 
@@ -320,7 +361,11 @@ impl Replicator {
     }
 
     /// Offers and requests go before pieces.
-    fn next_message(&mut self, now: Duration, cluster: &impl Cluster) -> Option<(InstanceId, Message)> {
+    fn next_message(
+        &mut self,
+        now: Duration,
+        cluster: &impl Cluster,
+    ) -> Option<(InstanceId, Message)> {
         for (&to, link) in &mut self.links {
             if let Some(cookie) = link.return_path.poll(|| cluster.cookie(to)) {
                 return Some((to, cookie));
@@ -336,7 +381,8 @@ impl Replicator {
         Some((to, Message::Piece(piece)))
     }
 
-    /// Chooses the neighbours that are offered the latest changes: all if this node has written, and otherwise a few.
+    /// Chooses the neighbours that are offered the latest changes: all if this node has written,
+    /// and otherwise a few.
     fn push(&mut self, now: Duration) {
         let has_written = self.pushed_version < self.store.own_version();
         self.pushed_change = self.store.latest();

@@ -1,8 +1,9 @@
-//! Checks that a neighbour receives at its address, as QUIC validates a path (RFC 9000, section 8.2).
+//! Checks that a neighbour receives at its address, as QUIC validates a path (RFC 9000, section
+//! 8.2).
 //!
-//! Without keys, a sender can forge its address, and guess the numbers that acknowledge heartbeats. So a node sends nothing about state
-//! to an address until a cookie that it has sent there has come back. Each challenge and each echo answers one datagram that is no
-//! smaller.
+//! Without keys, a sender can forge its address, and guess the numbers that acknowledge heartbeats.
+//! So a node sends nothing about state to an address until a cookie that it has sent there has come
+//! back. Each challenge and each echo answers one datagram that is no smaller.
 
 use std::hash::Hasher as _;
 use std::net::{IpAddr, SocketAddr};

@@ -14,9 +14,11 @@ pub enum Status {
     /// The owner is a reachable member, and the copy follows its writes.
     #[default]
     Live,
-    /// The owner has a newer state that exceeds this node's limits. This is the last whole copy that fitted, which may be empty.
+    /// The owner has a newer state that exceeds this node's limits. This is the last whole copy
+    /// that fitted, which may be empty.
     Stale,
-    /// The process that wrote the state is unreachable, has left, was declared dead or was restarted.
+    /// The process that wrote the state is unreachable, has left, was declared dead or was
+    /// restarted.
     Gone,
 }
 
@@ -30,7 +32,8 @@ impl fmt::Display for Status {
     }
 }
 
-/// One member's keys and values, exactly as that member had them after one of its writes. A clone does not copy them.
+/// One member's keys and values, exactly as that member had them after one of its writes. A clone
+/// does not copy them.
 #[derive(Clone, Default)]
 pub struct MemberState {
     pub(super) table: Table,
@@ -72,7 +75,8 @@ impl MemberState {
         self.len() == 0
     }
 
-    /// The size as limits count it: the bytes of keys and values, and [`KEY_OVERHEAD`](super::KEY_OVERHEAD) for each key.
+    /// The size as limits count it: the bytes of keys and values, and
+    /// [`KEY_OVERHEAD`](super::KEY_OVERHEAD) for each key.
     pub fn size(&self) -> usize {
         self.table.size()
     }
@@ -91,11 +95,17 @@ impl MemberState {
 impl fmt::Debug for MemberState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { table, version, status } = self;
-        write!(f, "MemberState({status}, version {version}, {} keys, {} bytes)", table.len(), table.size())
+        write!(
+            f,
+            "MemberState({status}, version {version}, {} keys, {} bytes)",
+            table.len(),
+            table.size()
+        )
     }
 }
 
-/// The state of all members that have any, this node included, at one moment. A clone does not copy it.
+/// The state of all members that have any, this node included, at one moment. A clone does not copy
+/// it.
 #[derive(Debug, Clone, Default)]
 pub struct Snapshot(pub(super) Arc<BTreeMap<NodeId, MemberState>>);
 
@@ -110,11 +120,16 @@ impl Snapshot {
         self.0.iter()
     }
 
-    /// Member, key and value for each key that starts with `prefix`, except those of members that are [gone](Status::Gone).
-    pub fn with_prefix<'a>(&'a self, prefix: &str) -> impl Iterator<Item = (&'a NodeId, &'a str, &'a [u8])> {
+    /// Member, key and value for each key that starts with `prefix`, except those of members that
+    /// are [gone](Status::Gone).
+    pub fn with_prefix<'a>(
+        &'a self,
+        prefix: &str,
+    ) -> impl Iterator<Item = (&'a NodeId, &'a str, &'a [u8])> {
         let present = self.0.iter().filter(|(_, state)| state.status != Status::Gone);
-        present
-            .flat_map(move |(id, state)| state.with_prefix(prefix).map(move |(key, value)| (id, key, value)))
+        present.flat_map(move |(id, state)| {
+            state.with_prefix(prefix).map(move |(key, value)| (id, key, value))
+        })
     }
 
     /// Whether both are clones of one snapshot.

@@ -1,4 +1,5 @@
-//! All copies that this node holds, with their limits, the log of changes that neighbours follow, and the snapshot for readers.
+//! All copies that this node holds, with their limits, the log of changes that neighbours follow,
+//! and the snapshot for readers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,8 +16,8 @@ use crate::hash;
 use crate::wire::state::{COUNTER_MAX, Offered, Position};
 use crate::wire::varint::Reader;
 
-/// What `state_total_max` counts for each copy in addition to its size.
-/// It is a round estimate of a copy's entries in the maps, so that many empty copies cannot evade the limit.
+/// What `state_total_max` counts for each copy in addition to its size. It is a round estimate of a
+/// copy's entries in the maps, so that many empty copies cannot evade the limit.
 const COPY_OVERHEAD: usize = 512;
 
 /// The members, as far as replication needs them.
@@ -25,7 +26,8 @@ pub(crate) trait Members {
     fn find(&self, key: Key) -> Option<(&Identity, bool)>;
 }
 
-/// Identifies a process. It stays the same when the process rejoins in a new incarnation, so its state is not sent again.
+/// Identifies a process. It stays the same when the process rejoins in a new incarnation, so its
+/// state is not sent again.
 pub(super) fn run_of(identity: &Identity) -> u64 {
     hash::bytes(&identity.boot.0)
 }
@@ -78,7 +80,8 @@ impl Held {
 pub(super) enum Need {
     /// It has that version or a later one.
     Nothing,
-    /// It may need it later: the process that wrote it is not a known member, or this node has dropped a later version.
+    /// It may need it later: the process that wrote it is not a known member, or this node has
+    /// dropped a later version.
     Unknown,
     TooLarge,
     /// It needs the changes after this version.
@@ -185,7 +188,8 @@ impl Store {
         self.update_own(|held| held.replica.write(batch, max))
     }
 
-    /// Gives this node's own state a version above `version`, which other nodes may hold with other contents.
+    /// Gives this node's own state a version above `version`, which other nodes may hold with other
+    /// contents.
     pub(super) fn overtake(&mut self, version: u64) {
         // Only a forged version is so high, and it must not use up the numbers.
         if (1..COUNTER_MAX / 2).contains(&version) {
@@ -204,7 +208,8 @@ impl Store {
             return Need::Nothing;
         }
         let reachable = reachability(members, at.owner, at.run);
-        // The last writes of a member that has gone still reach the nodes that have its earlier ones.
+        // The last writes of a member that has gone still reach the nodes that have its earlier
+        // ones.
         if (reachable.is_none() && have.is_none()) || self.dropped.is_after(at) {
             return Need::Unknown;
         }
@@ -214,9 +219,10 @@ impl Store {
         let others_gone = self.gone_cost - held.map_or(0, Held::gone_cost);
         // Only the state of a reachable member may displace that of gone ones.
         let freed = old + if reachable == Some(true) { others_gone } else { 0 };
-        // A copy that does not grow is exempt from the total, which this node's own writes may have exceeded.
-        let fits =
-            size as usize <= self.member_max && (new <= old || self.cost - freed + new <= self.total_max);
+        // A copy that does not grow is exempt from the total, which this node's own writes may have
+        // exceeded.
+        let fits = size as usize <= self.member_max
+            && (new <= old || self.cost - freed + new <= self.total_max);
         if fits { Need::After(have.unwrap_or(0)) } else { Need::TooLarge }
     }
 
@@ -226,7 +232,8 @@ impl Store {
         if run_of(identity) != at.run {
             return;
         }
-        // The state of a previous process would hide that this one is alive, and that its state does not fit.
+        // The state of a previous process would hide that this one is alive, and that its state
+        // does not fit.
         if self.copies.get(&at.owner).is_some_and(|held| held.run != at.run) {
             self.drop_copy(at.owner);
         }
@@ -273,7 +280,8 @@ impl Store {
         Some(())
     }
 
-    /// Drops copies of gone members, those unlisted longest first, until the total is within its limit.
+    /// Drops copies of gone members, those unlisted longest first, until the total is within its
+    /// limit.
     fn make_room(&mut self, keep: Key) {
         while self.cost > self.total_max && self.gone_cost > 0 {
             let gone = self.copies.iter().filter(|(owner, held)| held.gone && **owner != keep);
@@ -284,8 +292,8 @@ impl Store {
         }
     }
 
-    /// Marks the copies of members that have gone or returned, and drops those that have been unlisted for `kept`. Returns when the
-    /// next one is due.
+    /// Marks the copies of members that have gone or returned, and drops those that have been
+    /// unlisted for `kept`. Returns when the next one is due.
     pub(super) fn review(
         &mut self,
         now: Duration,
@@ -304,7 +312,8 @@ impl Store {
                 held.unlisted = None;
             } else {
                 let until = *held.unlisted.get_or_insert(now) + kept;
-                // A copy without a version only marks a state as stale, so it has nothing worth keeping.
+                // A copy without a version only marks a state as stale, so it has nothing worth
+                // keeping.
                 if until <= now || held.replica.version == 0 {
                     expired.push(owner);
                     continue;
@@ -322,7 +331,8 @@ impl Store {
         for (owner, id, run) in changed {
             self.update(owner, &id, run, |held| held.gone = !held.gone);
         }
-        let awaited = self.dropped.review(now, |at| reachability(members, at.owner, at.run) == Some(true));
+        let awaited =
+            self.dropped.review(now, |at| reachability(members, at.owner, at.run) == Some(true));
         earliest(next, awaited)
     }
 
@@ -350,9 +360,17 @@ impl Store {
         self.update(self.own_key, &self.own.id.clone(), run_of(&self.own), change)
     }
 
-    /// Changes a copy, which starts empty with `id` and `run` if there is none, and updates all that depends on it.
-    fn update<T>(&mut self, owner: Key, id: &NodeId, run: u64, change: impl FnOnce(&mut Held) -> T) -> T {
-        // The copy leaves the digest and the sums while it changes, and is added to them again at the end.
+    /// Changes a copy, which starts empty with `id` and `run` if there is none, and updates all
+    /// that depends on it.
+    fn update<T>(
+        &mut self,
+        owner: Key,
+        id: &NodeId,
+        run: u64,
+        change: impl FnOnce(&mut Held) -> T,
+    ) -> T {
+        // The copy leaves the digest and the sums while it changes, and is added to them again at
+        // the end.
         let mut held = self.take(owner).unwrap_or_else(|| Held {
             id: id.clone(),
             run,
@@ -370,14 +388,16 @@ impl Store {
         if held.replica.version == 0 && !held.stale {
             return result;
         }
-        // While the member was gone, equal digests hid any difference in its copies, so its return is offered too.
+        // While the member was gone, equal digests hid any difference in its copies, so its return
+        // is offered too.
         if held.replica.version > 0 && (is_new || (was_gone && !held.gone)) {
             self.latest += 1;
             self.log.remove(&held.change);
             held.change = self.latest;
             self.log.insert(self.latest, owner);
         }
-        // Readers compare snapshots by address, so the snapshot is replaced only if something has changed.
+        // Readers compare snapshots by address, so the snapshot is replaced only if something has
+        // changed.
         if is_new || was_stale != held.stale || was_gone != held.gone {
             let state = MemberState {
                 table: held.replica.table.clone(),
@@ -390,8 +410,14 @@ impl Store {
         self.cost += held.cost();
         self.gone_cost += held.gone_cost();
         self.copies.insert(owner, held);
-        debug_assert!(self.gone_cost <= self.cost, "the copies of gone members are part of the total");
-        debug_assert!(self.log.len() <= self.copies.len(), "the log has only the last change of each copy");
+        debug_assert!(
+            self.gone_cost <= self.cost,
+            "the copies of gone members are part of the total"
+        );
+        debug_assert!(
+            self.log.len() <= self.copies.len(),
+            "the log has only the last change of each copy"
+        );
         result
     }
 }

@@ -1,23 +1,27 @@
 //! An immutable sorted map whose versions share memory.
 //!
-//! Rows are packed into pages of about 4 KiB, so a row costs 24 bytes and no allocation. An edit copies the pages that it touches and
-//! the list of pages. A tree with a node for each row would take twice the memory for rows of 100 bytes.
+//! Rows are packed into pages of about 4 KiB, so a row costs 24 bytes and no allocation. An edit
+//! copies the pages that it touches and the list of pages. A tree with a node for each row would
+//! take twice the memory for rows of 100 bytes.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
 
 /// What limits count for each key, in addition to the bytes of the key and its value.
 ///
-/// It is close to the memory that a key takes beyond those bytes, so that many tiny keys cannot evade the limits.
+/// It is close to the memory that a key takes beyond those bytes, so that many tiny keys cannot
+/// evade the limits.
 pub const KEY_OVERHEAD: usize = 32;
 
-/// An edit copies its page and the list of all pages. Larger pages make the first slower, and smaller ones the second.
+/// An edit copies its page and the list of all pages. Larger pages make the first slower, and
+/// smaller ones the second.
 const PAGE_LEN: usize = 4096;
-/// An edit joins a page with the next if it leaves less than this.
-/// It is well below the half page that a split leaves, so that pages are not split and joined in turn.
+/// An edit joins a page with the next if it leaves less than this. It is well below the half page
+/// that a split leaves, so that pages are not split and joined in turn.
 const PAGE_MIN: usize = PAGE_LEN / 4;
-/// A longer value has its own allocation, so that an edit of its page does not copy it.
-/// With a lower limit, more rows would cost an allocation. With a higher one, a page would hold only a few rows.
+/// A longer value has its own allocation, so that an edit of its page does not copy it. With a
+/// lower limit, more rows would cost an allocation. With a higher one, a page would hold only a few
+/// rows.
 const INLINE_MAX: usize = 1024;
 
 #[derive(Debug, Clone, Copy)]
@@ -128,7 +132,10 @@ impl Page {
                 large: index,
             });
         }
-        debug_assert!(keys.len() + values.len() < 2 * PAGE_LEN, "the offsets in a page fit in 16 bits");
+        debug_assert!(
+            keys.len() + values.len() < 2 * PAGE_LEN,
+            "the offsets in a page fit in 16 bits"
+        );
         Self {
             slots: slots.into(),
             keys: keys.into(),
@@ -146,7 +153,13 @@ impl Page {
         let shared = slot.large.map(|index| &self.large[usize::from(index)]);
         let inline = &self.values[before.value_end.into()..slot.value_end.into()];
         let key = &self.keys[usize::from(before.key_end)..usize::from(slot.key_end)];
-        Row { key, value: shared.map_or(inline, |value| value), id: slot.id, version: slot.version, shared }
+        Row {
+            key,
+            value: shared.map_or(inline, |value| value),
+            id: slot.id,
+            version: slot.version,
+            shared,
+        }
     }
 
     fn rows(&self) -> impl Iterator<Item = Row<'_>> {
@@ -179,7 +192,8 @@ impl Table {
     pub(super) fn rows_from(&self, first: &str) -> Rows<'_> {
         let skipped = self.pages.partition_point(|page| page.row(page.slots.len() - 1).key < first);
         let pages = &self.pages[skipped..];
-        let at = pages.first().map_or(0, |page| page.rows().take_while(|row| row.key < first).count());
+        let at =
+            pages.first().map_or(0, |page| page.rows().take_while(|row| row.key < first).count());
         Rows { pages, at }
     }
 
@@ -191,8 +205,10 @@ impl Table {
 
     /// The rows with an id that `wanted` accepts, in key order.
     pub(super) fn rows_by_id(&self, wanted: impl Fn(u64) -> bool) -> impl Iterator<Item = Row<'_>> {
-        let slots =
-            self.pages.iter().flat_map(|page| page.slots.iter().enumerate().map(move |slot| (page, slot)));
+        let slots = self
+            .pages
+            .iter()
+            .flat_map(|page| page.slots.iter().enumerate().map(move |slot| (page, slot)));
         slots.filter(move |(_, (_, slot))| wanted(slot.id)).map(|(page, (at, _))| page.row(at))
     }
 
@@ -203,7 +219,8 @@ impl Table {
             "the edits are sorted, with one for each key"
         );
         let mut pages = Vec::with_capacity(self.pages.len() + 1);
-        // These rows are not in a page yet. If they are too few for one, the next page is added to them.
+        // These rows are not in a page yet. If they are too few for one, the next page is added to
+        // them.
         let mut rows = Vec::new();
         for (at, page) in self.pages.iter().enumerate() {
             // A page takes the edits that precede the next page, and the last page takes the rest.
@@ -234,8 +251,8 @@ impl Table {
         Self { pages: pages.into(), len, size }
     }
 
-    /// The first key after `done` that has this prefix and another value in `newer`, with its row there. It skips the pages that both
-    /// share.
+    /// The first key after `done` that has this prefix and another value in `newer`, with its row
+    /// there. It skips the pages that both share.
     pub(super) fn next_difference<'a>(
         &'a self,
         newer: &'a Self,
@@ -255,7 +272,9 @@ impl Table {
                 (None, None) => return None,
                 (Some(_), None) => Ordering::Less,
                 (None, Some(_)) => Ordering::Greater,
-                (Some(_), Some(_)) if old.at == new.at && Arc::ptr_eq(&old.pages[0], &new.pages[0]) => {
+                (Some(_), Some(_))
+                    if old.at == new.at && Arc::ptr_eq(&old.pages[0], &new.pages[0]) =>
+                {
                     old.skip_page();
                     new.skip_page();
                     continue;

@@ -1,7 +1,9 @@
-//! The sending side of transfers: it prepares replies, and sends exactly the pieces that receivers ask for.
+//! The sending side of transfers: it prepares replies, and sends exactly the pieces that receivers
+//! ask for.
 //!
-//! A reply has one delta for each position of the pull, in order, each after its length as four little-endian bytes. The length is
-//! zero if this node has nothing newer. The reply may end early, and the receiver then pulls the rest again.
+//! A reply has one delta for each position of the pull, in order, each after its length as four
+//! little-endian bytes. The length is zero if this node has nothing newer. The reply may end early,
+//! and the receiver then pulls the rest again.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,21 +15,27 @@ use super::store::Store;
 use crate::core::types::identity::InstanceId;
 use crate::wire::state::{Message, Piece, Position};
 
-/// A reply takes no further delta once it has this many plain bytes.
-/// Smaller replies cost a newcomer more round trips. Larger ones take more memory on both sides, and a receiver applies nothing until it has all of one. Receivers limit replies by this value, so it must not grow.
+/// A reply takes no further delta once it has this many plain bytes. Smaller replies cost a
+/// newcomer more round trips. Larger ones take more memory on both sides, and a receiver applies
+/// nothing until it has all of one. Receivers limit replies by this value, so it must not grow.
 pub(super) const REPLY_TARGET: usize = 1 << 19;
-/// While the replies in memory have more bytes than this, pulls that need another are ignored. Their senders try again.
-/// It is a round figure: eight copies of the default `state_member_max`. With less, newcomers would wait for each other.
+/// While the replies in memory have more bytes than this, pulls that need another are ignored.
+/// Their senders try again. It is a round figure: eight copies of the default `state_member_max`.
+/// With less, newcomers would wait for each other.
 const REPLIES_MAX: usize = 32 << 20;
 /// The most pieces that one receiver may have waiting. No window is larger.
 const QUEUED_MAX: usize = 1024;
-/// Plain bytes per second. Compression shares a thread with heartbeats, so it proceeds in short steps.
-/// Three times the default `state_rate` keeps the sender busy even with state that compresses well. A much higher rate would leave no pause between blocks.
+/// Plain bytes per second. Compression shares a thread with heartbeats, so it proceeds in short
+/// steps. Three times the default `state_rate` keeps the sender busy even with state that
+/// compresses well. A much higher rate would leave no pause between blocks.
 const COMPRESSION_RATE: usize = 48 << 20;
-/// How long a transfer is kept after its last request.
-/// It is a round figure above a receiver's longest usual timeout. With less, a transfer would start again after a few losses. With more, abandoned replies would use up [`REPLIES_MAX`].
+/// How long a transfer is kept after its last request. It is a round figure above a receiver's
+/// longest usual timeout. With less, a transfer would start again after a few losses. With more,
+/// abandoned replies would use up [`REPLIES_MAX`].
 const IDLE_MAX: Duration = Duration::from_secs(5);
-/// A pull whose number is less than this behind the present transfer was delayed. Numbers wrap and start at random, so one that is further behind is taken as new. Any value works that is far above the transfers during one delay, and far below 2³².
+/// A pull whose number is less than this behind the present transfer was delayed. Numbers wrap and
+/// start at random, so one that is further behind is taken as new. Any value works that is far
+/// above the transfers during one delay, and far below 2³².
 const DELAYED_TRANSFERS_MAX: u32 = 1 << 16;
 /// The bytes of the length that precedes each delta.
 pub(super) const DELTA_PREFIX_LEN: usize = 4;
@@ -86,7 +94,8 @@ struct Upload {
     transfer: u32,
     /// The positions of the pull, until its reply is encoded.
     waiting: Option<Vec<Position>>,
-    /// `None` after that if the receiver has asked for a transfer that this node does not have, and is told so.
+    /// `None` after that if the receiver has asked for a transfer that this node does not have, and
+    /// is told so.
     reply: Option<u32>,
     /// The pieces to send, each with the stamp of its request.
     queued: BTreeMap<u32, u32>,
@@ -94,7 +103,8 @@ struct Upload {
 }
 
 impl Upload {
-    /// Whether a piece is asked for and can be sent. The number of pieces is known only once the whole reply is packed.
+    /// Whether a piece is asked for and can be sent. The number of pieces is known only once the
+    /// whole reply is packed.
     fn is_ready(&self, replies: &BTreeMap<u32, Reply>) -> bool {
         if self.queued.is_empty() || self.waiting.is_some() {
             return false;
@@ -115,7 +125,8 @@ pub(super) struct Uploads {
     last: InstanceId,
     sending: Pacer,
     packing: Pacer,
-    /// The receivers that are to be told that their reply is being prepared, each with the transfer and the stamp of its pull.
+    /// The receivers that are to be told that their reply is being prepared, each with the transfer
+    /// and the stamp of its pull.
     preparing: BTreeMap<InstanceId, (u32, u32)>,
 }
 
@@ -153,7 +164,8 @@ impl Uploads {
             if upload.transfer == transfer {
                 upload.queued.extend(pieces);
                 upload.asked_at = now;
-                // The receiver would otherwise give up, and have another neighbour do the same work.
+                // The receiver would otherwise give up, and have another neighbour do the same
+                // work.
                 if !upload.is_ready(&self.replies) {
                     self.preparing.insert(from, (transfer, stamp));
                 }
@@ -180,9 +192,14 @@ impl Uploads {
             && let Some((to, after)) =
                 self.uploads.iter_mut().find_map(|(to, upload)| Some((*to, upload.waiting.take()?)))
         {
-            let contents: Vec<_> = after.into_iter().map(|at| (at, store.version(at).unwrap_or(0))).collect();
+            let contents: Vec<_> =
+                after.into_iter().map(|at| (at, store.version(at).unwrap_or(0))).collect();
             // The same positions and versions give the same bytes, so an existing reply is shared.
-            let mut id = self.replies.iter().find(|(_, reply)| reply.contents == contents).map(|(id, _)| *id);
+            let mut id = self
+                .replies
+                .iter()
+                .find(|(_, reply)| reply.contents == contents)
+                .map(|(id, _)| *id);
             if id.is_none() {
                 self.drop_unused_replies();
                 let held: usize =
@@ -216,7 +233,8 @@ impl Uploads {
         stamp: u32,
         pieces: &[u32],
     ) {
-        // An unknown transfer gets an entry without a reply, so that the receiver is told and need not time out.
+        // An unknown transfer gets an entry without a reply, so that the receiver is told and need
+        // not time out.
         let upload = self.uploads.entry(from).or_insert(Upload {
             transfer,
             waiting: None,
@@ -258,7 +276,8 @@ impl Uploads {
         while self.packing.allows(now) {
             // The shortest goes first, so that a small write does not wait for a newcomer's copy.
             let unpacked = self.replies.values_mut().filter(|reply| !reply.is_packed());
-            let Some(reply) = unpacked.min_by_key(|reply| reply.plain.len() - reply.packed_until) else {
+            let Some(reply) = unpacked.min_by_key(|reply| reply.plain.len() - reply.packed_until)
+            else {
                 break;
             };
             let plain_len = reply.pack_block();
@@ -266,8 +285,10 @@ impl Uploads {
         }
         while self.sending.allows(now) {
             // Receivers take turns in the cyclic order of their ids, starting after the last one.
-            let ready = self.uploads.iter_mut().filter(|(_, upload)| upload.is_ready(&self.replies));
-            let (&to, upload) = ready.min_by_key(|(to, _)| to.0.wrapping_sub(self.last.0).wrapping_sub(1))?;
+            let ready =
+                self.uploads.iter_mut().filter(|(_, upload)| upload.is_ready(&self.replies));
+            let (&to, upload) =
+                ready.min_by_key(|(to, _)| to.0.wrapping_sub(self.last.0).wrapping_sub(1))?;
             self.last = to;
             let transfer = upload.transfer;
             let (index, stamp) = upload.queued.pop_first()?;
@@ -281,7 +302,10 @@ impl Uploads {
             if let Some(bytes) = packed.chunks(Message::PIECE_LEN).nth(index as usize) {
                 self.sending.spend(now, bytes.len());
                 let count = packed.len().div_ceil(Message::PIECE_LEN) as u32;
-                return Some((to, Piece { transfer, stamp, reply, count, index, bytes: bytes.to_vec() }));
+                return Some((
+                    to,
+                    Piece { transfer, stamp, reply, count, index, bytes: bytes.to_vec() },
+                ));
             }
         }
         None
@@ -291,6 +315,9 @@ impl Uploads {
     pub(super) fn next_poll(&self) -> Option<Duration> {
         let can_pack = !self.replies.values().all(Reply::is_packed);
         let can_send = self.uploads.values().any(|upload| upload.is_ready(&self.replies));
-        earliest(can_pack.then_some(self.packing.ready_at()), can_send.then_some(self.sending.ready_at()))
+        earliest(
+            can_pack.then_some(self.packing.ready_at()),
+            can_send.then_some(self.sending.ready_at()),
+        )
     }
 }

@@ -5,14 +5,17 @@ use std::time::Duration;
 
 /// The longest key, in bytes.
 ///
-/// This is a round figure with room for a path or a URL. Keys are stored inside pages of 4 KiB, so they must stay much shorter than that.
+/// This is a round figure with room for a path or a URL. Keys are stored inside pages of 4 KiB, so
+/// they must stay much shorter than that.
 pub const KEY_MAX: usize = 256;
 /// The longest value, in bytes.
 ///
-/// A value is copied and sent as a whole. This limit keeps that within one step of the work that a node does between two heartbeats.
+/// A value is copied and sent as a whole. This limit keeps that within one step of the work that a
+/// node does between two heartbeats.
 pub const VALUE_MAX: usize = 1 << 20;
 
-/// Changes to this node's state that every reader sees together or not at all. Of several changes to one key, the last counts.
+/// Changes to this node's state that every reader sees together or not at all. Of several changes
+/// to one key, the last counts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[must_use = "a batch changes nothing until it is written"]
 pub struct Batch {
@@ -39,7 +42,12 @@ impl Batch {
     }
 
     /// Sets a key that its owner removes `ttl` after the write, unless it is set again before.
-    pub fn set_with_ttl(mut self, key: impl Into<String>, value: impl Into<Vec<u8>>, ttl: Duration) -> Self {
+    pub fn set_with_ttl(
+        mut self,
+        key: impl Into<String>,
+        value: impl Into<Vec<u8>>,
+        ttl: Duration,
+    ) -> Self {
         self.changes.insert(key.into(), Some(Value { bytes: value.into(), ttl: Some(ttl) }));
         self
     }
@@ -81,7 +89,10 @@ pub enum WriteError {
         len: usize,
     },
     /// A value is longer than [`VALUE_MAX`].
-    #[error("the value of {key:?} has {len} bytes: use at most {VALUE_MAX}, or split it over several keys")]
+    #[error(
+        "the value of {key:?} has {len} bytes: use at most {VALUE_MAX}, or split it over several \
+         keys"
+    )]
     Value {
         /// The key.
         key: String,
@@ -90,7 +101,8 @@ pub enum WriteError {
     },
     /// The state would exceed [`state_member_max`](crate::ConfigBuilder::state_member_max).
     #[error(
-        "this node's state would have {size} bytes, and state_member_max is {max}: remove keys, or raise it on all nodes"
+        "this node's state would have {size} bytes, and state_member_max is {max}: remove keys, \
+         or raise it on all nodes"
     )]
     Full {
         /// The size that the state would have.

@@ -1,7 +1,8 @@
 //! Raising the cluster version, and finding the nodes that do not support it.
 //!
-//! Raising it rules out a downgrade, because older releases can then neither vote nor follow the views. So the voters raise it only
-//! after all members have supported it for `raise_after`, or on request.
+//! Raising it rules out a downgrade, because older releases can then neither vote nor follow the
+//! views. So the voters raise it only after all members have supported it for `raise_after`, or on
+//! request.
 
 use std::time::Duration;
 
@@ -15,7 +16,9 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::View;
 use crate::wire::Minor;
 
-/// How often within `raise_after` a voter checks all members. Each check scans the member list. With fewer, an older release that runs only briefly is more easily missed. The value is a round figure within a wide range that works.
+/// How often within `raise_after` a voter checks all members. Each check scans the member list.
+/// With fewer, an older release that runs only briefly is more easily missed. The value is a round
+/// figure within a wide range that works.
 const CHECKS_PER_WAIT: u32 = 64;
 
 /// The cluster version, and the nodes that prevent raising it.
@@ -26,7 +29,8 @@ pub struct ClusterVersion {
     pub decided: Minor,
     /// The version to which this release raises the cluster. `None` if the cluster already has it.
     pub next: Option<Minor>,
-    /// The members that do not support `next` (or `decided`, if there is no `next`), and the voters that are absent. Sorted.
+    /// The members that do not support `next` (or `decided`, if there is no `next`), and the voters
+    /// that are absent. Sorted.
     pub behind: Vec<NodeId>,
 }
 
@@ -52,14 +56,24 @@ pub(crate) fn reads(identity: &Identity, version: Minor) -> bool {
     Minor::announced(identity.boot) >= version
 }
 
-/// The voters whose storage no member uses. Which release they will run when they return is unknown.
-fn absent_voters<'a>(view: &'a View, membership: &'a Membership) -> impl Iterator<Item = &'a NodeId> {
-    let voters =
-        view.electorate.voters.iter().chain(view.electorate.next.iter().flat_map(|next| next.iter()));
-    voters.filter(|(storage, name)| !membership.runs_from(name.key(), **storage)).map(|(_, name)| name)
+/// The voters whose storage no member uses. Which release they will run when they return is
+/// unknown.
+fn absent_voters<'a>(
+    view: &'a View,
+    membership: &'a Membership,
+) -> impl Iterator<Item = &'a NodeId> {
+    let voters = view
+        .electorate
+        .voters
+        .iter()
+        .chain(view.electorate.next.iter().flat_map(|next| next.iter()));
+    voters
+        .filter(|(storage, name)| !membership.runs_from(name.key(), **storage))
+        .map(|(_, name)| name)
 }
 
-/// The highest cluster version that all voters support, if they are all present and it is above the view's.
+/// The highest cluster version that all voters support, if they are all present and it is above the
+/// view's.
 pub(crate) fn supported_by_voters(view: &View, membership: &Membership) -> Option<Minor> {
     let voters = view.electorate.voters.iter().map(|(_, name)| membership.members.of(name.key()));
     supported(view, membership, voters)
@@ -73,9 +87,11 @@ fn supported<'a>(
     let mut version = Minor::LEVEL;
     for slot in by {
         // A node that is not a reachable member may run any release.
-        version = version.min(slot.map_or(Minor::FIRST, |slot| Minor::announced(slot.record.identity.boot)));
+        version = version
+            .min(slot.map_or(Minor::FIRST, |slot| Minor::announced(slot.record.identity.boot)));
     }
-    (version > view.cluster_version() && absent_voters(view, membership).next().is_none()).then_some(version)
+    (version > view.cluster_version() && absent_voters(view, membership).next().is_none())
+        .then_some(version)
 }
 
 /// The progress towards the next cluster version.
@@ -90,7 +106,8 @@ pub(crate) struct VersionUpgrade {
 }
 
 impl VersionUpgrade {
-    /// The higher version that all members have supported for long enough, if any. Voters call this once per interval.
+    /// The higher version that all members have supported for long enough, if any. Voters call this
+    /// once per interval.
     pub(crate) fn due(
         &mut self,
         cx: &Context,
@@ -110,7 +127,8 @@ impl VersionUpgrade {
         }
         self.check_at = now + after / CHECKS_PER_WAIT;
         let members = membership.members.iter().map(|(_, slot)| Some(slot));
-        // The wait starts again after a reconfiguration, and whenever the supported version changes.
+        // The wait starts again after a reconfiguration, and whenever the supported version
+        // changes.
         if view.electorate.next.is_none()
             && let Some(version) = supported(view, membership, members)
         {
@@ -125,7 +143,8 @@ impl VersionUpgrade {
         None
     }
 
-    /// Reports each neighbour that does not support the current cluster version, once per incarnation.
+    /// Reports each neighbour that does not support the current cluster version, once per
+    /// incarnation.
     pub(crate) fn report_outdated(
         &mut self,
         cx: &mut Context,
@@ -144,7 +163,10 @@ impl VersionUpgrade {
                 && let Some(record) = membership.members.record(peer.key)
             {
                 self.reported.push(peer.instance);
-                cx.events.push(Event::Outdated { id: record.identity.id.clone(), reads: peer.announced });
+                cx.events.push(Event::Outdated {
+                    id: record.identity.id.clone(),
+                    reads: peer.announced,
+                });
             }
         }
     }

@@ -1,4 +1,5 @@
-//! What follows from the member list, this node's opinions and the view together: whom to believe, and whether verdicts can be expected.
+//! What follows from the member list, this node's opinions and the view together: whom to believe,
+//! and whether verdicts can be expected.
 
 use std::net::SocketAddr;
 
@@ -38,7 +39,8 @@ impl<'a> Knowledge<'a> {
         config.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
     }
 
-    /// Whether a majority of the voters has been alive lately and is not accused, so that verdicts can be expected.
+    /// Whether a majority of the voters has been alive lately and is not accused, so that verdicts
+    /// can be expected.
     pub(crate) fn has_majority(self) -> bool {
         let Some(view) = self.view else { return false };
         let voters = &view.electorate.voters;
@@ -51,7 +53,8 @@ impl<'a> Knowledge<'a> {
         2 * available > voters.len()
     }
 
-    /// Whether a member is reachable, and neither this node nor two others have anything against it.
+    /// Whether a member is reachable, and neither this node nor two others have anything against
+    /// it.
     fn is_unaccused(self, key: Key) -> bool {
         let members = self.members();
         members.of(key).is_some()
@@ -60,13 +63,15 @@ impl<'a> Knowledge<'a> {
             && !self.detection.doubts(key)
     }
 
-    /// Whether an observer's opinions may be current: neither this node nor two others doubt the observer.
+    /// Whether an observer's opinions may be current: neither this node nor two others doubt the
+    /// observer.
     pub(crate) fn is_credible(self, observer: Key) -> bool {
         self.members().of(observer).is_some_and(|slot| slot.doubted_by < 2)
             && !self.detection.doubts(observer)
     }
 
-    /// Whether at least half of a member's credible observers trust it. For a full mesh, where every node knows all opinions.
+    /// Whether at least half of a member's credible observers trust it. For a full mesh, where
+    /// every node knows all opinions.
     pub(crate) fn is_trusted(self, member: Key) -> bool {
         let mut trusting = 0;
         let mut doubting = 0;
@@ -88,9 +93,13 @@ impl<'a> Knowledge<'a> {
         trusting > 0 && trusting >= doubting
     }
 
-    /// Whether two credible observers suspect another member, which this node does not observe itself.
+    /// Whether two credible observers suspect another member, which this node does not observe
+    /// itself.
     pub(crate) fn is_suspected_by_two(self, key: Key) -> bool {
-        if key == self.own || self.members().of(key).is_none() || self.detection.neighbour(key).is_some() {
+        if key == self.own
+            || self.members().of(key).is_none()
+            || self.detection.neighbour(key).is_some()
+        {
             return false;
         }
         let accusers = self

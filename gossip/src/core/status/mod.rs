@@ -1,4 +1,5 @@
-//! What this node can infer about the quorum without deciding anything: verdicts, the health of the voters and the cluster version.
+//! What this node can infer about the quorum without deciding anything: verdicts, the health of the
+//! voters and the cluster version.
 
 pub(crate) mod cluster_version;
 pub(crate) mod knowledge;

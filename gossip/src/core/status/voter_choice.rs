@@ -14,10 +14,15 @@ pub(crate) struct Candidate<'a> {
     pub(crate) votes: bool,
 }
 
-/// The best voters among the candidates: five, three or one, but at least `at_least`. `None` if there are too few candidates.
+/// The best voters among the candidates: five, three or one, but at least `at_least`. `None` if
+/// there are too few candidates.
 ///
-/// Three are better than five if only the three survive the loss of any one zone, or of any one host.
-pub(crate) fn choose<'a>(candidates: &[Candidate<'a>], at_least: usize) -> Option<Vec<Candidate<'a>>> {
+/// Three are better than five if only the three survive the loss of any one zone, or of any one
+/// host.
+pub(crate) fn choose<'a>(
+    candidates: &[Candidate<'a>],
+    at_least: usize,
+) -> Option<Vec<Candidate<'a>>> {
     let most = [5, 3, 1].into_iter().find(|&count| count <= candidates.len())?.max(at_least);
     let chosen = pick(candidates, most)?;
     if most == 5
@@ -30,22 +35,29 @@ pub(crate) fn choose<'a>(candidates: &[Candidate<'a>], at_least: usize) -> Optio
     Some(chosen)
 }
 
-/// Picks one candidate after another: from the zone with the fewest picks, then the host with the fewest, then a current voter,
-/// then by name. The current voters stay unless that spreads them better.
+/// Picks one candidate after another: from the zone with the fewest picks, then the host with the
+/// fewest, then a current voter, then by name. The current voters stay unless that spreads them
+/// better.
 fn pick<'a>(candidates: &[Candidate<'a>], count: usize) -> Option<Vec<Candidate<'a>>> {
     let mut chosen: Vec<Candidate<'a>> = Vec::new();
     while chosen.len() < count {
-        let others = candidates.iter().filter(|candidate| chosen.iter().all(|c| c.name != candidate.name));
+        let others =
+            candidates.iter().filter(|candidate| chosen.iter().all(|c| c.name != candidate.name));
         let best = others.min_by_key(|candidate| {
             let in_zone = chosen.iter().filter(|c| c.zone == candidate.zone).count();
-            let on_host = chosen.iter().filter(|c| c.host.is_some() && c.host == candidate.host).count();
+            let on_host =
+                chosen.iter().filter(|c| c.host.is_some() && c.host == candidate.host).count();
             (in_zone, on_host, !candidate.votes, candidate.name)
         });
         chosen.push(*best?);
     }
     // A reconfiguration is only worth its cost if it improves the spread.
     let current: Vec<_> = candidates.iter().filter(|candidate| candidate.votes).copied().collect();
-    Some(if current.len() == count && crowding(&current) <= crowding(&chosen) { current } else { chosen })
+    Some(if current.len() == count && crowding(&current) <= crowding(&chosen) {
+        current
+    } else {
+        chosen
+    })
 }
 
 /// How many voters are in each zone, and on each host.
@@ -74,10 +86,13 @@ fn survives(voters: &[Candidate<'_>]) -> [bool; 2] {
 mod tests {
     use super::*;
 
-    /// Each member is `name/zone/host`, with a `*` in front if it votes. Returns the chosen names, sorted.
+    /// Each member is `name/zone/host`, with a `*` in front if it votes. Returns the chosen names,
+    /// sorted.
     fn chosen(members: &str, at_least: usize) -> Option<String> {
-        let fields: Vec<Vec<&str>> = members.split_whitespace().map(|m| m.split('/').collect()).collect();
-        let name = |fields: &Vec<&str>| NodeId::new(fields[0].trim_start_matches('*')).expect("a name");
+        let fields: Vec<Vec<&str>> =
+            members.split_whitespace().map(|m| m.split('/').collect()).collect();
+        let name =
+            |fields: &Vec<&str>| NodeId::new(fields[0].trim_start_matches('*')).expect("a name");
         let names: Vec<NodeId> = fields.iter().map(name).collect();
         let candidates = fields.iter().zip(&names).map(|(fields, name)| Candidate {
             name,

@@ -1,4 +1,5 @@
-//! The health of the voters as this node sees it, and the readmission of voters that have lost their storage.
+//! The health of the voters as this node sees it, and the readmission of voters that have lost
+//! their storage.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,13 +16,17 @@ use crate::core::types::identity::{Identity, NodeId, StorageId};
 use crate::core::view::{Epoch, VOTERS_MAX, View};
 use crate::wire::Minor;
 
-/// How long a change must last before it is reported. With less, a passing suspicion would raise an alarm. With more, the operator and readmission wait longer. The value is a round figure.
+/// How long a change must last before it is reported. With less, a passing suspicion would raise an
+/// alarm. With more, the operator and readmission wait longer. The value is a round figure.
 const STEADY_INTERVALS: u32 = 10;
 
-/// How long each healthy voter has to readmit before the next one tries. It exceeds [`STEADY_INTERVALS`], so that the next one has noticed a success by then.
+/// How long each healthy voter has to readmit before the next one tries. It exceeds
+/// [`STEADY_INTERVALS`], so that the next one has noticed a success by then.
 const TURN_INTERVALS: u32 = 2 * STEADY_INTERVALS;
 
-/// How often the conditions are derived while they are as reported and no member, opinion or view changes. Vouchers and storage failures change none of those, so a longer gap would delay their report. A shorter one costs an idle node CPU.
+/// How often the conditions are derived while they are as reported and no member, opinion or view
+/// changes. Vouchers and storage failures change none of those, so a longer gap would delay their
+/// report. A shorter one costs an idle node CPU.
 const RECHECK_INTERVALS: u32 = 4;
 
 /// The conditions of the voters of one configuration, in the order of their storage ids.
@@ -46,7 +51,8 @@ pub(crate) struct VoterMonitor {
 }
 
 impl VoterMonitor {
-    /// Reports and returns the voters' health once a change has lasted. Called once per interval; allocates only to report.
+    /// Reports and returns the voters' health once a change has lasted. Called once per interval;
+    /// allocates only to report.
     pub(crate) fn update(
         &mut self,
         cx: &mut Context,
@@ -89,15 +95,26 @@ impl VoterMonitor {
         Some(votes)
     }
 
-    /// The voters to request, if some have lost their storage, a majority can readmit them, and it is this node's turn. The healthy
-    /// voters take turns, because not all of them may be configured to readmit.
-    pub(crate) fn to_readmit(&self, cx: &Context, view: &View, membership: &Membership) -> Option<Names> {
-        let reported = self.reported.filter(|reported| reported.voter_config == view.electorate.since)?;
+    /// The voters to request, if some have lost their storage, a majority can readmit them, and it
+    /// is this node's turn. The healthy voters take turns, because not all of them may be
+    /// configured to readmit.
+    pub(crate) fn to_readmit(
+        &self,
+        cx: &Context,
+        view: &View,
+        membership: &Membership,
+    ) -> Option<Names> {
+        let reported =
+            self.reported.filter(|reported| reported.voter_config == view.electorate.since)?;
         let votes = reported.votes(view);
-        let mut healthy = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
+        let mut healthy =
+            votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::Well);
         let rank = healthy.position(|(id, _)| *id == cx.identity.id)?;
         let turn = self.reported_at + rank as u32 * TURN_INTERVALS * cx.config.interval;
-        if cx.now.boot < turn || votes.may_fail().is_none() || votes.count(VoterCondition::DiskLost) == 0 {
+        if cx.now.boot < turn
+            || votes.may_fail().is_none()
+            || votes.count(VoterCondition::DiskLost) == 0
+        {
             return None;
         }
         let mut names = Names::default();
@@ -116,7 +133,8 @@ impl VoterMonitor {
         Some(names)
     }
 
-    /// Reports the requested voters that are missing, once that has lasted and whenever the list changes.
+    /// Reports the requested voters that are missing, once that has lasted and whenever the list
+    /// changes.
     pub(crate) fn report_missing_voters(
         &mut self,
         cx: &mut Context,
@@ -134,8 +152,10 @@ impl VoterMonitor {
         let mut missing = Vec::new();
         for name in names.keys() {
             let key = name.key();
-            let is_fit =
-                membership.members.of(key).is_some_and(|slot| can_vote(&slot.record.identity, version));
+            let is_fit = membership
+                .members
+                .of(key)
+                .is_some_and(|slot| can_vote(&slot.record.identity, version));
             if !is_fit || detection.doubts(key) {
                 missing.push(name.clone());
             }
@@ -205,15 +225,21 @@ impl HealthSources<'_> {
             }
         }
         let Some(slot) = self.membership.members.of(key) else { return VoterCondition::Silent };
-        // A voter that has just stopped is still in touch, so the view must also have no verdict against it.
+        // A voter that has just stopped is still in touch, so the view must also have no verdict
+        // against it.
         if !heard || !view.is_good(name, slot.incarnation()) || self.detection.doubts(key) {
             return VoterCondition::Silent;
         }
         if !self.quorum.lacks_voucher_from(storage) {
             return VoterCondition::Well;
         }
-        // A voter that answers but gives no vouchers probably has a failed disk, unless others suspect it or a store replaces the disks.
-        if slot.suspected_by > 0 || has_store { VoterCondition::Silent } else { VoterCondition::DiskFailed }
+        // A voter that answers but gives no vouchers probably has a failed disk, unless others
+        // suspect it or a store replaces the disks.
+        if slot.suspected_by > 0 || has_store {
+            VoterCondition::Silent
+        } else {
+            VoterCondition::DiskFailed
+        }
     }
 }
 

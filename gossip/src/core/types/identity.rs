@@ -8,7 +8,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use crate::hash;
 use crate::input_error::IdError;
 
-/// A node's name: 1 to 64 bytes of UTF-8 without control characters, unique in the cluster and stable across restarts.
+/// A node's name: 1 to 64 bytes of UTF-8 without control characters, unique in the cluster and
+/// stable across restarts.
 ///
 /// ```
 /// use gossip::NodeId;
@@ -24,14 +25,16 @@ pub struct NodeId(Arc<str>);
 impl NodeId {
     /// The longest name, in bytes.
     ///
-    /// It has room for a host name, and is short enough that a message with the names of all voters fits in one datagram.
+    /// It has room for a host name, and is short enough that a message with the names of all voters
+    /// fits in one datagram.
     pub const LEN_MAX: usize = 64;
 
     /// Validates a name.
     ///
     /// # Errors
     ///
-    /// [`IdError`] if the name is empty, longer than [`NodeId::LEN_MAX`] bytes, or contains a control character.
+    /// [`IdError`] if the name is empty, longer than [`NodeId::LEN_MAX`] bytes, or contains a
+    /// control character.
     pub fn new(name: impl AsRef<str>) -> Result<Self, IdError> {
         let name = name.as_ref();
         if name.is_empty() || name.len() > Self::LEN_MAX {
@@ -90,7 +93,8 @@ impl<'de> Deserialize<'de> for NodeId {
                 f.write_str("a node's name")
             }
 
-            // The string is borrowed from the datagram, so its length is checked before any allocation.
+            // The string is borrowed from the datagram, so its length is checked before any
+            // allocation.
             fn visit_str<E: de::Error>(self, name: &str) -> Result<NodeId, E> {
                 NodeId::new(name).map_err(E::custom)
             }
@@ -99,8 +103,8 @@ impl<'de> Deserialize<'de> for NodeId {
     }
 }
 
-/// Defines a counter that only its owner increments. The upper bound is far above any legitimate value, so a corrupt
-/// number from the network is rejected and cannot exhaust the counter.
+/// Defines a counter that only its owner increments. The upper bound is far above any legitimate
+/// value, so a corrupt number from the network is rejected and cannot exhaust the counter.
 macro_rules! counter {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
@@ -122,7 +126,9 @@ macro_rules! counter {
             ///
             /// [`IdError::Counter`] outside `1..=MAX`.
             pub fn new(value: u64) -> Result<Self, IdError> {
-                if (1..=Self::MAX.0).contains(&value) { Ok(Self(value)) } else { Err(IdError::Counter { value }) }
+                if (1..=Self::MAX.0).contains(&value) { Ok(Self(value)) } else {
+                    Err(IdError::Counter { value })
+                }
             }
 
             /// The number.
@@ -160,19 +166,23 @@ macro_rules! counter {
 }
 
 counter! {
-    /// The number of one run of a node. It comes from stable storage and increases at every start or rejoin.
+    /// The number of one run of a node. It comes from stable storage and increases at every start
+    /// or rejoin.
     Incarnation
 }
 counter! {
-    /// The version of a node's record or opinions. It counts the owner's changes within one incarnation.
+    /// The version of a node's record or opinions. It counts the owner's changes within one
+    /// incarnation.
     Version
 }
 
-/// 128 random bits, drawn at every start, that distinguish two processes with the same name and incarnation.
+/// 128 random bits, drawn at every start, that distinguish two processes with the same name and
+/// incarnation.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct BootId(pub [u8; 16]);
 
-/// 128 random bits that identify a node's data directory, drawn at its creation. All zero for a node without one.
+/// 128 random bits that identify a node's data directory, drawn at its creation. All zero for a
+/// node without one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 pub struct StorageId(pub [u8; 16]);
 
@@ -218,14 +228,16 @@ impl Identity {
     }
 }
 
-/// The hash of a node's name. It identifies a member in messages, orders the members and places them on the rings.
+/// The hash of a node's name. It identifies a member in messages, orders the members and places
+/// them on the rings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(pub u64);
 
 /// An instance id: the hash of a node's name, storage id, incarnation and boot id.
 ///
-/// A heartbeat names its sender by these 8 bytes instead of about 60. The boot id makes them random, so two ids collide
-/// with probability 2⁻⁶⁴. A node that receives an unknown id asks the sender for its full identity.
+/// A heartbeat names its sender by these 8 bytes instead of about 60. The boot id makes them
+/// random, so two ids collide with probability 2⁻⁶⁴. A node that receives an unknown id asks the
+/// sender for its full identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct InstanceId(pub u64);
 

@@ -26,7 +26,8 @@ pub struct Metadata {
 impl Metadata {
     /// The maximum number of pairs.
     ///
-    /// Each pair costs two lengths in a datagram and two allocations on every node, which the total length does not count.
+    /// Each pair costs two lengths in a datagram and two allocations on every node, which the total
+    /// length does not count.
     pub const COUNT_MAX: usize = 16;
     /// The longest key, in bytes.
     ///
@@ -38,7 +39,8 @@ impl Metadata {
     pub const VALUE_LEN_MAX: usize = 256;
     /// The maximum total length of all keys and values, in bytes.
     ///
-    /// A record is never split, so it must fit in one datagram beside a heartbeat. Nodes reject records beyond any of these limits.
+    /// A record is never split, so it must fit in one datagram beside a heartbeat. Nodes reject
+    /// records beyond any of these limits.
     pub const TOTAL_LEN_MAX: usize = 512;
 
     /// The value of `key`.
@@ -169,7 +171,8 @@ impl<'de> Deserialize<'de> for Metadata {
                 let mut metadata = Metadata::default();
                 // The pairs are borrowed from the datagram, and copied only after the limit checks.
                 while let Some((key, value)) = pairs.next_element::<(&str, &str)>()? {
-                    // Requiring the order gives equal metadata a single encoding, and rules out duplicate keys.
+                    // Requiring the order gives equal metadata a single encoding, and rules out
+                    // duplicate keys.
                     if metadata.entries.last().is_some_and(|(last, _)| **last >= *key) {
                         return Err(de::Error::custom(MetadataError::Order));
                     }

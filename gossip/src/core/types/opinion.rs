@@ -1,7 +1,7 @@
 //! An observer's opinions of the nodes that it observes.
 //!
-//! Only the observer writes and versions its set of opinions. The set omits trusted nodes, so a healthy cluster
-//! publishes nothing, and a few dozen bytes describe all of a node's neighbours.
+//! Only the observer writes and versions its set of opinions. The set omits trusted nodes, so a
+//! healthy cluster publishes nothing, and a few dozen bytes describe all of a node's neighbours.
 
 use std::fmt;
 
@@ -16,8 +16,8 @@ pub enum Opinion {
     Trust,
     /// The node has been silent for improbably long, and indirect probes have failed too.
     Suspect,
-    /// The node is silent, but the evidence is weak: the observer has never heard from it, other nodes reach it, or the
-    /// observer itself may be cut off.
+    /// The node is silent, but the evidence is weak: the observer has never heard from it, other
+    /// nodes reach it, or the observer itself may be cut off.
     Unsure,
 }
 
@@ -25,40 +25,46 @@ pub enum Opinion {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum SuspicionReason {
-    /// The node has been silent for improbably long. Its process, its host or the network may have failed.
+    /// The node has been silent for improbably long. Its process, its host or the network may have
+    /// failed.
     Silence,
-    /// Datagrams for the node are refused with ICMP "port unreachable". Most likely its process has ended and its host is up, but a
-    /// firewall can do the same for a live node.
+    /// Datagrams for the node are refused with ICMP "port unreachable". Most likely its process has
+    /// ended and its host is up, but a firewall can do the same for a live node.
     Refused,
     /// The node's host has reported that its process has ended.
     Exited,
 }
 
-/// An opinion with its suspicion level, as returned by [`Node::suspicion`](crate::core::Node::suspicion).
+/// An opinion with its suspicion level, as returned by
+/// [`Node::suspicion`](crate::core::Node::suspicion).
 #[derive(Debug, Clone, PartialEq)]
 pub struct Suspicion {
     /// The node that holds the opinion.
     pub observer: NodeId,
     /// The opinion itself.
     pub opinion: Opinion,
-    /// The suspicion level φ. For this node's own opinion, it is the level at the time of the query. For another
-    /// observer's, it is the level when that observer last changed its opinion, or 0 if it trusts the node.
+    /// The suspicion level φ. For this node's own opinion, it is the level at the time of the
+    /// query. For another observer's, it is the level when that observer last changed its opinion,
+    /// or 0 if it trusts the node.
     pub phi: f64,
 }
 
 /// A suspicion level φ as encoded on the wire: in steps of 0.1, up to 6,553.5.
 ///
-/// The values from 6,144 to 6,451.1, which no detector reaches, hold a [reason](SuspicionReason) and a φ of up to 102.3 instead. Nodes
-/// that do not know this forward them unchanged, and show a very high level.
+/// The values from 6,144 to 6,451.1, which no detector reaches, hold a [reason](SuspicionReason)
+/// and a φ of up to 102.3 instead. Nodes that do not know this forward them unchanged, and show a
+/// very high level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level(u16);
 
 impl Level {
-    /// The first value that holds a reason. It is above any level that a detector reaches, and the saturated level lies beyond the range.
+    /// The first value that holds a reason. It is above any level that a detector reaches, and the
+    /// saturated level lies beyond the range.
     const REASONS_FROM: u16 = 0xf000;
     /// How many reasons the range has room for. Two are in use.
     const REASONS: u16 = 3;
-    /// The number of values for each reason. They reach φ = 102.3, just above the highest `threshold`.
+    /// The number of values for each reason. They reach φ = 102.3, just above the highest
+    /// `threshold`.
     const PER_REASON: u16 = 0x400;
 
     /// Rounds φ down to a multiple of 0.1 and clamps it to the range.
@@ -82,7 +88,9 @@ impl Level {
             SuspicionReason::Refused => 0,
             SuspicionReason::Exited => 1,
         };
-        Self(Self::REASONS_FROM + index * Self::PER_REASON + self.tenths().min(Self::PER_REASON - 1))
+        Self(
+            Self::REASONS_FROM + index * Self::PER_REASON + self.tenths().min(Self::PER_REASON - 1),
+        )
     }
 
     /// The reason for the suspicion. One that this release does not know counts as silence.
@@ -128,7 +136,9 @@ impl Doubt {
 
     /// Whether both have the same target, incarnation and opinion. The level may differ.
     pub(crate) fn counts_like(&self, other: &Self) -> bool {
-        self.target == other.target && self.incarnation == other.incarnation && self.opinion == other.opinion
+        self.target == other.target
+            && self.incarnation == other.incarnation
+            && self.opinion == other.opinion
     }
 }
 
@@ -159,17 +169,20 @@ impl Opinions {
     }
 }
 
-/// At most [`Doubts::COUNT_MAX`] opinions of *suspect* or *unsure*, sorted by target, without duplicates.
+/// At most [`Doubts::COUNT_MAX`] opinions of *suspect* or *unsure*, sorted by target, without
+/// duplicates.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Doubts(Vec<Doubt>);
 
 impl Doubts {
     /// The maximum number of entries, which equals the size of the largest full mesh.
     ///
-    /// With fewer, a node of such a mesh could not report all its peers. A set is never split, so it must also fit in one datagram.
+    /// With fewer, a node of such a mesh could not report all its peers. A set is never split, so
+    /// it must also fit in one datagram.
     pub const COUNT_MAX: usize = 48;
 
-    /// Sorts `doubts`. Beyond the limit, it drops *unsure* opinions first, and lower levels before higher ones.
+    /// Sorts `doubts`. Beyond the limit, it drops *unsure* opinions first, and lower levels before
+    /// higher ones.
     pub fn sorted(mut doubts: Vec<Doubt>) -> Self {
         doubts.sort_unstable_by_key(|d| d.target);
         doubts.dedup_by_key(|d| d.target);

@@ -1,4 +1,5 @@
-//! A node's quorum status and the states of its leases, as used in heartbeats, events and the quorum.
+//! A node's quorum status and the states of its leases, as used in heartbeats, events and the
+//! quorum.
 
 use std::time::Duration;
 
@@ -7,13 +8,15 @@ use serde::{Deserialize, Serialize};
 /// A node's quorum status: whether it has vouchers from a majority of the voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub enum QuorumStatus {
-    /// The node has no majority of vouchers, and does not expect one: there are no voters, or it exchanges heartbeats
-    /// with none. Beyond a full mesh, this applies to every non-voter that neither holds nor requests a lease.
+    /// The node has no majority of vouchers, and does not expect one: there are no voters, or it
+    /// exchanges heartbeats with none. Beyond a full mesh, this applies to every non-voter that
+    /// neither holds nor requests a lease.
     #[default]
     Unvoted,
     /// The node has unexpired vouchers from a majority of the voters.
     InQuorum,
-    /// The node has lost its majority and must step down: another node may take over its leases at any moment.
+    /// The node has lost its majority and must step down: another node may take over its leases at
+    /// any moment.
     Isolated,
     /// A decided view has ended this incarnation. The node must step down permanently.
     Evicted,
@@ -33,8 +36,9 @@ pub enum LeaseState {
     Expired,
     /// A view no longer grants the lease to this node.
     Lost,
-    /// The voters have decided the release of the lease. This also applies to a lease granted after this node's
-    /// vouchers had expired. Such a lease was never [`Granted`](Self::Granted), and the node requests it again.
+    /// The voters have decided the release of the lease. This also applies to a lease granted after
+    /// this node's vouchers had expired. Such a lease was never [`Granted`](Self::Granted), and the
+    /// node requests it again.
     Released,
     /// The voters denied the lease.
     Denied(Denial),
@@ -51,10 +55,13 @@ pub enum Denial {
     EarlierLife,
     /// The list of voters is empty.
     Voters,
-    /// The request changes nothing: the voters (with their storage ids) or the lease length are already as requested.
+    /// The request changes nothing: the voters (with their storage ids) or the lease length are
+    /// already as requested.
     Unchanged,
-    /// Another reconfiguration was decided after the request was made. Repeat the request if it is still needed.
+    /// Another reconfiguration was decided after the request was made. Repeat the request if it is
+    /// still needed.
     Overtaken,
-    /// Timeout: some of the proposed voters were unavailable for a minute. Repeat it when all are running.
+    /// Timeout: some of the proposed voters were unavailable for a minute. Repeat it when all are
+    /// running.
     Lapsed,
 }

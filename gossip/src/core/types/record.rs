@@ -1,4 +1,5 @@
-//! A member's record and metadata. Only the owner writes its record; other nodes forward it unchanged.
+//! A member's record and metadata. Only the owner writes its record; other nodes forward it
+//! unchanged.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -10,7 +11,8 @@ use super::metadata::Metadata;
 
 /// A node's identity, address, status and metadata.
 ///
-/// Of two records with the same name, the one with the higher (incarnation, version) is newer. No clock is involved.
+/// Of two records with the same name, the one with the higher (incarnation, version) is newer. No
+/// clock is involved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record {
     /// The identity of the owner.
@@ -40,7 +42,8 @@ pub enum Status {
     Running,
     /// The node has announced a pause. Observers do not suspect it until `max` has passed.
     Pausing {
-        /// The maximum length of the pause. Each observer counts from the moment it learns of the pause.
+        /// The maximum length of the pause. Each observer counts from the moment it learns of the
+        /// pause.
         max: Pause,
     },
     /// The node has left gracefully. This is the last record of the incarnation.
@@ -73,7 +76,11 @@ impl TryFrom<u32> for Pause {
     type Error = &'static str;
 
     fn try_from(ms: u32) -> Result<Self, Self::Error> {
-        if (1..=Self::MILLIS_MAX).contains(&ms) { Ok(Self(ms)) } else { Err("pause outside 1 ms to 1 h") }
+        if (1..=Self::MILLIS_MAX).contains(&ms) {
+            Ok(Self(ms))
+        } else {
+            Err("pause outside 1 ms to 1 h")
+        }
     }
 }
 

@@ -1,10 +1,12 @@
 //! The reserved metadata entries: readiness, draining, zone, host, weight and willingness to vote.
 //!
-//! They are ordinary metadata, so nodes of every release pass them on. A node that uses none of them stores none.
+//! They are ordinary metadata, so nodes of every release pass them on. A node that uses none of
+//! them stores none.
 
 use super::metadata::Metadata;
 
-/// Reserved entries. Their keys begin with `gossip.`, and they count towards the limits like any other.
+/// Reserved entries. Their keys begin with `gossip.`, and they count towards the limits like any
+/// other.
 impl Metadata {
     /// The key whose value is `false` while a node is not ready.
     pub const READY: &str = "gossip.ready";
@@ -12,14 +14,16 @@ impl Metadata {
     pub const DRAINING: &str = "gossip.draining";
     /// The key of a node's zone.
     pub const ZONE: &str = "gossip.zone";
-    /// The key of a node's host. Automatically chosen voters are spread over zones, and then over hosts.
+    /// The key of a node's host. Automatically chosen voters are spread over zones, and then over
+    /// hosts.
     pub const HOST: &str = "gossip.host";
-    /// A node that has this key, with any value, is not [chosen](crate::ConfigBuilder::auto_voters) as a voter, and is replaced
-    /// if it is one.
+    /// A node that has this key, with any value, is not [chosen](crate::ConfigBuilder::auto_voters)
+    /// as a voter, and is replaced if it is one.
     ///
-    /// Set it to `no` for a node that must never vote. An automatically chosen voter sets it to `leaving` during a graceful leave. A
-    /// node with a [store](crate::store) also sets it to `no-store` while it is a voter that has long been unable to use the store, and
-    /// to `short-grace` while its grace period is too short for the cluster's lease length.
+    /// Set it to `no` for a node that must never vote. An automatically chosen voter sets it to
+    /// `leaving` during a graceful leave. A node with a [store](crate::store) also sets it to
+    /// `no-store` while it is a voter that has long been unable to use the store, and to
+    /// `short-grace` while its grace period is too short for the cluster's lease length.
     pub const VOTER: &str = "gossip.voter";
     /// The key of a node's weight, a decimal `u32`.
     pub const WEIGHT: &str = "gossip.weight";
@@ -29,12 +33,14 @@ impl Metadata {
         self.value(Self::READY) != Some("false")
     }
 
-    /// Whether the node is finishing its work and wants no more. This is independent of [readiness](Self::is_ready).
+    /// Whether the node is finishing its work and wants no more. This is independent of
+    /// [readiness](Self::is_ready).
     pub fn is_draining(&self) -> bool {
         self.value(Self::DRAINING) == Some("true")
     }
 
-    /// The node's failure domain, such as an availability zone or a rack. An empty value counts as none.
+    /// The node's failure domain, such as an availability zone or a rack. An empty value counts as
+    /// none.
     pub fn zone(&self) -> Option<&str> {
         self.value(Self::ZONE).filter(|zone| !zone.is_empty())
     }
@@ -44,7 +50,8 @@ impl Metadata {
         self.value(Self::HOST).filter(|host| !host.is_empty())
     }
 
-    /// The node's share of the keys, relative to other members. It is 1 if the entry is missing or is no `u32`.
+    /// The node's share of the keys, relative to other members. It is 1 if the entry is missing or
+    /// is no `u32`.
     pub fn weight(&self) -> u32 {
         self.value(Self::WEIGHT).and_then(|weight| weight.parse().ok()).unwrap_or(1)
     }

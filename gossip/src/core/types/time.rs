@@ -6,16 +6,20 @@ use serde::{Deserialize, Serialize};
 
 /// Simultaneous readings of the host's clocks.
 ///
-/// Take them after each receive call (once per batch), and just before handling a timeout. `boot` and `raw` may have
-/// any origin that is fixed while the node runs. If either goes back, the node uses its highest reading.
+/// Take them after each receive call (once per batch), and just before handling a timeout. `boot`
+/// and `raw` may have any origin that is fixed while the node runs. If either goes back, the node
+/// uses its highest reading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Now {
-    /// The monotonic clock that keeps running while the host is suspended (`CLOCK_BOOTTIME`). All timers run on it.
+    /// The monotonic clock that keeps running while the host is suspended (`CLOCK_BOOTTIME`). All
+    /// timers run on it.
     pub boot: Duration,
-    /// The monotonic clock that is never slewed (`CLOCK_MONOTONIC_RAW`). A lease expires as soon as either monotonic
-    /// clock passes its deadline; a voter considers its voucher expired only when both have.
+    /// The monotonic clock that is never slewed (`CLOCK_MONOTONIC_RAW`). A lease expires as soon as
+    /// either monotonic clock passes its deadline; a voter considers its voucher expired only when
+    /// both have.
     pub raw: Duration,
-    /// The wall clock since the Unix epoch, if available. It is only reported and compared: no order or expiry uses it.
+    /// The wall clock since the Unix epoch, if available. It is only reported and compared: no
+    /// order or expiry uses it.
     pub wall: Option<Duration>,
 }
 
@@ -48,12 +52,14 @@ impl Moment {
         Self { boot: self.boot.max(other.boot), raw: self.raw.max(other.raw) }
     }
 
-    /// Whether this moment has passed on at least one clock: the expiry test for the receiver of a voucher.
+    /// Whether this moment has passed on at least one clock: the expiry test for the receiver of a
+    /// voucher.
     pub fn passed_on_either(self, now: Self) -> bool {
         now.boot >= self.boot || now.raw >= self.raw
     }
 
-    /// Whether this moment has passed on both clocks: the expiry test for the voter that gave the voucher.
+    /// Whether this moment has passed on both clocks: the expiry test for the voter that gave the
+    /// voucher.
     pub fn passed_on_both(self, now: Self) -> bool {
         now.boot > self.boot && now.raw > self.raw
     }
@@ -65,7 +71,8 @@ impl From<Now> for Moment {
     }
 }
 
-/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another (behind, if negative).
+/// A clock offset: guaranteed bounds, in microseconds, on how far one clock is ahead of another
+/// (behind, if negative).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ClockOffset {
     /// The lower bound.

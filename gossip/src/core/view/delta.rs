@@ -9,8 +9,8 @@ use super::voters::Voters;
 use crate::codec::{Minor, pack};
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
 
-/// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`). Suspensions, vouchers, certificates
-/// and evictions apply to this whole range.
+/// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`).
+/// Suspensions, vouchers, certificates and evictions apply to this whole range.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Subject {
     /// The name of the node.
@@ -19,20 +19,26 @@ pub struct Subject {
     pub incarnation: Incarnation,
 }
 
-/// The subjects of one delta, limited to what fits in a datagram. Eight always do. From cluster version 2 on, the voters decide deltas
-/// with up to 64, if their names are short enough.
+/// The subjects of one delta, limited to what fits in a datagram. Eight always do. From cluster
+/// version 2 on, the voters decide deltas with up to 64, if their names are short enough.
 pub type Subjects = Table<NodeId, Incarnation, SMALL_MAX>;
 
-/// So many subjects fit in a datagram whatever their names. Releases before cluster version 2 reject more.
+/// So many subjects fit in a datagram whatever their names. Releases before cluster version 2
+/// reject more.
 const SMALL_MAX: usize = 8;
-/// As many as can be suspended at once. That is less than the half of the tombstones that an eviction leaves alone.
+/// As many as can be suspended at once. That is less than the half of the tombstones that an
+/// eviction leaves alone.
 const LARGE_MAX: usize = 64;
-/// The most bytes that the subjects of a delta take. A promise that repeats them then fits in an encrypted datagram.
+/// The most bytes that the subjects of a delta take. A promise that repeats them then fits in an
+/// encrypted datagram.
 const BYTES_MAX: usize = 1_000;
 
 impl Subjects {
     /// The first of `subjects` that fit in one delta at this cluster version.
-    pub(crate) fn first_of<'a>(subjects: impl IntoIterator<Item = &'a Subject>, version: Minor) -> Self {
+    pub(crate) fn first_of<'a>(
+        subjects: impl IntoIterator<Item = &'a Subject>,
+        version: Minor,
+    ) -> Self {
         let mut chosen = Table::<_, _, LARGE_MAX>::default();
         let mut bytes = 0;
         for Subject { id, incarnation } in subjects.into_iter().take(Self::max_at(version)) {
@@ -41,7 +47,10 @@ impl Subjects {
                 break;
             }
             let fits = chosen.insert(id.clone(), *incarnation);
-            debug_assert!(fits, "no cluster version allows more subjects than the table holds (M3)");
+            debug_assert!(
+                fits,
+                "no cluster version allows more subjects than the table holds (M3)"
+            );
         }
         chosen.with_limit()
     }
@@ -66,8 +75,9 @@ pub type LeaseName = NodeId;
 
 /// One decided change to the view.
 ///
-/// The proposer ([`Quorum`](crate::core::quorum::Quorum)) checks that it has the evidence needed to propose a delta.
-/// [`View::after`](super::View::after) checks that the delta is valid for the view.
+/// The proposer ([`Quorum`](crate::core::quorum::Quorum)) checks that it has the evidence needed to
+/// propose a delta. [`View::after`](super::View::after) checks that the delta is valid for the
+/// view.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Delta {
     /// Voters that have stored this stop vouching for these subjects.
@@ -96,7 +106,8 @@ pub enum Delta {
     },
     /// Records the graceful leave of this subject, which is as final as an eviction.
     Leave(Subject),
-    /// Enters a joint configuration with these next voters. A lease then needs a majority of both the current and the next voters.
+    /// Enters a joint configuration with these next voters. A lease then needs a majority of both
+    /// the current and the next voters.
     #[doc(alias = "EnterJoint")]
     Seal(Voters),
     /// Aborts the joint configuration. The current voters remain.
@@ -105,14 +116,15 @@ pub enum Delta {
     /// Completes the joint configuration: the next voters replace the current ones.
     #[doc(alias = "LeaveJoint")]
     Change,
-    /// Sets the lease length for new vouchers. If the value carries a higher cluster version than the view's, it raises the
-    /// cluster version instead, and the length is unchanged.
+    /// Sets the lease length for new vouchers. If the value carries a higher cluster version than
+    /// the view's, it raises the cluster version instead, and the length is unchanged.
     #[doc(alias = "SetLeaseLength")]
     SetVouch(LeaseLength),
 }
 
 impl Delta {
-    /// The cluster version that a node must support to store this delta ([`View::cluster_version`](super::View::cluster_version)).
+    /// The cluster version that a node must support to store this delta
+    /// ([`View::cluster_version`](super::View::cluster_version)).
     pub(crate) fn cluster_version(&self) -> Minor {
         match self {
             Self::SetVouch(length) => length.cluster_version(),
@@ -120,13 +132,16 @@ impl Delta {
         }
     }
 
-    /// Whether this delta evicts `node` or records its leave, either directly or through a later incarnation of the same name.
+    /// Whether this delta evicts `node` or records its leave, either directly or through a later
+    /// incarnation of the same name.
     pub(crate) fn ends(&self, node: &Identity) -> bool {
         match self {
             Self::Evict(subjects) => {
                 subjects.get(&node.id).is_some_and(|highest| node.incarnation <= *highest)
             }
-            Self::Leave(subject) => subject.id == node.id && node.incarnation <= subject.incarnation,
+            Self::Leave(subject) => {
+                subject.id == node.id && node.incarnation <= subject.incarnation
+            }
             _ => false,
         }
     }
@@ -139,7 +154,9 @@ mod tests {
 
     #[test]
     fn a_delta_takes_as_many_subjects_as_its_version_and_a_datagram_allow() {
-        for (version, width, count) in [(Minor::MORE, 4, 8), (Minor::LEVEL, 4, 64), (Minor::LEVEL, 64, 13)] {
+        for (version, width, count) in
+            [(Minor::MORE, 4, 8), (Minor::LEVEL, 4, 64), (Minor::LEVEL, 64, 13)]
+        {
             let subject = |number| Subject {
                 id: NodeId::new(format!("{number:0width$}")).expect("a name"),
                 incarnation: Incarnation::MAX,

@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 use crate::input_error::IdError;
 
 /// The number of a view. The first view has epoch 0, and each delta adds one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
+)]
 #[serde(try_from = "u64", into = "u64")]
 pub struct Epoch(u64);
 
@@ -15,12 +17,13 @@ impl Epoch {
     /// The epoch of the first view.
     #[doc(alias = "FIRST")]
     pub const GENESIS: Self = Self(0);
-    /// The largest epoch that a node accepts. It is far above the Unix time in milliseconds, to which a takeover jumps, and far
-    /// below where arithmetic on epochs could overflow.
+    /// The largest epoch that a node accepts. It is far above the Unix time in milliseconds, to
+    /// which a takeover jumps, and far below where arithmetic on epochs could overflow.
     pub const MAX: Self = Self(1 << 48);
 
-    /// The lowest epoch that a takeover gives a view. It is the Unix time in milliseconds in 2004, so a wall clock gives more.
-    /// Voters with disks count from zero, and would need 35 years at a thousand decisions a second to reach it.
+    /// The lowest epoch that a takeover gives a view. It is the Unix time in milliseconds in 2004,
+    /// so a wall clock gives more. Voters with disks count from zero, and would need 35 years at a
+    /// thousand decisions a second to reach it.
     pub(crate) const TAKEOVER_MIN: Self = Self(1 << 40);
 
     /// Whether a view of this epoch was decided in a store, and not by voters with disks.
@@ -68,7 +71,8 @@ impl fmt::Display for Epoch {
     }
 }
 
-/// The cluster id: the hash of the initial voters. It distinguishes clusters that have the same name.
+/// The cluster id: the hash of the initial voters. It distinguishes clusters that have the same
+/// name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClusterId(pub u64);
 

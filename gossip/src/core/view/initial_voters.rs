@@ -11,7 +11,8 @@ use crate::hash;
 
 /// The initial voters, by storage id and name, and the initial lease length.
 ///
-/// Names alone are not enough: after one node's storage was wiped, a majority of the names could bootstrap a second cluster.
+/// Names alone are not enough: after one node's storage was wiped, a majority of the names could
+/// bootstrap a second cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[doc(alias = "bootstrap")]
 pub struct InitialVoters {

@@ -10,11 +10,13 @@ use crate::codec::Minor;
 
 /// The lease length, L_v, for which a voucher lasts: 50 ms to 10 min, in milliseconds.
 ///
-/// It also carries the cluster version ([`View::cluster_version`](super::View::cluster_version)). Views and deltas cannot gain a field for that,
-/// because programs construct and match them exhaustively. Comparisons ignore the version.
+/// It also carries the cluster version ([`View::cluster_version`](super::View::cluster_version)).
+/// Views and deltas cannot gain a field for that, because programs construct and match them
+/// exhaustively. Comparisons ignore the version.
 ///
-/// Both are encoded in one number: the length in the lower 24 bits, and the version in the upper 8. At version 0 the number is
-/// just the length, and a node that predates cluster versions rejects any other version as out of range.
+/// Both are encoded in one number: the length in the lower 24 bits, and the version in the upper 8.
+/// At version 0 the number is just the length, and a node that predates cluster versions rejects
+/// any other version as out of range.
 #[derive(Debug, Clone, Copy)]
 pub struct LeaseLength {
     ms: u32,
@@ -23,12 +25,15 @@ pub struct LeaseLength {
 }
 
 impl LeaseLength {
-    /// The shortest length: five of the shortest heartbeat intervals, so that a lost heartbeat does not end a lease.
+    /// The shortest length: five of the shortest heartbeat intervals, so that a lost heartbeat does
+    /// not end a lease.
     pub const MIN: Duration = Duration::from_millis(50);
-    /// The longest length. It is a round figure that bounds how long a failover, and a voter's wait after a restart, can take.
+    /// The longest length. It is a round figure that bounds how long a failover, and a voter's wait
+    /// after a restart, can take.
     pub const MAX: Duration = Duration::from_secs(600);
 
-    /// The longest length needs 20 bits. This leaves a whole byte for the version, and is part of the wire format.
+    /// The longest length needs 20 bits. This leaves a whole byte for the version, and is part of
+    /// the wire format.
     const LENGTH_BITS: u32 = 24;
 
     /// Creates a lease length in whole milliseconds, clamped to the valid range.
@@ -109,7 +114,8 @@ impl Serialize for LeaseLength {
 impl<'de> Deserialize<'de> for LeaseLength {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let encoded = u32::deserialize(from)?;
-        let length = Self::try_from(encoded & ((1 << Self::LENGTH_BITS) - 1)).map_err(de::Error::custom)?;
+        let length =
+            Self::try_from(encoded & ((1 << Self::LENGTH_BITS) - 1)).map_err(de::Error::custom)?;
         match u8::try_from(encoded >> Self::LENGTH_BITS).ok().and_then(Minor::new) {
             Some(version) => Ok(length.at(version)),
             None => Err(de::Error::custom("cluster version above 15")),
@@ -128,7 +134,10 @@ mod tests {
         assert_eq!(pack(&second), pack(&1000_u32));
         let raised = second.at(Minor::LEVEL);
         assert_eq!(pack(&raised), pack(&(1000 | 2_u32 << 24)));
-        assert!(LeaseLength::try_from(1000 | 1 << 24).is_err(), "a node without cluster versions rejects it");
+        assert!(
+            LeaseLength::try_from(1000 | 1 << 24).is_err(),
+            "a node without cluster versions rejects it"
+        );
 
         let read: LeaseLength = unpack(&pack(&raised)).expect("it is read");
         assert_eq!((read, read.cluster_version(), u32::from(read)), (second, Minor::LEVEL, 1000));

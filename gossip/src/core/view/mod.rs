@@ -1,8 +1,9 @@
 //! Views and deltas: the state that the voters replicate, as plain data.
 //!
-//! A cluster starts from its initial voters ([`InitialVoters`]). [`View::after`] applies a decided [`Delta`] and gives the same next
-//! [`View`] on every node, or the reason why the delta is invalid. This module does not deal with time, messages, opinions, or
-//! the evidence that a proposer needs.
+//! A cluster starts from its initial voters ([`InitialVoters`]). [`View::after`] applies a decided
+//! [`Delta`] and gives the same next [`View`] on every node, or the reason why the delta is
+//! invalid. This module does not deal with time, messages, opinions, or the evidence that a
+//! proposer needs.
 
 mod delta;
 mod epoch;

@@ -1,4 +1,5 @@
-//! The view, which is the state that the voters have decided, and the pure function that applies a [`Delta`] to it.
+//! The view, which is the state that the voters have decided, and the pure function that applies a
+//! [`Delta`] to it.
 
 use std::sync::Arc;
 
@@ -15,15 +16,19 @@ use crate::hash;
 
 /// The maximum number of suspensions in a view.
 ///
-/// With fewer, a backlog of suspects needs more decisions. All of them can be evicted at once, so they must stay below half of [`GONE_MAX`] (M3).
+/// With fewer, a backlog of suspects needs more decisions. All of them can be evicted at once, so
+/// they must stay below half of [`GONE_MAX`] (M3).
 pub const SUSPENDED_MAX: usize = 64;
-/// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water mark ([`View::floor`]) rises.
+/// The maximum number of tombstones in a view. Beyond it, an old one is dropped and the low-water
+/// mark ([`View::floor`]) rises.
 ///
-/// With fewer, members that were away briefly would miss tombstones. With more, every view costs more to copy, hash and write.
+/// With fewer, members that were away briefly would miss tombstones. With more, every view costs
+/// more to copy, hash and write.
 pub const GONE_MAX: usize = 512;
 /// The maximum number of leases in a view.
 ///
-/// It is a round figure. Every decision writes the whole view, and the largest view must fit in a snapshot.
+/// It is a round figure. Every decision writes the whole view, and the largest view must fit in a
+/// snapshot.
 pub const LEASES_MAX: usize = 128;
 
 /// Why an incarnation ended.
@@ -46,7 +51,8 @@ pub struct Tombstone {
     pub epoch: Epoch,
 }
 
-/// The suspension of a node: voters that have stored it do not vouch for the node, up to this incarnation.
+/// The suspension of a node: voters that have stored it do not vouch for the node, up to this
+/// incarnation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Suspension {
     /// The highest incarnation that is suspended.
@@ -77,13 +83,15 @@ pub struct View {
     /// The voter configuration, which decides the next view.
     #[doc(alias = "voter_config")]
     pub electorate: VoterConfig,
-    /// The lease length for new vouchers. It also carries the cluster version ([`cluster_version`](Self::cluster_version)).
+    /// The lease length for new vouchers. It also carries the cluster version
+    /// ([`cluster_version`](Self::cluster_version)).
     #[doc(alias = "lease_length")]
     pub vouch_for: LeaseLength,
     /// The tombstones of nodes that were evicted or have left.
     #[doc(alias = "tombstones")]
     pub gone: Table<NodeId, Tombstone, GONE_MAX>,
-    /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node must join above it.
+    /// The low-water mark: at least the highest incarnation dropped from `gone`. An unknown node
+    /// must join above it.
     #[doc(alias = "low_water_mark")]
     pub floor: Option<Incarnation>,
     /// The suspended nodes, for which voters do not vouch.
@@ -107,7 +115,8 @@ pub enum Inapplicable {
     EarlierLife,
     /// A voter cannot leave before it is replaced.
     Votes,
-    /// The view's table for this kind of entry is full, or the delta has more subjects than the cluster version allows.
+    /// The view's table for this kind of entry is full, or the delta has more subjects than the
+    /// cluster version allows.
     Full,
     /// The configuration is joint, so the cluster version cannot be raised.
     #[doc(alias = "Joint")]
@@ -130,20 +139,23 @@ impl View {
         }
     }
 
-    /// Whether a decision made at the epoch `decided` is new to a node whose previous view was `before`.
+    /// Whether a decision made at the epoch `decided` is new to a node whose previous view was
+    /// `before`.
     pub(crate) fn is_new_since(&self, decided: Epoch, before: Option<&Self>) -> bool {
         before.is_none_or(|before| before.genesis != self.genesis || decided > before.epoch)
     }
 
-    /// The cluster version: the minor version of the wire format that the voters have agreed to rely on. A node that supports
-    /// only a lower one cannot follow this view. It never decreases.
+    /// The cluster version: the minor version of the wire format that the voters have agreed to
+    /// rely on. A node that supports only a lower one cannot follow this view. It never decreases.
     ///
-    /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to them needs a higher version.
+    /// At version 0, views are encoded as in release 0.1.0. Anything that a later release adds to
+    /// them needs a higher version.
     pub fn cluster_version(&self) -> Minor {
         self.vouch_for.cluster_version()
     }
 
-    /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier incarnations.
+    /// Whether a tombstone covers this incarnation of a node. A tombstone also covers all earlier
+    /// incarnations.
     #[doc(alias = "has_tombstone")]
     pub fn is_gone(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         self.gone.get(id).is_some_and(|gone| incarnation <= gone.incarnation)
@@ -155,17 +167,20 @@ impl View {
         (incarnation <= suspension.incarnation).then_some(suspension)
     }
 
-    /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it be granted a lease, or get
-    /// vouchers from a voter that has stored this view.
+    /// Whether this incarnation is neither suspended nor covered by a tombstone. Only then may it
+    /// be granted a lease, or get vouchers from a voter that has stored this view.
     pub fn is_good(&self, id: &NodeId, incarnation: Incarnation) -> bool {
         !self.is_gone(id, incarnation) && self.suspension(id, incarnation).is_none()
     }
 
-    /// The highest incarnation of the same name that owns a lease, unless that is `node` itself or an earlier incarnation.
+    /// The highest incarnation of the same name that owns a lease, unless that is `node` itself or
+    /// an earlier incarnation.
     ///
-    /// A name belongs to one process at a time, so such an owner shows that `node` started without knowing its last incarnation (I2).
+    /// A name belongs to one process at a time, so such an owner shows that `node` started without
+    /// knowing its last incarnation (I2).
     pub fn outranks(&self, node: &Identity) -> Option<&Identity> {
-        let owners = self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == node.id);
+        let owners =
+            self.leases.iter().map(|(_, grant)| &grant.owner).filter(|owner| owner.id == node.id);
         let highest = owners.max_by_key(|owner| owner.incarnation)?;
         (highest.incarnation >= node.incarnation && highest != node).then_some(highest)
     }
@@ -182,7 +197,8 @@ impl View {
     /// [`Inapplicable`] if the delta is invalid for this view.
     #[doc(hidden)]
     pub fn after(&self, delta: &Delta) -> Result<Arc<Self>, Inapplicable> {
-        // The steps below work on the new view, so the epoch that they record is the new one. An error discards their changes.
+        // The steps below work on the new view, so the epoch that they record is the new one. An
+        // error discards their changes.
         let mut next = Self { epoch: self.epoch.next(), ..self.clone() };
         match delta {
             Delta::Suspend(subjects) | Delta::Evict(subjects)
@@ -237,7 +253,8 @@ impl View {
     }
 
     fn restore(&mut self, subject: &Subject) -> Result<(), Inapplicable> {
-        let in_force = self.suspended.get(&subject.id).is_some_and(|s| s.incarnation == subject.incarnation);
+        let in_force =
+            self.suspended.get(&subject.id).is_some_and(|s| s.incarnation == subject.incarnation);
         if !in_force {
             return Err(Inapplicable::Moot);
         }
@@ -265,7 +282,8 @@ impl View {
         if votes(&self.electorate.voters) || self.electorate.next.as_ref().is_some_and(votes) {
             return Err(Inapplicable::Votes);
         }
-        // The tombstone would free that lease, whose handle may still be valid. Only an eviction proves that it is not (S5).
+        // The tombstone would free that lease, whose handle may still be valid. Only an eviction
+        // proves that it is not (S5).
         if self
             .leases
             .iter()
@@ -277,12 +295,14 @@ impl View {
         Ok(())
     }
 
-    /// Ends all incarnations of a node up to this one, which also lifts their suspension and frees their leases.
+    /// Ends all incarnations of a node up to this one, which also lifts their suspension and frees
+    /// their leases.
     fn add_tombstone(&mut self, id: &NodeId, incarnation: Incarnation, cause: Cause) {
         if self.suspended.get(id).is_some_and(|s| s.incarnation <= incarnation) {
             self.suspended.remove(id);
         }
-        self.leases.retain(|_, grant| grant.owner.id != *id || grant.owner.incarnation > incarnation);
+        self.leases
+            .retain(|_, grant| grant.owner.id != *id || grant.owner.incarnation > incarnation);
         if self.gone.is_full() && !self.gone.contains(id) {
             self.drop_old_tombstone();
         }
@@ -293,20 +313,24 @@ impl View {
             !self
                 .leases
                 .iter()
-                .any(|(_, Grant { owner, .. })| owner.id == *id && self.is_gone(id, owner.incarnation)),
+                .any(|(_, Grant { owner, .. })| owner.id == *id
+                    && self.is_gone(id, owner.incarnation)),
             "a tombstone frees all leases of the incarnations that it covers (S5)"
         );
     }
 
-    /// Drops the tombstone with the lowest incarnation among the older half, and raises the low-water mark.
+    /// Drops the tombstone with the lowest incarnation among the older half, and raises the
+    /// low-water mark.
     ///
-    /// An unknown node must join above the mark. The mark rises at every drop, so a node that has seen a given value knows of all
-    /// tombstones dropped up to then. The newer half is kept however low its incarnations are, because members that missed a
-    /// recent tombstone would otherwise list that node as alive again.
+    /// An unknown node must join above the mark. The mark rises at every drop, so a node that has
+    /// seen a given value knows of all tombstones dropped up to then. The newer half is kept
+    /// however low its incarnations are, because members that missed a recent tombstone would
+    /// otherwise list that node as alive again.
     fn drop_old_tombstone(&mut self) {
         let mut by_age: Vec<_> =
             self.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
-        // Partition instead of sorting: only the half matters, and once the table is full this runs for every eviction.
+        // Partition instead of sorting: only the half matters, and once the table is full this runs
+        // for every eviction.
         let last = by_age.len().div_ceil(2).saturating_sub(1);
         if by_age.is_empty() {
             return;
@@ -324,7 +348,12 @@ impl View {
         );
     }
 
-    fn grant(&mut self, lease: &LeaseName, owner: &Identity, request: u64) -> Result<(), Inapplicable> {
+    fn grant(
+        &mut self,
+        lease: &LeaseName,
+        owner: &Identity,
+        request: u64,
+    ) -> Result<(), Inapplicable> {
         if !self.is_good(&owner.id, owner.incarnation) {
             return Err(Inapplicable::Barred);
         }
@@ -336,9 +365,15 @@ impl View {
         if fits { Ok(()) } else { Err(Inapplicable::Full) }
     }
 
-    fn release(&mut self, lease: &LeaseName, owner: &Identity, token: Epoch) -> Result<(), Inapplicable> {
+    fn release(
+        &mut self,
+        lease: &LeaseName,
+        owner: &Identity,
+        token: Epoch,
+    ) -> Result<(), Inapplicable> {
         // The token keeps a late duplicate from releasing a later grant to the same process (T1).
-        if self.leases.get(lease).is_none_or(|grant| grant.owner != *owner || grant.token != token) {
+        if self.leases.get(lease).is_none_or(|grant| grant.owner != *owner || grant.token != token)
+        {
             return Err(Inapplicable::Moot);
         }
         self.leases.remove(lease);
@@ -346,7 +381,8 @@ impl View {
     }
 
     fn enter_joint(&mut self, voters: &Voters) -> Result<(), Inapplicable> {
-        if self.electorate.next.is_some() || *voters == self.electorate.voters || voters.is_empty() {
+        if self.electorate.next.is_some() || *voters == self.electorate.voters || voters.is_empty()
+        {
             return Err(Inapplicable::Moot);
         }
         self.electorate.since = self.epoch;
@@ -356,7 +392,8 @@ impl View {
 
     fn leave_joint(&mut self, commit: bool) -> Result<(), Inapplicable> {
         let next = self.electorate.next.take().ok_or(Inapplicable::Moot)?;
-        // An abort also begins a new configuration, so that requests and reports about the joint one become stale.
+        // An abort also begins a new configuration, so that requests and reports about the joint
+        // one become stale.
         self.electorate.since = self.epoch;
         if commit {
             self.electorate.voters = next;
@@ -364,12 +401,15 @@ impl View {
         Ok(())
     }
 
-    /// Sets the lease length or raises the cluster version. It never does both, so an upgrade cannot undo a change of the length.
+    /// Sets the lease length or raises the cluster version. It never does both, so an upgrade
+    /// cannot undo a change of the length.
     fn set_length_or_version(&mut self, wanted: LeaseLength) -> Result<(), Inapplicable> {
         let version = self.cluster_version();
         self.vouch_for = match wanted.cluster_version() {
             // Only the current voters were checked for their support of the version.
-            higher if higher > version && self.electorate.next.is_some() => return Err(Inapplicable::Sealed),
+            higher if higher > version && self.electorate.next.is_some() => {
+                return Err(Inapplicable::Sealed);
+            }
             higher if higher > version => self.vouch_for.at(higher),
             Minor::FIRST if wanted != self.vouch_for => wanted.at(version),
             _ => return Err(Inapplicable::Moot),

@@ -7,7 +7,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 /// A map of at most `MAX` entries, sorted by key.
 ///
-/// It is a sorted vector, because the tables are small and equal contents must serialise and hash to equal bytes.
+/// It is a sorted vector, because the tables are small and equal contents must serialise and hash
+/// to equal bytes.
 // Only the `Subjects` of a delta can have more entries, through `with_limit`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Table<K, V, const MAX: usize>(Vec<(K, V)>);
@@ -50,7 +51,8 @@ impl<K: Ord, V, const MAX: usize> Table<K, V, MAX> {
         self.get(key).is_some()
     }
 
-    /// Sets the value of a key. Returns false, and changes nothing, if the key is new and the table is full.
+    /// Sets the value of a key. Returns false, and changes nothing, if the key is new and the table
+    /// is full.
     #[must_use]
     pub fn insert(&mut self, key: K, value: V) -> bool {
         match self.position(&key) {
@@ -117,11 +119,14 @@ where
                 if count > MAX {
                     return Err(de::Error::custom("too many entries"));
                 }
-                // Do not preallocate from `count`, so that a false count cannot cause a large allocation.
+                // Do not preallocate from `count`, so that a false count cannot cause a large
+                // allocation.
                 let mut entries: Vec<(K, V)> = Vec::new();
                 while let Some(entry) = seq.next_element::<(K, V)>()? {
                     // Look-ups rely on the order, and equal tables must have one encoding.
-                    if entries.len() >= MAX || entries.last().is_some_and(|(last, _)| *last >= entry.0) {
+                    if entries.len() >= MAX
+                        || entries.last().is_some_and(|(last, _)| *last >= entry.0)
+                    {
                         return Err(de::Error::custom("too many entries, or out of order"));
                     }
                     entries.push(entry);

@@ -6,7 +6,8 @@ use super::epoch::Epoch;
 use super::table::Table;
 use crate::core::types::identity::{NodeId, StorageId};
 
-/// The maximum number of voters, chosen so that a list of them fits in one datagram. Nine voters tolerate four failures.
+/// The maximum number of voters, chosen so that a list of them fits in one datagram. Nine voters
+/// tolerate four failures.
 pub const VOTERS_MAX: usize = 9;
 /// A set of voters: the storage id of each, with the name of its node.
 pub type Voters = Table<StorageId, NodeId, VOTERS_MAX>;
@@ -17,7 +18,8 @@ pub type Names = Table<NodeId, (), VOTERS_MAX>;
 /// The voter configuration: the current voters and, during a reconfiguration, the next ones.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct VoterConfig {
-    /// The epoch at which a joint configuration was last entered, aborted or completed. Vouchers are bound to it.
+    /// The epoch at which a joint configuration was last entered, aborted or completed. Vouchers
+    /// are bound to it.
     pub since: Epoch,
     /// The voters, who decide the next view.
     pub voters: Voters,
@@ -36,9 +38,11 @@ impl VoterConfig {
         self.votes(storage) || self.next.as_ref().is_some_and(|next| next.contains(storage))
     }
 
-    /// Whether `agrees` holds for a majority of the current voters and, in a joint configuration, of the next voters too.
+    /// Whether `agrees` holds for a majority of the current voters and, in a joint configuration,
+    /// of the next voters too.
     pub fn majority(&self, agrees: impl Fn(&StorageId) -> bool) -> bool {
-        majority(&self.voters, &agrees) && self.next.as_ref().is_none_or(|next| majority(next, &agrees))
+        majority(&self.voters, &agrees)
+            && self.next.as_ref().is_none_or(|next| majority(next, &agrees))
     }
 }
 

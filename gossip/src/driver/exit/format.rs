@@ -8,7 +8,8 @@
 //! checksum    u32, little-endian: CRC-32C of everything before it
 //! ```
 //!
-//! The file is overwritten in place, so the rest of earlier contents may follow. The reader may be another release than the writer.
+//! The file is overwritten in place, so the rest of earlier contents may follow. The reader may be
+//! another release than the writer.
 
 use std::fs::{self, File};
 use std::io;
@@ -21,7 +22,8 @@ use crate::{Identity, NodeId, hash, wire};
 
 /// The magic bytes and the format, 1.
 const HEAD: &[u8; 10] = b"exitfile\x01\x00";
-/// Linux draws this id at every boot. No lock survives a reboot, so a free lock proves an exit only under the same id.
+/// Linux draws this id at every boot. No lock survives a reboot, so a free lock proves an exit only
+/// under the same id.
 const KERNEL_BOOT_ID: &str = "/proc/sys/kernel/random/boot_id";
 pub(super) const EXTENSION: &str = "exit";
 
@@ -93,7 +95,8 @@ impl Contents {
 
     pub(super) fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (len, rest) = bytes.strip_prefix(HEAD)?.split_first_chunk()?;
-        let (body, rest) = rest.split_at_checked(usize::try_from(u32::from_le_bytes(*len)).ok()?)?;
+        let (body, rest) =
+            rest.split_at_checked(usize::try_from(u32::from_le_bytes(*len)).ok()?)?;
         let checksum = crc32c::crc32c(&bytes[..bytes.len() - rest.len()]);
         // The end of longer, earlier contents may follow the checksum.
         if !rest.starts_with(&checksum.to_le_bytes()) {

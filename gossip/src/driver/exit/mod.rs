@@ -1,7 +1,7 @@
 //! Exit files: what a process leaves on its host, so that another process can report its end (X1).
 //!
-//! `format` is the file's encoding. `writer` keeps the file locked and current while the process runs. `notify` takes the lock
-//! afterwards, and sends the notice.
+//! `format` is the file's encoding. `writer` keeps the file locked and current while the process
+//! runs. `notify` takes the lock afterwards, and sends the notice.
 
 mod format;
 pub(crate) mod notify;

@@ -17,11 +17,11 @@ use crate::input_error::shown_as_messages;
 use crate::wire::{Encoder, ExitNotice, Head, Item, Minor, More, Tag};
 use crate::{Config, Identity};
 
-/// The most bytes that are read. A round figure far above any real file, which would count as damaged if it were cut off. Without a
-/// limit, a wrong file could exhaust the memory.
+/// The most bytes that are read. A round figure far above any real file, which would count as
+/// damaged if it were cut off. Without a limit, a wrong file could exhaust the memory.
 const LEN_MAX: u64 = 64 << 10;
-/// The pause before each copy of a notice. Nothing acknowledges one, so the copies are spread out to survive a short burst of loss.
-/// Longer pauses would hold up the restart of the process.
+/// The pause before each copy of a notice. Nothing acknowledges one, so the copies are spread out
+/// to survive a short burst of loss. Longer pauses would hold up the restart of the process.
 const PAUSES: [Duration; 3] = [Duration::ZERO, Duration::from_millis(5), Duration::from_millis(20)];
 
 /// What [`notify`] has found in an exit file.
@@ -40,7 +40,8 @@ pub enum Outcome {
     Running,
     /// The node has left the cluster, or has handed over to another process.
     NoCrash,
-    /// The file is a copy, is from another host, or is from before a reboot. The process may run elsewhere.
+    /// The file is a copy, is from another host, or is from before a reboot. The process may run
+    /// elsewhere.
     Elsewhere,
 }
 
@@ -56,14 +57,17 @@ pub enum NotifyError {
         /// The OS error.
         source: io::Error,
     },
-    /// Another user may have written the file, and could have this process send any notice with any key file.
-    #[error("{} is not a regular file that only this user can write: send the notice as the user that ran the node", path.display())]
+    /// Another user may have written the file, and could have this process send any notice with any
+    /// key file.
+    #[error("{} is not a regular file that only this user can write: send the notice as the user \
+        that ran the node", path.display())]
     Foreign {
         /// Its path.
         path: PathBuf,
     },
     /// The file cannot be decoded.
-    #[error("{} is damaged, or was written by a later release: the node's next start replaces it", path.display())]
+    #[error("{} is damaged, or was written by a later release: the node's next start replaces \
+        it", path.display())]
     Damaged {
         /// Its path.
         path: PathBuf,
@@ -83,24 +87,29 @@ pub enum NotifyError {
 
 shown_as_messages!(NotifyError);
 
-/// Lists the exit files in a directory: one for each node that has used it, the most recently written first.
+/// Lists the exit files in a directory: one for each node that has used it, the most recently
+/// written first.
 ///
 /// # Errors
 ///
 /// [`NotifyError::Read`] if the directory cannot be read.
 pub fn files(dir: impl AsRef<Path>) -> Result<Vec<PathBuf>, NotifyError> {
     let dir = dir.as_ref();
-    let paths = fs::read_dir(dir).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let paths =
+        fs::read_dir(dir).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut paths: Vec<PathBuf> =
         paths.map_err(|source| NotifyError::Read { path: dir.to_owned(), source })?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == EXTENSION));
-    paths.sort_by_cached_key(|path| Reverse(fs::metadata(path).and_then(|file| file.modified()).ok()));
+    paths.sort_by_cached_key(|path| {
+        Reverse(fs::metadata(path).and_then(|file| file.modified()).ok())
+    });
     Ok(paths)
 }
 
 /// Sends the exit notice of the process that wrote this file, if the file proves that it has ended.
 ///
-/// It is safe to call at any time, and repeatedly. It blocks for about 25 ms, in which it sends three copies.
+/// It is safe to call at any time, and repeatedly. It blocks for about 25 ms, in which it sends
+/// three copies.
 ///
 /// # Errors
 ///
@@ -141,12 +150,14 @@ pub(super) fn prove(path: &Path) -> Result<Result<Proof, Outcome>, NotifyError> 
     // The contents are final only now.
     let mut bytes = Vec::new();
     file.take(LEN_MAX).read_to_end(&mut bytes).map_err(fail)?;
-    let mut contents =
-        Contents::from_bytes(&bytes).ok_or_else(|| NotifyError::Damaged { path: path.to_owned() })?;
+    let mut contents = Contents::from_bytes(&bytes)
+        .ok_or_else(|| NotifyError::Damaged { path: path.to_owned() })?;
     Ok(match contents.process.take() {
         _ if contents.place != place => Err(Outcome::Elsewhere),
         None => Err(Outcome::NoCrash),
-        Some(process) => Ok(Proof { notice: ExitNotice::new(process, contents.frees_leases), contents }),
+        Some(process) => {
+            Ok(Proof { notice: ExitNotice::new(process, contents.frees_leases), contents })
+        }
     })
 }
 
@@ -154,7 +165,8 @@ pub(super) fn prove(path: &Path) -> Result<Result<Proof, Outcome>, NotifyError> 
 fn is_private(file: &File) -> io::Result<bool> {
     use std::os::unix::fs::MetadataExt as _;
     let metadata = file.metadata()?;
-    // The standard library cannot tell the effective user id. It is the second number on the line `Uid:`.
+    // The standard library cannot tell the effective user id. It is the second number on the line
+    // `Uid:`.
     let status = fs::read_to_string("/proc/self/status")?;
     let users = status.lines().find_map(|line| line.strip_prefix("Uid:"));
     let effective = users.and_then(|users| users.split_whitespace().nth(1)?.parse().ok());
@@ -179,7 +191,8 @@ impl Proof {
         let sender = Identity { boot: Minor::announce(random), ..self.notice.process.clone() };
 
         let mut plain = [0; DATAGRAM_MAX];
-        let encoder = Encoder::new(&config, &mut plain, sender.instance_id(), Tag::default(), &Head::Delta);
+        let encoder =
+            Encoder::new(&config, &mut plain, sender.instance_id(), Tag::default(), &Head::Delta);
         let mut encoder = encoder.to_reader(Minor::OURS);
         encoder.push(&Item::More(More::Exit(Box::new(self.notice.clone()))));
         let len = encoder.finish();
@@ -199,7 +212,11 @@ impl Proof {
 }
 
 /// Returns how many recipients were sent anything. Fails if none was, although there are some.
-fn send_copies(from: SocketAddr, datagrams: &[Vec<u8>], recipients: &[SocketAddr]) -> io::Result<usize> {
+fn send_copies(
+    from: SocketAddr,
+    datagrams: &[Vec<u8>],
+    recipients: &[SocketAddr],
+) -> io::Result<usize> {
     if recipients.is_empty() {
         return Ok(0);
     }

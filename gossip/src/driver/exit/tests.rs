@@ -1,4 +1,5 @@
-//! What counts as proof. Dropping the files stands for the end of their process: they wait for no lease here.
+//! What counts as proof. Dropping the files stands for the end of their process: they wait for no
+//! lease here.
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
@@ -15,13 +16,24 @@ use crate::{Identity, Incarnation, NodeId};
 
 fn identity(boot: u8) -> Identity {
     let id = NodeId::new("n1").expect("a name");
-    Identity { id, storage: StorageId([3; 16]), incarnation: Incarnation::FIRST, boot: BootId([boot; 16]) }
+    Identity {
+        id,
+        storage: StorageId([3; 16]),
+        incarnation: Incarnation::FIRST,
+        boot: BootId([boot; 16]),
+    }
 }
 
 async fn open(dir: &Path, boot: u8, opted_in: bool) -> (Arc<ExitFiles>, Vec<ExitNotice>, PathBuf) {
     let (dirs, bound) = (vec![dir.to_owned()], ([127, 0, 0, 1], 7001).into());
-    let setup =
-        ExitSetup { dirs, cluster: "c".into(), key_file: None, bound, identity: identity(boot), opted_in };
+    let setup = ExitSetup {
+        dirs,
+        cluster: "c".into(),
+        key_file: None,
+        bound,
+        identity: identity(boot),
+        opted_in,
+    };
     let (opened, notices) = ExitFiles::open(setup).await.expect("a thread");
     let [path] = files(dir).expect("readable").try_into().expect("one file");
     (opened.expect("there is a directory"), notices, path)
@@ -73,7 +85,9 @@ async fn a_restart_reports_only_a_process_that_has_ended() {
 
 #[tokio::test]
 async fn a_notice_frees_leases_only_after_opting_in_and_without_external_work() {
-    for (opted_in, begun, ended, frees) in [(false, 1, 1, false), (true, 2, 1, false), (true, 2, 2, true)] {
+    for (opted_in, begun, ended, frees) in
+        [(false, 1, 1, false), (true, 2, 1, false), (true, 2, 2, true)]
+    {
         let dir = tempfile::tempdir().expect("a directory");
         let (opened, _, path) = open(dir.path(), 1, opted_in).await;
         for _ in 0..begun {
@@ -94,7 +108,8 @@ async fn a_start_removes_the_oldest_files_of_ended_processes_and_no_others() {
         let (cluster, identity) = (format!("c{number}"), identity(1));
         let path = dir.path().join(file_name(&cluster, &identity.id));
         let setup = ExitSetup { dirs, cluster, key_file: None, bound, identity, opted_in: false };
-        let opened = ExitFiles::open(setup).await.expect("a thread").0.expect("there is a directory");
+        let opened =
+            ExitFiles::open(setup).await.expect("a thread").0.expect("there is a directory");
         // The thread runs its jobs in order, so the removal is done after this.
         opened.begin_external().await.expect("writable");
         let written = SystemTime::UNIX_EPOCH + Duration::from_secs(1 + number as u64);

@@ -1,7 +1,7 @@
 //! Keeps a node's exit files locked and current while its process runs.
 //!
-//! The files are never fsynced, because they are of no use after a reboot. A late write is harmless, except where it withdraws
-//! something: the caller then waits for it.
+//! The files are never fsynced, because they are of no use after a reboot. A late write is
+//! harmless, except where it withdraws something: the caller then waits for it.
 
 use std::fs::{self, File};
 use std::io::{self, Seek as _, Write as _};
@@ -20,8 +20,9 @@ use crate::core::Node as Core;
 use crate::driver::disk_thread::Worker;
 use crate::wire::ExitNotice;
 
-/// How many files of ended processes a start leaves in a directory. If node names change at each start, nothing replaces them.
-/// A round figure: with fewer, a file could be removed before its notice is sent, and each one is read at every start.
+/// How many files of ended processes a start leaves in a directory. If node names change at each
+/// start, nothing replaces them. A round figure: with fewer, a file could be removed before its
+/// notice is sent, and each one is read at every start.
 pub(super) const ENDED_MAX: usize = 16;
 
 /// What a node writes into its exit files, and where.
@@ -56,8 +57,9 @@ struct LockedFiles {
 }
 
 impl ExitFiles {
-    /// Replaces the files of the node's previous process, and sends its notice if they prove that it has ended. Returns such
-    /// notices too. A file that cannot be created is logged, since the node works without it.
+    /// Replaces the files of the node's previous process, and sends its notice if they prove that
+    /// it has ended. Returns such notices too. A file that cannot be created is logged, since the
+    /// node works without it.
     pub(crate) async fn open(setup: ExitSetup) -> io::Result<(Option<Arc<Self>>, Vec<ExitNotice>)> {
         if setup.dirs.is_empty() {
             return Ok((None, Vec::new()));
@@ -83,7 +85,8 @@ impl ExitFiles {
         Ok((Some(Arc::new(Self { state: Arc::new(Mutex::new(state)), worker })), notices))
     }
 
-    /// From when this returns until [`end_external`](Self::end_external), the notice frees no leases.
+    /// From when this returns until [`end_external`](Self::end_external), the notice frees no
+    /// leases.
     pub(crate) async fn begin_external(&self) -> io::Result<()> {
         self.change(|state| state.external += 1).await.map_err(io::Error::other)?
     }
@@ -106,7 +109,8 @@ impl ExitFiles {
 }
 
 impl Drop for ExitFiles {
-    /// The process outlives its node, and may still rely on its last check of a lease. So the lock stays until that has expired.
+    /// The process outlives its node, and may still rely on its last check of a lease. So the lock
+    /// stays until that has expired.
     fn drop(&mut self) {
         let state = self.state.clone();
         drop(self.worker.run(move || {
@@ -129,8 +133,8 @@ impl LockedFiles {
         let name = file_name(&cluster, &identity.id);
         bound.set_port(0);
         // The notice may be sent from another working directory.
-        let key_file =
-            key_file.map(|path| std::path::absolute(&path).unwrap_or(path).to_string_lossy().into_owned());
+        let key_file = key_file
+            .map(|path| std::path::absolute(&path).unwrap_or(path).to_string_lossy().into_owned());
         let contents = Contents {
             place: Place::default(),
             cluster,
@@ -142,7 +146,8 @@ impl LockedFiles {
         };
         let (mut files, mut proofs) = (Vec::new(), Vec::<Proof>::new());
         for path in dirs.iter().map(|dir| dir.join(&name)) {
-            // The old file is read before it is replaced. Several directories may prove the same exit.
+            // The old file is read before it is replaced. Several directories may prove the same
+            // exit.
             if let Ok(Ok(proof)) = prove(&path)
                 && proofs.iter().all(|known| known.notice != proof.notice)
             {
@@ -151,9 +156,11 @@ impl LockedFiles {
             match create(&path, &contents) {
                 Ok(file) => files.push(file),
                 Err(error) => {
-                    let advice =
-                        "no exit notice can be sent from this file, so the node's leases may outlast a crash";
-                    tracing::warn!(path = %path.display(), %error, advice, "gossip.exit_file_unusable");
+                    let advice = "no exit notice can be sent from this file, so the node's leases \
+                                  may outlast a crash";
+                    tracing::warn!(
+                        path = %path.display(), %error, advice, "gossip.exit_file_unusable"
+                    );
                 }
             }
         }
@@ -175,7 +182,8 @@ impl LockedFiles {
     }
 }
 
-/// Puts a new file in place that is locked from the start. A process that still locks the old one keeps that to itself.
+/// Puts a new file in place that is locked from the start. A process that still locks the old one
+/// keeps that to itself.
 fn create(path: &Path, contents: &Contents) -> io::Result<(File, Place)> {
     let temporary = path.with_extension(format!("{:016x}.tmp", getrandom::u64()?));
     if let Some(dir) = path.parent() {
@@ -193,7 +201,8 @@ fn create(path: &Path, contents: &Contents) -> io::Result<(File, Place)> {
     placed.map(|place| (file, place)).inspect_err(|_| _ = fs::remove_file(&temporary))
 }
 
-/// Removes this user's files of ended processes, except for the [`ENDED_MAX`] most recently written.
+/// Removes this user's files of ended processes, except for the [`ENDED_MAX`] most recently
+/// written.
 fn remove_old_files(dir: &Path) {
     let has_ended = |path: &PathBuf| match prove(path) {
         Ok(Err(Outcome::Running)) => false,
@@ -202,7 +211,8 @@ fn remove_old_files(dir: &Path) {
         Err(_) => false,
     };
     // An unusable directory has been logged already.
-    let files = notify::files(dir).unwrap_or_default().into_iter().filter(|path| is_exit_file(path));
+    let files =
+        notify::files(dir).unwrap_or_default().into_iter().filter(|path| is_exit_file(path));
     for path in files.filter(has_ended).skip(ENDED_MAX) {
         // Another node may be removing the same file.
         if let Err(error) = fs::remove_file(&path) {
@@ -216,7 +226,8 @@ fn overwrite(mut file: &File, place: &Place, contents: &Contents) -> io::Result<
     file.write_all(&Contents { place: place.clone(), ..contents.clone() }.to_bytes())
 }
 
-/// The task's side: it copies the node's identity and recipients into the files when they have changed.
+/// The task's side: it copies the node's identity and recipients into the files when they have
+/// changed.
 #[derive(Debug)]
 pub(crate) struct ExitUpdates {
     files: Arc<ExitFiles>,
@@ -227,14 +238,16 @@ pub(crate) struct ExitUpdates {
 }
 
 impl ExitUpdates {
-    /// A round figure. Less scans the recipients in more iterations, and with more a notice may miss new neighbours.
+    /// A round figure. Less scans the recipients in more iterations, and with more a notice may
+    /// miss new neighbours.
     const COMPARE_INTERVAL: Duration = Duration::from_millis(100);
 
     pub(crate) fn new(files: Arc<ExitFiles>) -> Self {
         Self { files, written: None, writing: None, due: Duration::ZERO }
     }
 
-    /// Rules out any notice about this process, and returns whether that has succeeded. Blocks until it is written.
+    /// Rules out any notice about this process, and returns whether that has succeeded. Blocks
+    /// until it is written.
     pub(crate) fn erase(&self) -> bool {
         let mut state = lock(&self.files.state);
         state.contents.process = None;
@@ -261,7 +274,8 @@ impl ExitUpdates {
                 return;
             }
         }
-        let (identity, recipients) = (core.identity().clone(), Vec::from_iter(core.exit_recipients()));
+        let (identity, recipients) =
+            (core.identity().clone(), Vec::from_iter(core.exit_recipients()));
         self.written = Some((identity.clone(), recipients.clone(), length));
         self.writing = Some(self.files.change(move |state| {
             // An erased notice stays erased.

@@ -14,11 +14,13 @@ pub(crate) struct Received {
     /// How many bytes of its buffer the datagram fills.
     pub(crate) len: usize,
     pub(crate) from: SocketAddr,
-    /// The kernel's wall clock timestamp of the arrival, if any. Just after a process starts, it may be the time of the read.
+    /// The kernel's wall clock timestamp of the arrival, if any. Just after a process starts, it
+    /// may be the time of the read.
     pub(crate) stamp: Option<Duration>,
 }
 
-/// Windows reports an oversized datagram with this error. Other systems truncate the datagram, and do not use the number.
+/// Windows reports an oversized datagram with this error. Other systems truncate the datagram, and
+/// do not use the number.
 #[cfg(any(test, not(target_os = "linux")))]
 const WSAEMSGSIZE: i32 = 10040;
 
@@ -31,7 +33,8 @@ pub(crate) struct Batch {
 }
 
 impl Batch {
-    /// Only Linux receives several datagrams per call. A round figure: fewer need more system calls, and each one costs a buffer.
+    /// Only Linux receives several datagrams per call. A round figure: fewer need more system
+    /// calls, and each one costs a buffer.
     pub(crate) const CAPACITY: usize = if cfg!(target_os = "linux") { 16 } else { 1 };
 
     pub(crate) fn new() -> Self {
@@ -61,7 +64,8 @@ impl Batch {
     ) -> std::io::Result<bool> {
         let buffer = &mut self.buffers[0];
         let (len, from) = match receive(buffer) {
-            // Any host can send an oversized datagram. As on other systems, it is rejected for its length alone.
+            // Any host can send an oversized datagram. As on other systems, it is rejected for its
+            // length alone.
             Err(error) if error.raw_os_error() == Some(WSAEMSGSIZE) => {
                 (buffer.len(), (std::net::Ipv4Addr::UNSPECIFIED, 0).into())
             }

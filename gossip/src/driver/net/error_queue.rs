@@ -1,7 +1,8 @@
 //! Reads ICMP "port unreachable" from a socket's error queue (`IP_RECVERR`), which only Linux has.
 //!
-//! macOS and the BSDs report no ICMP errors on unconnected sockets. Windows reports them without the datagram that caused them, so a
-//! forged one could not be recognised. There, a node detects every crash by silence.
+//! macOS and the BSDs report no ICMP errors on unconnected sockets. Windows reports them without
+//! the datagram that caused them, so a forged one could not be recognised. There, a node detects
+//! every crash by silence.
 
 use std::net::SocketAddr;
 
@@ -34,7 +35,9 @@ mod system {
     use std::task::{Context, Poll};
 
     use nix::sys::epoll::{Epoll, EpollCreateFlags, EpollEvent, EpollFlags};
-    use nix::sys::socket::{ControlMessageOwned, MsgFlags, SockaddrStorage, recvmsg, setsockopt, sockopt};
+    use nix::sys::socket::{
+        ControlMessageOwned, MsgFlags, SockaddrStorage, recvmsg, setsockopt, sockopt,
+    };
     use nix::{cmsg_space, libc};
     use tokio::io::Interest;
     use tokio::io::unix::AsyncFd;
@@ -56,10 +59,12 @@ mod system {
     }
 
     impl ErrorQueue {
-        /// Makes the kernel queue the socket's errors. They take up its receive buffer until they are read.
+        /// Makes the kernel queue the socket's errors. They take up its receive buffer until they
+        /// are read.
         pub(crate) fn of(socket: &UdpSocket) -> io::Result<Self> {
             let socket = socket.try_clone()?;
-            // epoll always reports errors. tokio would add another interest, and with any, each datagram wakes the thread.
+            // epoll always reports errors. tokio would add another interest, and with any, each
+            // datagram wakes the thread.
             let errors = Epoll::new(EpollCreateFlags::EPOLL_CLOEXEC)?;
             errors.add(&socket, EpollEvent::new(EpollFlags::empty(), 0))?;
             let errors = readable::watch(errors.0)?;
@@ -67,7 +72,8 @@ mod system {
                 true => setsockopt(&socket, sockopt::Ipv4RecvErr, &true)?,
                 false => setsockopt(&socket, sockopt::Ipv6RecvErr, &true)?,
             }
-            let control = cmsg_space!(libc::timespec, (libc::sock_extended_err, libc::sockaddr_in6));
+            let control =
+                cmsg_space!(libc::timespec, (libc::sock_extended_err, libc::sockaddr_in6));
             Ok(Self { socket, errors, control })
         }
 
@@ -76,11 +82,12 @@ mod system {
             self.errors.poll_read_ready(cx).map_ok(drop)
         }
 
-        /// Reads one error: `Some(None)` for one of another kind, and `None` if the queue is empty. That costs no system call unless the
-        /// runtime has seen an error arrive.
+        /// Reads one error: `Some(None)` for one of another kind, and `None` if the queue is empty.
+        /// That costs no system call unless the runtime has seen an error arrive.
         #[expect(clippy::option_option, reason = "documented above")]
         pub(crate) fn read(&mut self) -> Option<Option<PortUnreachable>> {
-            // Any failure ends the readiness, so that the task cannot spin. The next error restores it.
+            // Any failure ends the readiness, so that the task cannot spin. The next error restores
+            // it.
             let read = |_: &OwnedFd| {
                 read(&self.socket, &mut self.control).map_err(|_| io::ErrorKind::WouldBlock.into())
             };
@@ -92,9 +99,11 @@ mod system {
         let mut quote = [0; PREFIX_LEN];
         let mut parts = [IoSliceMut::new(&mut quote)];
         let flags = MsgFlags::MSG_ERRQUEUE | MsgFlags::MSG_DONTWAIT;
-        let message = recvmsg::<SockaddrStorage>(socket.as_raw_fd(), &mut parts, Some(control), flags)?;
+        let message =
+            recvmsg::<SockaddrStorage>(socket.as_raw_fd(), &mut parts, Some(control), flags)?;
         let refused = message.cmsgs().into_iter().flatten().any(|control| match control {
-            ControlMessageOwned::Ipv4RecvErr(error, _) | ControlMessageOwned::Ipv6RecvErr(error, _) => {
+            ControlMessageOwned::Ipv4RecvErr(error, _)
+            | ControlMessageOwned::Ipv6RecvErr(error, _) => {
                 PORT_UNREACHABLE.contains(&(error.ee_origin, error.ee_type, error.ee_code))
             }
             _ => false,
@@ -107,15 +116,19 @@ mod system {
         Ok(to.map(|to| PortUnreachable { to, quote, len }))
     }
 
-    /// Whether an ICMP message can cause this error. Linux then also fails the next send or receive on the socket with it.
+    /// Whether an ICMP message can cause this error. Linux then also fails the next send or receive
+    /// on the socket with it.
     pub(crate) fn is_icmp_error(error: &io::Error) -> bool {
         use libc::{
-            EACCES, ECONNREFUSED, EHOSTDOWN, EHOSTUNREACH, EMSGSIZE, ENETUNREACH, ENONET, ENOPROTOOPT,
-            EOPNOTSUPP, EPROTO,
+            EACCES, ECONNREFUSED, EHOSTDOWN, EHOSTUNREACH, EMSGSIZE, ENETUNREACH, ENONET,
+            ENOPROTOOPT, EOPNOTSUPP, EPROTO,
         };
-        let unreachable = [ECONNREFUSED, EHOSTUNREACH, ENETUNREACH, EHOSTDOWN, ENONET, ENOPROTOOPT, EACCES];
+        let unreachable =
+            [ECONNREFUSED, EHOSTUNREACH, ENETUNREACH, EHOSTDOWN, ENONET, ENOPROTOOPT, EACCES];
         let others = [EMSGSIZE, EOPNOTSUPP, EPROTO];
-        error.raw_os_error().is_some_and(|code| unreachable.contains(&code) || others.contains(&code))
+        error
+            .raw_os_error()
+            .is_some_and(|code| unreachable.contains(&code) || others.contains(&code))
     }
 }
 

@@ -1,6 +1,7 @@
 //! Loss, delay and cuts between a node and its socket. **For tests and demonstrations only.**
 //!
-//! Every link (a peer and a direction) has its own emulator, so losses on different links are independent.
+//! Every link (a peer and a direction) has its own emulator, so losses on different links are
+//! independent.
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
@@ -19,7 +20,8 @@ pub enum Direction {
     Out,
 }
 
-/// Controls the faults of one node's links. Pass a clone to the node's builder, and change the faults at any time.
+/// Controls the faults of one node's links. Pass a clone to the node's builder, and change the
+/// faults at any time.
 ///
 /// ```
 /// use gossip::faults::{Direction, Fault, LinkFaults};
@@ -45,7 +47,8 @@ struct Shared {
     clock: AtomicI64,
 }
 
-/// Faults by direction and peer. A rule without a peer applies to all peers that have no rule of their own.
+/// Faults by direction and peer. A rule without a peer applies to all peers that have no rule of
+/// their own.
 type Rules = HashMap<(Direction, Option<SocketAddr>), Fault>;
 
 impl LinkFaults {
@@ -54,7 +57,8 @@ impl LinkFaults {
         Self { shared: Arc::new(Shared { seed, ..Shared::default() }) }
     }
 
-    /// Sets the fault of the link with `peer`, or with `None` the default for all links. All delayed datagrams are lost.
+    /// Sets the fault of the link with `peer`, or with `None` the default for all links. All
+    /// delayed datagrams are lost.
     pub fn set(&self, direction: Direction, peer: Option<SocketAddr>, fault: Fault) {
         self.rules().insert((direction, peer), fault);
         self.shared.version.fetch_add(1, Ordering::Release);
@@ -66,7 +70,8 @@ impl LinkFaults {
         self.shared.version.fetch_add(1, Ordering::Release);
     }
 
-    /// Offsets the node's wall clock from the host's by `ahead` microseconds, which may be negative. 0 removes the offset.
+    /// Offsets the node's wall clock from the host's by `ahead` microseconds, which may be
+    /// negative. 0 removes the offset.
     pub fn set_clock(&self, ahead: i64) {
         self.shared.clock.store(ahead, Ordering::Relaxed);
     }
@@ -102,31 +107,40 @@ impl Emulator {
         Self { faults, ..Self::default() }
     }
 
-    /// Takes the datagram if its link has a fault, and returns whether it did. Unless it is lost, [`Self::poll`] returns it.
+    /// Takes the datagram if its link has a fault, and returns whether it did. Unless it is lost,
+    /// [`Self::poll`] returns it.
     pub(crate) fn take(&mut self, direction: Direction, peer: SocketAddr, bytes: &[u8]) -> bool {
         self.refresh();
         if self.rules.is_empty() {
             return false;
         }
-        let Some(fault) = self.rules.get(&(direction, Some(peer))).or(self.rules.get(&(direction, None)))
+        let Some(fault) =
+            self.rules.get(&(direction, Some(peer))).or(self.rules.get(&(direction, None)))
         else {
             return false;
         };
         // Each link gets another seed, so that the links do not lose the same datagrams.
         let seed = self.faults.shared.seed ^ self.version << 32 ^ self.links.len() as u64;
-        let link = self.links.entry((direction, peer)).or_insert_with(|| FaultyLink::new(fault, seed));
+        let link =
+            self.links.entry((direction, peer)).or_insert_with(|| FaultyLink::new(fault, seed));
         link.put(Instant::now(), bytes.to_vec());
         true
     }
 
-    /// Whether a fault applies to this link. ICMP errors are not emulated, and do not pass such a link.
+    /// Whether a fault applies to this link. ICMP errors are not emulated, and do not pass such a
+    /// link.
     pub(crate) fn impairs(&mut self, direction: Direction, peer: SocketAddr) -> bool {
         self.refresh();
-        self.rules.contains_key(&(direction, Some(peer))) || self.rules.contains_key(&(direction, None))
+        self.rules.contains_key(&(direction, Some(peer)))
+            || self.rules.contains_key(&(direction, None))
     }
 
     /// The next datagram of this direction that has arrived by `now`.
-    pub(crate) fn poll(&mut self, direction: Direction, now: Instant) -> Option<(SocketAddr, Vec<u8>)> {
+    pub(crate) fn poll(
+        &mut self,
+        direction: Direction,
+        now: Instant,
+    ) -> Option<(SocketAddr, Vec<u8>)> {
         let mut links = self.links.iter_mut().filter(|((d, _), _)| *d == direction);
         links.find_map(|((_, peer), link)| Some((*peer, link.poll(now)?)))
     }
@@ -222,7 +236,8 @@ mod tests {
         let faults = LinkFaults::new(3);
         let mut emulator = Emulator::new(faults.clone());
         faults.set(Direction::Out, None, Fault { loss: 0.2, burst: 8.0, ..Fault::default() });
-        let arrived: Vec<bool> = (0..40_000).map(|_| passed(&mut emulator, peer(1), 1) == 1).collect();
+        let arrived: Vec<bool> =
+            (0..40_000).map(|_| passed(&mut emulator, peer(1), 1) == 1).collect();
         let lost = arrived.iter().filter(|arrived| !**arrived).count();
         let bursts = arrived.windows(2).filter(|pair| pair[0] && !pair[1]).count();
         assert!((6_500..9_500).contains(&lost), "{lost}");
@@ -240,8 +255,9 @@ mod tests {
             assert!(emulator.take(Direction::Out, peer(1), &[byte]));
         }
         let later = Instant::now() + 2 * delay;
-        let order: Vec<u8> =
-            std::iter::from_fn(|| emulator.poll(Direction::Out, later)).map(|(_, bytes)| bytes[0]).collect();
+        let order: Vec<u8> = std::iter::from_fn(|| emulator.poll(Direction::Out, later))
+            .map(|(_, bytes)| bytes[0])
+            .collect();
         assert_eq!(order, [1, 3, 2]);
     }
 }

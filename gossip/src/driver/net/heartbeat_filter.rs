@@ -1,7 +1,8 @@
 //! Has the kernel put heartbeats into a separate queue.
 //!
-//! Heartbeats can then stay queued until the task wakes anyway, while a probe wakes it at once, and a flood of other datagrams
-//! drops none of them. On Linux the queue is a second socket at the same address, selected by an unprivileged BPF filter.
+//! Heartbeats can then stay queued until the task wakes anyway, while a probe wakes it at once, and
+//! a flood of other datagrams drops none of them. On Linux the queue is a second socket at the same
+//! address, selected by an unprivileged BPF filter.
 
 use std::io;
 use std::net::UdpSocket;
@@ -14,9 +15,12 @@ pub(crate) enum Queue {
     Others,
 }
 
-/// Creates a socket that receives the heartbeats addressed to `first`. `None` if the OS does not support that.
+/// Creates a socket that receives the heartbeats addressed to `first`. `None` if the OS does not
+/// support that.
 pub(crate) fn heartbeats_of(first: &UdpSocket) -> Option<UdpSocket> {
-    system::split(first).inspect_err(|error| tracing::debug!(%error, "gossip.datagrams_not_sorted")).ok()
+    system::split(first)
+        .inspect_err(|error| tracing::debug!(%error, "gossip.datagrams_not_sorted"))
+        .ok()
 }
 
 #[cfg(target_os = "linux")]
@@ -31,10 +35,12 @@ mod system {
     use crate::wire::classify::{COUNT_AT, FLAGS_AT, KIND_AT};
     use crate::wire::frame::{MAGIC, SEALED};
 
-    /// `SO_REUSEPORT` is set only after the first socket is bound, so binding another node's address still fails.
+    /// `SO_REUSEPORT` is set only after the first socket is bound, so binding another node's
+    /// address still fails.
     pub(crate) fn split(first: &UdpSocket) -> io::Result<UdpSocket> {
         SockRef::from(first).set_reuse_port(true)?;
-        // Without a filter, another socket at this address would take a share of the datagrams, so the option is withdrawn.
+        // Without a filter, another socket at this address would take a share of the datagrams, so
+        // the option is withdrawn.
         join(first).inspect_err(|_| _ = SockRef::from(first).set_reuse_port(false))
     }
 
@@ -56,14 +62,15 @@ mod system {
         Ok(second.into())
     }
 
-    /// [`looks_like_heartbeat`](crate::wire::looks_like_heartbeat) in classic BPF. It returns the index of a socket in bind
-    /// order. A read past the end of the datagram selects the first.
+    /// [`looks_like_heartbeat`](crate::wire::looks_like_heartbeat) in classic BPF. It returns the
+    /// index of a socket in bind order. A read past the end of the datagram selects the first.
     fn filter() -> [sock_filter; 10] {
         let step = |code: u32, k: u32, jt, jf| sock_filter { code: code as u16, jt, jf, k };
         let load = |width, at: u8| step(BPF_LD | width | BPF_ABS, at.into(), 0, 0);
         let skip = |test, value, if_so, if_not| step(BPF_JMP | test, value, if_so, if_not);
         let choose = |socket| step(BPF_RET, socket, 0, 0);
-        // The last two numbers of a test say how many steps to skip if it holds, and if it does not.
+        // The last two numbers of a test say how many steps to skip if it holds, and if it does
+        // not.
         [
             load(BPF_H, 0),
             skip(BPF_JEQ, u16::from_be_bytes(MAGIC).into(), 0, 7),
@@ -88,7 +95,8 @@ mod system {
         use super::*;
         use crate::wire::looks_like_heartbeat;
 
-        /// Sends datagrams that vary every field that the filter reads, and expects each in the right queue.
+        /// Sends datagrams that vary every field that the filter reads, and expects each in the
+        /// right queue.
         fn check(sockets: [&UdpSocket; 2]) {
             let to = sockets[0].local_addr().expect("bound");
             let sender = UdpSocket::bind((to.ip(), 0)).expect("bound");
@@ -108,7 +116,11 @@ mod system {
                 assert_eq!(&got[..len], sent);
                 heartbeats += which;
             }
-            assert_eq!(heartbeats, 8 * 7 + 8 * 3, "sealed ones from 17 bytes on, plain ones from 21");
+            assert_eq!(
+                heartbeats,
+                8 * 7 + 8 * 3,
+                "sealed ones from 17 bytes on, plain ones from 21"
+            );
         }
 
         #[test]
@@ -123,7 +135,8 @@ mod system {
         #[test]
         fn the_address_stays_in_use_and_a_third_socket_there_gets_nothing() {
             let first = UdpSocket::bind("127.0.0.1:0").expect("bound");
-            let (addr, second) = (first.local_addr().expect("bound"), split(&first).expect("divided"));
+            let (addr, second) =
+                (first.local_addr().expect("bound"), split(&first).expect("divided"));
             assert_eq!(UdpSocket::bind(addr).expect_err("in use").kind(), io::ErrorKind::AddrInUse);
             let third = Socket::new(Domain::IPV4, Type::DGRAM, None).expect("made");
             third.set_reuse_port(true).expect("set");

@@ -15,27 +15,30 @@ use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
 use crate::core::events::counters::Counters;
 
-/// The minimum time between warnings about unsent datagrams. A round figure: less would fill the log during an outage, and with
-/// more an operator could not tell whether it has ended.
+/// The minimum time between warnings about unsent datagrams. A round figure: less would fill the
+/// log during an outage, and with more an operator could not tell whether it has ended.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
-/// How often a send is tried while it fails with what may be the ICMP error of an earlier datagram. Each failure consumes the pending
-/// error, so only one that arrives between two attempts fails the next. With fewer attempts, a burst of errors would cost
-/// datagrams to live hosts. More waste system calls if the error is this datagram's own.
+/// How often a send is tried while it fails with what may be the ICMP error of an earlier datagram.
+/// Each failure consumes the pending error, so only one that arrives between two attempts fails the
+/// next. With fewer attempts, a burst of errors would cost datagrams to live hosts. More waste
+/// system calls if the error is this datagram's own.
 const SEND_ATTEMPTS: usize = 8;
-/// The most errors read from a socket at a time, so that a flood of them does not delay the timers. A round figure: with
-/// fewer, the crash of many neighbours would take more iterations to read.
+/// The most errors read from a socket at a time, so that a flood of them does not delay the timers.
+/// A round figure: with fewer, the crash of many neighbours would take more iterations to read.
 const ERRORS_MAX: usize = 64;
 
 /// Sends and receives datagrams, and counts those that could not be sent.
 #[derive(Debug)]
 pub(crate) struct Link {
     socket: Udp,
-    /// The [heartbeat socket](super::heartbeat_filter), if any. It is also the [throttle](super::throttle)'s spare socket.
+    /// The [heartbeat socket](super::heartbeat_filter), if any. It is also the
+    /// [throttle](super::throttle)'s spare socket.
     heartbeats: Option<Udp>,
     #[cfg(feature = "faults")]
     emulator: Option<Emulator>,
     throttle: Throttle,
-    /// The sockets' error queues, and the datagrams that an error may quote. Present if refusals are reported.
+    /// The sockets' error queues, and the datagrams that an error may quote. Present if refusals
+    /// are reported.
     refusals: Option<(Vec<ErrorQueue>, SentLog)>,
     refusals_unmatched: u64,
     send_errors: u64,
@@ -60,7 +63,8 @@ impl Link {
         }
     }
 
-    /// Starts to collect ICMP "port unreachable", if the OS reports it. The kernel picks either socket for each, so both are read.
+    /// Starts to collect ICMP "port unreachable", if the OS reports it. The kernel picks either
+    /// socket for each, so both are read.
     pub(crate) fn collect_refusals(&mut self) {
         #[cfg(target_os = "linux")]
         let queues = std::iter::once(&self.socket).chain(&self.heartbeats).filter_map(|socket| {
@@ -75,8 +79,12 @@ impl Link {
         self.refusals = if queues.is_empty() { None } else { Some((queues, SentLog::new())) };
     }
 
-    /// Calls `refused` with the destination and the sending time of each datagram that was refused. Returns whether no error is left.
-    pub(crate) fn receive_refusals(&mut self, mut refused: impl FnMut(SocketAddr, Instant)) -> bool {
+    /// Calls `refused` with the destination and the sending time of each datagram that was refused.
+    /// Returns whether no error is left.
+    pub(crate) fn receive_refusals(
+        &mut self,
+        mut refused: impl FnMut(SocketAddr, Instant),
+    ) -> bool {
         let Some((queues, sent)) = &mut self.refusals else { return true };
         let mut all = true;
         for queue in queues {
@@ -86,8 +94,11 @@ impl Link {
                 let Some(error) = error else { continue };
                 match sent.take(error.to, error.quote()) {
                     #[cfg(feature = "faults")]
-                    Some(_) if self.emulator.as_mut().is_some_and(|e| e.impairs(Direction::In, error.to)) => {
-                    }
+                    Some(_)
+                        if self
+                            .emulator
+                            .as_mut()
+                            .is_some_and(|e| e.impairs(Direction::In, error.to)) => {}
                     Some(at) => refused(error.to, at),
                     None => self.refusals_unmatched += 1,
                 }
@@ -129,7 +140,8 @@ impl Link {
         self.heartbeats.is_some()
     }
 
-    /// Whether heartbeats may stay queued for a while, which is true unless faults are being emulated.
+    /// Whether heartbeats may stay queued for a while, which is true unless faults are being
+    /// emulated.
     pub(crate) fn can_defer(&self) -> bool {
         #[cfg(feature = "faults")]
         return self.emulator.as_ref().is_none_or(Emulator::is_idle);
@@ -137,7 +149,8 @@ impl Link {
         true
     }
 
-    /// Whether heartbeats have their own queue, and the runtime has seen nothing arrive in the other.
+    /// Whether heartbeats have their own queue, and the runtime has seen nothing arrive in the
+    /// other.
     pub(crate) fn has_only_heartbeats(&self) -> bool {
         self.has_heartbeat_queue() && self.can_defer() && !self.socket.is_readable()
     }
@@ -222,8 +235,11 @@ impl Link {
             None => {
                 self.sends_throttled += 1;
                 if self.may_log(now) {
-                    let advice = "the send buffer is filling up, probably with datagrams for dead hosts: raise net.core.wmem_max";
-                    tracing::warn!(%to, count = self.sends_throttled, advice, "gossip.sends_throttled");
+                    let advice = "the send buffer is filling up, probably with datagrams for dead \
+                                  hosts: raise net.core.wmem_max";
+                    tracing::warn!(
+                        %to, count = self.sends_throttled, advice, "gossip.sends_throttled"
+                    );
                 }
             }
         }
@@ -261,7 +277,8 @@ impl Link {
     }
 }
 
-/// Sends a datagram. After an ICMP error, Linux fails the next send to any destination without sending, so that one is repeated.
+/// Sends a datagram. After an ICMP error, Linux fails the next send to any destination without
+/// sending, so that one is repeated.
 fn send_past_icmp_errors(socket: &Udp, to: SocketAddr, bytes: &[u8]) -> io::Result<usize> {
     for _ in 1..SEND_ATTEMPTS {
         match socket.send(to, bytes) {
@@ -286,8 +303,9 @@ mod tests {
     /// Set in the copy of the test that runs in a network namespace.
     const INSIDE: &str = "GOSSIP_TEST_IN_NAMESPACE";
     /// A network on which no other host answers ARP.
-    const NETWORK: &str = "ip link set lo up && ip link add near type veth peer name far \
-                           && ip addr add 10.81.0.1/24 dev near && ip link set near up && ip link set far up";
+    const NETWORK: &str = "ip link set lo up && ip link add near type veth peer name far && ip \
+                           addr add 10.81.0.1/24 dev near && ip link set near up && ip link set \
+                           far up";
 
     /// Runs the current test again in a network namespace of its own.
     fn run_in_namespace() {
@@ -298,8 +316,9 @@ mod tests {
         };
         if !unshare(NETWORK).output().is_ok_and(|output| output.status.success()) {
             // The test harness would capture the output of `eprintln!`.
-            _ = io::stderr()
-                .write_all(b"\nSKIPPED: dead hosts on the LAN. Needs iproute2 and user namespaces.\n");
+            _ = io::stderr().write_all(
+                b"\nSKIPPED: dead hosts on the LAN. Needs iproute2 and user namespaces.\n",
+            );
             return;
         }
         let output = unshare(&format!(r#"{NETWORK} && exec "$0" --exact "$1""#))
@@ -312,7 +331,8 @@ mod tests {
         assert!(output.status.success() && printed.contains("1 passed"), "{printed}");
     }
 
-    /// Loopback refuses every datagram at once, so an error is pending at each send to the live socket.
+    /// Loopback refuses every datagram at once, so an error is pending at each send to the live
+    /// socket.
     #[tokio::test]
     async fn refusals_wake_the_task_cost_no_datagram_and_leave_the_link_idle() {
         const CLOSED: u8 = 32;
@@ -322,16 +342,22 @@ mod tests {
             let Ok(live) = UdpSocket::bind(bind) else { continue };
             live.set_read_timeout(Some(Duration::from_secs(10))).expect("set");
             let socket =
-                open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: false }).expect("bound");
+                open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: false })
+                    .expect("bound");
             let unlogged = socket.try_clone().expect("cloned");
-            let spare =
-                heartbeat_filter::heartbeats_of(&socket).map(|spare| Udp::new(spare).expect("watched"));
-            let mut link = Link::new(Udp::new(socket).expect("watched"), spare, Duration::from_secs(60));
+            let spare = heartbeat_filter::heartbeats_of(&socket)
+                .map(|spare| Udp::new(spare).expect("watched"));
+            let mut link =
+                Link::new(Udp::new(socket).expect("watched"), spare, Duration::from_secs(60));
             link.collect_refusals();
             link.set_watched(false).expect("set");
-            // A connected socket refuses all others and keeps its port. With this many ports, the kernel picks both sockets for errors.
-            let closed: Vec<UdpSocket> = (0..CLOSED).map(|_| UdpSocket::bind(bind).expect("bound")).collect();
-            closed.iter().for_each(|closed| closed.connect(live.local_addr().expect("bound")).expect("set"));
+            // A connected socket refuses all others and keeps its port. With this many ports, the
+            // kernel picks both sockets for errors.
+            let closed: Vec<UdpSocket> =
+                (0..CLOSED).map(|_| UdpSocket::bind(bind).expect("bound")).collect();
+            closed
+                .iter()
+                .for_each(|closed| closed.connect(live.local_addr().expect("bound")).expect("set"));
             let mut closed_at: Vec<SocketAddr> =
                 closed.iter().map(|closed| closed.local_addr().expect("bound")).collect();
             unlogged.send_to(b"not in the log", closed_at[0]).expect("sent");
@@ -344,7 +370,10 @@ mod tests {
             let (mut refused, mut batch) = (Vec::new(), Batch::new());
             while refused.len() < closed_at.len() {
                 let woken = std::future::poll_fn(|cx| link.poll_readable(cx));
-                tokio::time::timeout(Duration::from_secs(10), woken).await.expect("woken").expect("readable");
+                tokio::time::timeout(Duration::from_secs(10), woken)
+                    .await
+                    .expect("woken")
+                    .expect("readable");
                 link.receive_refusals(|to, _| refused.push(to));
                 link.receive(Queue::Others, &mut batch).expect("no error is pending");
             }
@@ -352,7 +381,9 @@ mod tests {
             closed_at.sort_unstable();
             assert_eq!(refused, closed_at);
             assert_eq!((link.send_errors, link.refusals_unmatched), (0, 1), "{local}");
-            assert!(link.poll_readable(&mut Context::from_waker(std::task::Waker::noop())).is_pending());
+            assert!(
+                link.poll_readable(&mut Context::from_waker(std::task::Waker::noop())).is_pending()
+            );
         }
     }
 
@@ -362,10 +393,12 @@ mod tests {
             return run_in_namespace();
         }
         let bind = SocketAddr::from(([10, 81, 0, 1], 7001));
-        let socket =
-            open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: true }).expect("bound");
-        let spare = heartbeat_filter::heartbeats_of(&socket).map(|spare| Udp::new(spare).expect("watched"));
-        let mut link = Link::new(Udp::new(socket).expect("watched"), spare, Duration::from_secs(60));
+        let socket = open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: true })
+            .expect("bound");
+        let spare =
+            heartbeat_filter::heartbeats_of(&socket).map(|spare| Udp::new(spare).expect("watched"));
+        let mut link =
+            Link::new(Udp::new(socket).expect("watched"), spare, Duration::from_secs(60));
         link.collect_refusals();
         let live = UdpSocket::bind("10.81.0.1:7002").expect("bound");
         live.set_read_timeout(Some(Duration::from_secs(10))).expect("set");
@@ -376,7 +409,9 @@ mod tests {
             let mut got = [0];
             assert_eq!((live.recv_from(&mut got).expect("sent"), got), ((1, bind), [round]));
             live.send_to(b"answer", bind).expect("sent");
-            assert!(link.receive(Queue::Others, &mut batch).err().as_ref().is_none_or(is_icmp_error));
+            assert!(
+                link.receive(Queue::Others, &mut batch).err().as_ref().is_none_or(is_icmp_error)
+            );
             link.receive_refusals(|to, _| panic!("{to} is unreachable, and does not refuse"));
         }
         let mut counters = Counters::default();

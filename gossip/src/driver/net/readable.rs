@@ -8,7 +8,8 @@ use tokio::io::unix::AsyncFd;
 
 /// Registers a descriptor for reading.
 ///
-/// Call this inside a runtime. The descriptor must stay open as long as the value lives, as those of the standard library do.
+/// Call this inside a runtime. The descriptor must stay open as long as the value lives, as those
+/// of the standard library do.
 #[allow(
     deprecated,
     reason = "its successor is unsafe for types that may close early, which none given here does"

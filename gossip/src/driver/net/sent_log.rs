@@ -1,17 +1,20 @@
 //! Remembers the latest datagrams sent, so that an ICMP error counts only if it quotes one of them.
 //!
-//! The log compares bytes as they were on the wire, so encryption makes no difference. A host that is not on the path cannot guess them.
+//! The log compares bytes as they were on the wire, so encryption makes no difference. A host that
+//! is not on the path cannot guess them.
 
 use std::collections::VecDeque;
 use std::hash::{BuildHasher as _, RandomState};
 use std::net::SocketAddr;
 use std::time::Instant;
 
-/// How much of a datagram an error must quote. It covers the instance ids, and a nonce, a timestamp or ciphertext. A shorter
-/// prefix could be guessed, and a longer one is more likely to be cut off by the host that quotes it.
+/// How much of a datagram an error must quote. It covers the instance ids, and a nonce, a timestamp
+/// or ciphertext. A shorter prefix could be guessed, and a longer one is more likely to be cut off
+/// by the host that quotes it.
 pub(crate) const PREFIX_LEN: usize = 48;
-/// An error arrives within a round trip, in which even a busy voter sends fewer datagrams than this. With fewer entries, genuine
-/// errors would go unmatched. More make each error costlier, because it scans the log.
+/// An error arrives within a round trip, in which even a busy voter sends fewer datagrams than
+/// this. With fewer entries, genuine errors would go unmatched. More make each error costlier,
+/// because it scans the log.
 const ENTRIES_MAX: usize = 512;
 
 /// A keyed hash of each datagram's destination and prefix, with the time of sending, oldest first.
@@ -33,7 +36,8 @@ impl SentLog {
         self.entries.push_back((self.hash(to, datagram), now));
     }
 
-    /// When the quoted datagram was sent. A datagram is found only once, so a replayed error does not count.
+    /// When the quoted datagram was sent. A datagram is found only once, so a replayed error does
+    /// not count.
     pub(crate) fn take(&mut self, to: SocketAddr, quote: &[u8]) -> Option<Instant> {
         let wanted = self.hash(to, quote);
         // An error usually quotes a recent datagram, so the search starts at the newest.

@@ -7,7 +7,8 @@ use socket2::{Domain, Protocol, SockRef, Socket, Type};
 
 use crate::driver::error::StartError;
 
-/// Buffer sizes in bytes range from one full datagram with its overhead to the maximum of a C `int`.
+/// Buffer sizes in bytes range from one full datagram with its overhead to the maximum of a C
+/// `int`.
 const BUFFER_MIN: usize = 4096;
 const BUFFER_MAX: usize = i32::MAX as usize;
 
@@ -28,13 +29,18 @@ pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
         return Err(StartError::Insecure { addr });
     }
     if !(BUFFER_MIN..=BUFFER_MAX).contains(&options.buffer) {
-        return Err(StartError::SocketBuffer { bytes: options.buffer, min: BUFFER_MIN, max: BUFFER_MAX });
+        return Err(StartError::SocketBuffer {
+            bytes: options.buffer,
+            min: BUFFER_MIN,
+            max: BUFFER_MAX,
+        });
     }
     let fail = |action| move |source| StartError::Socket { action, addr, source };
-    let socket =
-        Socket::new(Domain::for_address(addr), Type::DGRAM, Some(Protocol::UDP)).map_err(fail("create a"))?;
+    let socket = Socket::new(Domain::for_address(addr), Type::DGRAM, Some(Protocol::UDP))
+        .map_err(fail("create a"))?;
     if addr.is_ipv6() {
-        // A node uses one address family. Otherwise IPv4 peers would also appear under a mapped address.
+        // A node uses one address family. Otherwise IPv4 peers would also appear under a mapped
+        // address.
         socket.set_only_v6(true).map_err(fail("restrict to IPv6 the"))?;
     }
     // Otherwise, on Windows, any process that sets `SO_REUSEADDR` could take this node's datagrams.
@@ -57,7 +63,8 @@ pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     Ok(socket.into())
 }
 
-/// Requests a buffer size. Linux caps it, but FreeBSD and macOS reject one that is too large, so halve it until accepted.
+/// Requests a buffer size. Linux caps it, but FreeBSD and macOS reject one that is too large, so
+/// halve it until accepted.
 fn set_buffer_size(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()> {
     let mut asked = bytes;
     loop {
@@ -68,7 +75,8 @@ fn set_buffer_size(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::R
     }
 }
 
-/// How many datagrams fit in a socket buffer, which depends on their size and the kernel's overhead.
+/// How many datagrams fit in a socket buffer, which depends on their size and the kernel's
+/// overhead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Capacity {
     /// With datagrams of the maximum size.
@@ -78,7 +86,8 @@ pub(crate) struct Capacity {
 }
 
 impl Capacity {
-    /// The bytes that Linux charges per datagram: up to a page with some network cards, and at least two minimal allocations.
+    /// The bytes that Linux charges per datagram: up to a page with some network cards, and at
+    /// least two minimal allocations.
     const DATAGRAM_MAX: usize = 4096;
     const DATAGRAM_MIN: usize = 512;
 
@@ -99,15 +108,26 @@ impl Capacity {
     }
 }
 
-/// The code point is the upper six bits of the byte; the lower two belong to congestion notification.
+/// The code point is the upper six bits of the byte; the lower two belong to congestion
+/// notification.
 fn set_dscp(socket: &Socket, addr: SocketAddr, dscp: u8) -> io::Result<()> {
     let byte = u32::from(dscp) << 2;
     if addr.is_ipv4() {
         return socket.set_tos_v4(byte);
     }
-    #[cfg(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd"))]
+    #[cfg(any(
+        target_os = "linux",
+        target_os = "android",
+        target_os = "macos",
+        target_os = "freebsd"
+    ))]
     return socket.set_tclass_v6(byte);
-    #[cfg(not(any(target_os = "linux", target_os = "android", target_os = "macos", target_os = "freebsd")))]
+    #[cfg(not(any(
+        target_os = "linux",
+        target_os = "android",
+        target_os = "macos",
+        target_os = "freebsd"
+    )))]
     Err(io::ErrorKind::Unsupported.into())
 }
 
@@ -135,8 +155,8 @@ fn is_local(ip: IpAddr, binds: impl Fn(IpAddr) -> bool) -> bool {
         IpAddr::V4(_) => Ipv4Addr::new(192, 0, 2, 1).into(),
         IpAddr::V6(_) => Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, 1).into(),
     };
-    // With `net.ipv4.ip_nonlocal_bind`, used for address failover, any address can be bound, and every seed would look like this
-    // node. The interface list decides in that case.
+    // With `net.ipv4.ip_nonlocal_bind`, used for address failover, any address can be bound, and
+    // every seed would look like this node. The interface list decides in that case.
     binds(ip) && (ip.is_loopback() || !binds(unassigned) || is_on_interface(ip))
 }
 
@@ -147,7 +167,8 @@ fn is_on_interface(ip: IpAddr) -> bool {
         IpAddr::V4(ip) => addr.as_sockaddr_in().is_some_and(|addr| addr.ip() == ip),
         IpAddr::V6(ip) => addr.as_sockaddr_in6().is_some_and(|addr| addr.ip() == ip),
     };
-    nix::ifaddrs::getifaddrs().is_ok_and(|mut all| all.any(|interface| interface.address.is_some_and(has)))
+    nix::ifaddrs::getifaddrs()
+        .is_ok_and(|mut all| all.any(|interface| interface.address.is_some_and(has)))
 }
 
 /// Other systems have no setting that lets every socket bind the addresses of other hosts.
@@ -172,7 +193,10 @@ mod tests {
     #[test]
     fn only_loopback_is_allowed_without_authentication() {
         for refused in ["0.0.0.0:0", "[::]:0", "192.0.2.1:0"] {
-            assert!(matches!(open(&options(refused)), Err(StartError::Insecure { .. })), "{refused}");
+            assert!(
+                matches!(open(&options(refused)), Err(StartError::Insecure { .. })),
+                "{refused}"
+            );
         }
         let allowed = SocketOptions { insecure: true, ..options("0.0.0.0:0") };
         assert!(open(&allowed).is_ok());
@@ -181,8 +205,8 @@ mod tests {
     #[test]
     fn a_buffer_size_out_of_range_is_refused() {
         for buffer in [0, BUFFER_MIN - 1, BUFFER_MAX + 1, usize::MAX] {
-            let refused =
-                open(&SocketOptions { buffer, ..options("127.0.0.1:0") }).expect_err("out of range");
+            let refused = open(&SocketOptions { buffer, ..options("127.0.0.1:0") })
+                .expect_err("out of range");
             assert!(
                 refused.to_string().starts_with(&format!("socket buffers of {buffer} bytes")),
                 "{refused}"
@@ -202,7 +226,11 @@ mod tests {
             (set_buffer_size(4 << 20, set).is_ok(), asked.into_inner().last().copied())
         };
         assert_eq!(granted(usize::MAX), (true, Some(4 << 20)), "as asked");
-        assert_eq!(granted(2_000_000), (true, Some(1 << 20)), "FreeBSD's default limit is about 2 MB");
+        assert_eq!(
+            granted(2_000_000),
+            (true, Some(1 << 20)),
+            "FreeBSD's default limit is about 2 MB"
+        );
         assert_eq!(granted(0), (false, Some(BUFFER_MIN)), "no longer than that");
     }
 
@@ -217,7 +245,8 @@ mod tests {
             assert_eq!(sender.send_to(datagram, to).expect("sent"), datagram.len());
         }
         let received =
-            std::iter::from_fn(|| socket.recv(&mut [0; crate::codec::limits::DATAGRAM_MAX]).ok()).count();
+            std::iter::from_fn(|| socket.recv(&mut [0; crate::codec::limits::DATAGRAM_MAX]).ok())
+                .count();
         (received, capacity)
     }
 
@@ -239,7 +268,8 @@ mod tests {
 
     #[test]
     fn options_are_applied_and_the_address_is_exclusive() {
-        let first = open(&SocketOptions { dscp: Some(46), ..options("127.0.0.1:0") }).expect("a socket");
+        let first =
+            open(&SocketOptions { dscp: Some(46), ..options("127.0.0.1:0") }).expect("a socket");
         assert_eq!(SockRef::from(&first).tos_v4().expect("readable"), 46 << 2);
         let addr = first.local_addr().expect("bound");
         let error = open(&options(&addr.to_string())).expect_err("taken");
@@ -251,7 +281,8 @@ mod tests {
     fn the_spare_socket_sends_like_the_first() {
         let options = SocketOptions { dscp: Some(46), buffer: 50_000, ..options("127.0.0.1:0") };
         let first = open(&options).expect("a socket");
-        let spare = crate::driver::net::heartbeat_filter::heartbeats_of(&first).expect("a second socket");
+        let spare =
+            crate::driver::net::heartbeat_filter::heartbeats_of(&first).expect("a second socket");
         let spare = SockRef::from(&spare);
         assert_eq!(spare.tos_v4().expect("readable"), 46 << 2);
         assert_eq!(spare.send_buffer_size().expect("readable"), 100_000);
@@ -263,7 +294,10 @@ mod tests {
         assert!(is_own(addr("127.0.0.1:7001"), addr("127.0.0.1:7001")));
         assert!(is_own(addr("127.0.0.1:7001"), addr("0.0.0.0:7001")));
         assert!(!is_own(addr("127.0.0.1:7002"), addr("0.0.0.0:7001")));
-        assert!(!is_own(addr("192.0.2.1:7001"), addr("0.0.0.0:7001")), "a documentation address is nobody's");
+        assert!(
+            !is_own(addr("192.0.2.1:7001"), addr("0.0.0.0:7001")),
+            "a documentation address is nobody's"
+        );
     }
 
     #[test]

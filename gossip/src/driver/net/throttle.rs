@@ -1,13 +1,16 @@
 //! Keeps datagrams for dead hosts from filling the send buffer.
 //!
-//! On Linux, a datagram for a host of the local network that does not answer ARP (or neighbour discovery) waits for 3 s, and counts
-//! against the send buffer of its socket meanwhile. A few dead hosts can fill that buffer, and sends to live hosts then fail too.
+//! On Linux, a datagram for a host of the local network that does not answer ARP (or neighbour
+//! discovery) waits for 3 s, and counts against the send buffer of its socket meanwhile. A few dead
+//! hosts can fill that buffer, and sends to live hosts then fail too.
 //!
 //! Nothing changes while the buffer is less than half full. Above that:
 //!
 //! - The rest of it is reserved for hosts that were heard recently.
-//! - Datagrams for other hosts use the spare socket, which has the same address and a buffer of its own.
-//! - If that is half full as well, each of these hosts gets one datagram in 3 s. A live host answers it, and has then been heard.
+//! - Datagrams for other hosts use the spare socket, which has the same address and a buffer of its
+//!   own.
+//! - If that is half full as well, each of these hosts gets one datagram in 3 s. A live host
+//!   answers it, and has then been heard.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -15,17 +18,19 @@ use std::time::{Duration, Instant};
 
 /// How long Linux keeps a datagram for a host that does not answer ARP, by default.
 const ARP_TIMEOUT: Duration = Duration::from_secs(3);
-/// Hosts are forgotten when the buffer has not been half full for this long. A round figure: with less, live hosts would have to
-/// prove themselves again in each wave of sends to dead ones, and with more, every received datagram costs a lookup for longer.
+/// Hosts are forgotten when the buffer has not been half full for this long. A round figure: with
+/// less, live hosts would have to prove themselves again in each wave of sends to dead ones, and
+/// with more, every received datagram costs a lookup for longer.
 const FORGET_AFTER: Duration = Duration::from_secs(60);
-/// The most hosts that are tracked. One more starts the table anew. A round figure that bounds the memory: it must exceed the
-/// hosts of a cluster, or live ones would keep being forgotten.
+/// The most hosts that are tracked. One more starts the table anew. A round figure that bounds the
+/// memory: it must exceed the hosts of a cluster, or live ones would keep being forgotten.
 const HOSTS_MAX: usize = 1 << 14;
 
-/// How often the main buffer is checked while it could fill once. Each check is a system call, and with too few the reserved half
-/// could be used up between two of them.
+/// How often the main buffer is checked while it could fill once. Each check is a system call, and
+/// with too few the reserved half could be used up between two of them.
 const CHECKS_PER_BUFFER: usize = 8;
-/// A host counts as recently heard for two heartbeat gaps, so that one lost heartbeat does not matter, and at least for this long.
+/// A host counts as recently heard for two heartbeat gaps, so that one lost heartbeat does not
+/// matter, and at least for this long.
 const RECENT_MIN: Duration = Duration::from_secs(1);
 
 /// One of a node's two sockets. Where there is only one, both stand for it.
@@ -46,7 +51,8 @@ pub(crate) struct Throttle {
     /// The result of the last check.
     half_full: bool,
     last_half_full: Option<Instant>,
-    /// The hosts that were sent to while the main buffer was half full. Normally empty. Received datagrams never add to it.
+    /// The hosts that were sent to while the main buffer was half full. Normally empty. Received
+    /// datagrams never add to it.
     hosts: HashMap<IpAddr, Host>,
 }
 
@@ -58,8 +64,8 @@ struct Host {
 }
 
 impl Throttle {
-    /// `capacity` is how many datagrams of the largest size fit in the send buffer. `heartbeat_gap` is the longest regular time between
-    /// two heartbeats of a neighbour.
+    /// `capacity` is how many datagrams of the largest size fit in the send buffer. `heartbeat_gap`
+    /// is the longest regular time between two heartbeats of a neighbour.
     pub(crate) fn new(capacity: usize, heartbeat_gap: Duration) -> Self {
         Self {
             recent: (2 * heartbeat_gap).max(RECENT_MIN),
@@ -90,7 +96,8 @@ impl Throttle {
         now: Instant,
         is_half_full: impl Fn(Sender) -> bool,
     ) -> Option<Sender> {
-        let within = |at: Option<Instant>, limit| at.is_some_and(|at| now.duration_since(at) < limit);
+        let within =
+            |at: Option<Instant>, limit| at.is_some_and(|at| now.duration_since(at) < limit);
         self.sends_since_check += 1;
         if self.sends_since_check >= self.check_every {
             self.sends_since_check = 0;
@@ -112,7 +119,8 @@ impl Throttle {
             return Some(Sender::Main);
         }
         if is_half_full(Sender::Spare) {
-            // The previous datagram may still be waiting for ARP, and a dead host gets room for only one.
+            // The previous datagram may still be waiting for ARP, and a dead host gets room for
+            // only one.
             if within(host.sent, ARP_TIMEOUT) {
                 return None;
             }
@@ -143,7 +151,8 @@ mod tests {
         Ipv4Addr::from_bits(0x0a00_0000 + host).into()
     }
 
-    /// A node's sockets on virtual time. Datagrams for dead hosts stay in the buffers until ARP gives up.
+    /// A node's sockets on virtual time. Datagrams for dead hosts stay in the buffers until ARP
+    /// gives up.
     struct Lan {
         throttle: Throttle,
         now: Instant,
@@ -160,7 +169,9 @@ mod tests {
         /// Returns whether the kernel has taken the datagram.
         fn send(&mut self, host: u32) -> bool {
             let half_full = |sender| self.buffers[sender as usize].len() >= FITS / 2;
-            let Some(sender) = self.throttle.route(ip(host), self.now, half_full) else { return false };
+            let Some(sender) = self.throttle.route(ip(host), self.now, half_full) else {
+                return false;
+            };
             let buffer = &mut self.buffers[sender as usize];
             if buffer.len() >= FITS {
                 self.refused += 1;
@@ -170,7 +181,8 @@ mod tests {
             true
         }
 
-        /// One interval: the node sends to the live host and to `dead` others, and hears the live host.
+        /// One interval: the node sends to the live host and to `dead` others, and hears the live
+        /// host.
         fn tick(&mut self, dead: u32) -> bool {
             self.now += TICK;
             self.buffers.iter_mut().for_each(|buffer| buffer.retain(|until| *until > self.now));

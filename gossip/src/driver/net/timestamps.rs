@@ -1,4 +1,5 @@
-//! Receives datagrams with kernel timestamps, so that a node that reads a heartbeat late still knows when it arrived.
+//! Receives datagrams with kernel timestamps, so that a node that reads a heartbeat late still
+//! knows when it arrived.
 
 use std::io;
 use std::net::UdpSocket;
@@ -19,7 +20,8 @@ mod system {
 
     use nix::cmsg_space;
     use nix::sys::socket::{
-        ControlMessageOwned, MsgFlags, MultiHeaders, RecvMsg, SockaddrStorage, recvmmsg, setsockopt, sockopt,
+        ControlMessageOwned, MsgFlags, MultiHeaders, RecvMsg, SockaddrStorage, recvmmsg,
+        setsockopt, sockopt,
     };
     use nix::sys::time::TimeSpec;
 
@@ -30,7 +32,8 @@ mod system {
     type Headers = MultiHeaders<SockaddrStorage>;
 
     thread_local! {
-        /// Reusable headers, which are not `Send`: first for sockets that may have IPv6 senders, then for IPv4 sockets.
+        /// Reusable headers, which are not `Send`: first for sockets that may have IPv6 senders,
+        /// then for IPv4 sockets.
         static CACHED: [Cell<Option<Headers>>; 2] = const { [const { Cell::new(None) }; 2] };
     }
 
@@ -43,31 +46,37 @@ mod system {
 
     impl Stamps {
         pub(crate) fn on(socket: &UdpSocket) -> Self {
-            // The node also runs without timestamps. Some kernels accept the option but provide none.
+            // The node also runs without timestamps. Some kernels accept the option but provide
+            // none.
             if let Err(error) = setsockopt(socket, sockopt::ReceiveTimestampns, &true) {
                 tracing::debug!(%error, "datagrams are not stamped");
             }
             Self { v4: socket.local_addr().is_ok_and(|addr| addr.is_ipv4()) }
         }
 
-        /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had no datagram.
+        /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had
+        /// no datagram.
         pub(crate) fn receive(&self, socket: &UdpSocket, batch: &mut Batch) -> io::Result<bool> {
             let of_family = usize::from(self.v4);
-            let mut headers = CACHED.with(|cached| cached[of_family].take()).unwrap_or_else(new_headers);
+            let mut headers =
+                CACHED.with(|cached| cached[of_family].take()).unwrap_or_else(new_headers);
             let count = fill(&mut headers, socket, batch);
             if self.is_reusable(&count, batch) {
                 CACHED.with(|cached| cached[of_family].set(Some(headers)));
             }
-            // A batch that is not full has emptied the queue, which saves the call that would fail with `WouldBlock`.
+            // A batch that is not full has emptied the queue, which saves the call that would fail
+            // with `WouldBlock`.
             Ok(count? < Batch::CAPACITY)
         }
 
-        /// Whether the headers can be reused. The kernel overwrites a header's lengths with what it used, and treats them as the
-        /// capacity in the next call. So each used header must have received a timestamp and an address of the socket's family.
+        /// Whether the headers can be reused. The kernel overwrites a header's lengths with what it
+        /// used, and treats them as the capacity in the next call. So each used header must have
+        /// received a timestamp and an address of the socket's family.
         fn is_reusable(&self, count: &io::Result<usize>, batch: &Batch) -> bool {
             match count {
                 Ok(count) => {
-                    let full_size = |got: Received| got.stamp.is_some() && got.from.is_ipv4() == self.v4;
+                    let full_size =
+                        |got: Received| got.stamp.is_some() && got.from.is_ipv4() == self.v4;
                     *count == batch.len() && batch.iter().all(|(got, _)| full_size(got))
                 }
                 Err(error) => error.kind() == io::ErrorKind::WouldBlock,
@@ -83,12 +92,14 @@ mod system {
     /// Fills an empty batch with waiting datagrams. Returns how many were received.
     fn fill(headers: &mut Headers, socket: &UdpSocket, batch: &mut Batch) -> io::Result<usize> {
         let mut parts = batch.buffers().each_mut().map(|buffer| [IoSliceMut::new(buffer)]);
-        let messages = recvmmsg(socket.as_raw_fd(), headers, &mut parts, MsgFlags::MSG_DONTWAIT, None)?;
+        let messages =
+            recvmmsg(socket.as_raw_fd(), headers, &mut parts, MsgFlags::MSG_DONTWAIT, None)?;
         // The messages borrow the buffers of the batch, so they are added to it in a second pass.
         let mut received = [None; Batch::CAPACITY];
         let mut count = 0;
         for (slot, message) in received.iter_mut().zip(messages) {
-            // The kernel reports every datagram's sender. One without a sender could not be answered, and is skipped.
+            // The kernel reports every datagram's sender. One without a sender could not be
+            // answered, and is skipped.
             *slot = read(&message);
             count += 1;
         }
@@ -130,7 +141,8 @@ mod system {
             Self
         }
 
-        /// Receives one datagram into an empty batch. Returns false, because more may be queued, or `WouldBlock`.
+        /// Receives one datagram into an empty batch. Returns false, because more may be queued, or
+        /// `WouldBlock`.
         pub(crate) fn receive(&self, socket: &UdpSocket, batch: &mut Batch) -> io::Result<bool> {
             batch.receive_one(|buffer| socket.recv_from(buffer))
         }
@@ -154,7 +166,8 @@ mod tests {
         SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970")
     }
 
-    /// Sends a datagram to the socket itself and reads it later. Returns the times before and after sending, and the timestamp.
+    /// Sends a datagram to the socket itself and reads it later. Returns the times before and after
+    /// sending, and the timestamp.
     fn read_late(socket: &UdpSocket, stamps: &Stamps) -> (Duration, Duration, Duration) {
         let from = socket.local_addr().expect("bound");
         let before = wall();
@@ -170,14 +183,16 @@ mod tests {
         (before, sent, received.stamp.expect("a stamp"))
     }
 
-    /// The kernel enables timestamps with a short delay. Until then, it stamps datagrams when they are read.
+    /// The kernel enables timestamps with a short delay. Until then, it stamps datagrams when they
+    /// are read.
     #[test]
     fn a_datagram_is_stamped_when_it_arrives_and_not_when_it_is_read() {
         for local in ["127.0.0.1:0", "[::1]:0"] {
             let Ok(socket) = UdpSocket::bind(local) else { continue };
             let stamps = Stamps::on(&socket);
-            let right =
-                |(before, sent, stamp): (Duration, Duration, Duration)| before <= stamp && stamp <= sent;
+            let right = |(before, sent, stamp): (Duration, Duration, Duration)| {
+                before <= stamp && stamp <= sent
+            };
             let begun = (0..1000).any(|_| right(read_late(&socket, &stamps)));
             assert!(begun, "{local}: never within five seconds");
             let all: Vec<_> = (0..20).map(|_| read_late(&socket, &stamps)).collect();
@@ -185,20 +200,25 @@ mod tests {
         }
     }
 
-    /// All waiting datagrams, however many, are received in order, from several senders, and cut if they are too long.
+    /// All waiting datagrams, however many, are received in order, from several senders, and cut if
+    /// they are too long.
     #[test]
     fn datagrams_are_received_many_at_a_time() {
         let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
         socket.set_nonblocking(true).expect("set");
         let to = socket.local_addr().expect("bound");
         let stamps = Stamps::on(&socket);
-        let senders: Vec<_> = (0..3).map(|_| UdpSocket::bind("127.0.0.1:0").expect("bound")).collect();
+        let senders: Vec<_> =
+            (0..3).map(|_| UdpSocket::bind("127.0.0.1:0").expect("bound")).collect();
         let sent: Vec<(SocketAddr, Vec<u8>)> = (0..2 * Batch::CAPACITY + 5)
             .map(|n| {
                 let sender = &senders[n % senders.len()];
                 let bytes = vec![n as u8; if n == 7 { DATAGRAM_MAX + 100 } else { n }];
                 assert_eq!(sender.send_to(&bytes, to).expect("sent"), bytes.len());
-                (sender.local_addr().expect("bound"), bytes[..bytes.len().min(DATAGRAM_MAX + 1)].to_vec())
+                (
+                    sender.local_addr().expect("bound"),
+                    bytes[..bytes.len().min(DATAGRAM_MAX + 1)].to_vec(),
+                )
             })
             .collect();
         let (mut batch, mut received, mut calls) = (Batch::new(), Vec::new(), 0);
@@ -235,13 +255,21 @@ mod tests {
         Some([bound("127.0.0.1:0")?, bound("[::1]:0")?, either.into()])
     }
 
-    /// Turns the mapped addresses under which an IPv6 socket sees IPv4 senders into plain IPv4 addresses.
+    /// Turns the mapped addresses under which an IPv6 socket sees IPv4 senders into plain IPv4
+    /// addresses.
     fn plain(addr: SocketAddr) -> SocketAddr {
         SocketAddr::new(addr.ip().to_canonical(), addr.port())
     }
 
-    /// Sends datagrams to a socket, and expects them in one batch, with the right sender and with timestamps if `stamped`.
-    fn exchange(count: usize, sender: &UdpSocket, receiver: &UdpSocket, stamps: &Stamps, stamped: bool) {
+    /// Sends datagrams to a socket, and expects them in one batch, with the right sender and with
+    /// timestamps if `stamped`.
+    fn exchange(
+        count: usize,
+        sender: &UdpSocket,
+        receiver: &UdpSocket,
+        stamps: &Stamps,
+        stamped: bool,
+    ) {
         let from = sender.local_addr().expect("bound");
         let to = SocketAddr::new(from.ip(), receiver.local_addr().expect("bound").port());
         let before = wall();
@@ -249,16 +277,27 @@ mod tests {
             assert_eq!(sender.send_to(&vec![n as u8; n], to).expect("sent"), n);
         }
         let mut batch = Batch::new();
-        assert_eq!(stamps.receive(receiver, &mut batch).expect("received"), count < Batch::CAPACITY);
+        assert_eq!(
+            stamps.receive(receiver, &mut batch).expect("received"),
+            count < Batch::CAPACITY
+        );
         assert_eq!(batch.len(), count);
         for (n, (got, bytes)) in batch.iter().enumerate() {
-            assert_eq!((plain(got.from), bytes), (from, vec![n as u8; n].as_slice()), "{n} of {count}");
+            assert_eq!(
+                (plain(got.from), bytes),
+                (from, vec![n as u8; n].as_slice()),
+                "{n} of {count}"
+            );
             assert_eq!(got.stamp.is_some(), stamped, "{n} of {count} from {from}");
-            assert!(got.stamp.is_none_or(|at| before <= at && at <= wall()), "{n} of {count}: of another");
+            assert!(
+                got.stamp.is_none_or(|at| before <= at && at <= wall()),
+                "{n} of {count}: of another"
+            );
         }
     }
 
-    /// A thread's sockets share headers, which must work after a socket without timestamps, of another family, or dual-stack.
+    /// A thread's sockets share headers, which must work after a socket without timestamps, of
+    /// another family, or dual-stack.
     #[test]
     fn sockets_of_one_thread_do_not_disturb_each_other() {
         let (Some(stamped), Some(unstamped)) = (of_every_kind(), of_every_kind()) else { return };
@@ -275,14 +314,16 @@ mod tests {
                 let at = rounds * rounds + step * (1 + 2 * (rounds % 3));
                 let ((from, to), plain) = (ways[at / 2 % ways.len()], at % 2);
                 let (socket, stamps) = (&[&stamped, &unstamped][plain][to], &receivers[plain][to]);
-                let nothing = stamps.receive(socket, &mut Batch::new()).expect_err("nothing was sent");
+                let nothing =
+                    stamps.receive(socket, &mut Batch::new()).expect_err("nothing was sent");
                 assert_eq!(nothing.kind(), io::ErrorKind::WouldBlock);
                 exchange(count, &stamped[from], socket, stamps, plain == 0);
             }
         }
     }
 
-    /// If the family of a socket is unknown, a header that got a short address must still have room for a long one.
+    /// If the family of a socket is unknown, a header that got a short address must still have room
+    /// for a long one.
     #[test]
     fn an_address_longer_than_the_one_before_is_read_whole() {
         let Some([v4, v6, _]) = of_every_kind() else { return };
@@ -294,8 +335,10 @@ mod tests {
 
     #[test]
     fn receiving_allocates_nothing_once_it_has_begun() {
-        let of = |socket: UdpSocket| (socket.local_addr().expect("bound"), Stamps::on(&socket), socket);
-        let sockets: Vec<_> = ["127.0.0.1:0", "[::1]:0"].into_iter().filter_map(bound).map(of).collect();
+        let of =
+            |socket: UdpSocket| (socket.local_addr().expect("bound"), Stamps::on(&socket), socket);
+        let sockets: Vec<_> =
+            ["127.0.0.1:0", "[::1]:0"].into_iter().filter_map(bound).map(of).collect();
         let mut batch = Batch::new();
         let mut round = |count: usize| {
             for (to, stamps, socket) in &sockets {

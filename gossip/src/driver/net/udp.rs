@@ -1,7 +1,8 @@
 //! A UDP socket that is registered with the runtime only for reading, and can be deregistered.
 //!
-//! tokio's socket is also registered for writing. A receiver on the same host frees space in the sender's buffer, which would
-//! wake the sender's thread again after nearly every round of heartbeats.
+//! tokio's socket is also registered for writing. A receiver on the same host frees space in the
+//! sender's buffer, which would wake the sender's thread again after nearly every round of
+//! heartbeats.
 
 pub(crate) use system::Udp;
 
@@ -38,7 +39,8 @@ mod system {
             Ok(udp)
         }
 
-        /// Sets whether datagrams wake the task. While they do not, the task has to poll the socket.
+        /// Sets whether datagrams wake the task. While they do not, the task has to poll the
+        /// socket.
         pub(in super::super) fn set_watched(&mut self, watched: bool) -> io::Result<()> {
             match (watched, &self.watch) {
                 (true, None) => self.watch = Some(readable::watch(self.socket.clone())?),
@@ -48,35 +50,44 @@ mod system {
             Ok(())
         }
 
-        /// Ready if there may be something to receive. Otherwise the task is woken when there is, if the socket is watched.
+        /// Ready if there may be something to receive. Otherwise the task is woken when there is,
+        /// if the socket is watched.
         pub(in super::super) fn poll_readable(&self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
             let Some(watch) = &self.watch else { return Poll::Pending };
             watch.poll_read_ready(cx).map_ok(drop)
         }
 
-        /// Whether the runtime has seen a datagram arrive since the socket was last empty. True if the socket is not watched.
+        /// Whether the runtime has seen a datagram arrive since the socket was last empty. True if
+        /// the socket is not watched.
         pub(in super::super) fn is_readable(&self) -> bool {
-            self.watch.as_ref().is_none_or(|watch| watch.try_io(Interest::READABLE, |_| Ok(())).is_ok())
+            self.watch
+                .as_ref()
+                .is_none_or(|watch| watch.try_io(Interest::READABLE, |_| Ok(())).is_ok())
         }
 
-        /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had no datagram.
+        /// Fills an empty batch. Returns whether the socket is now empty, or `WouldBlock` if it had
+        /// no datagram.
         pub(in super::super) fn receive(&self, batch: &mut Batch) -> io::Result<bool> {
             let Self { socket, watch, stamps } = self;
             let mut result = None;
             if let Some(watch) = watch {
                 _ = watch.try_io(Interest::READABLE, |socket| {
                     let received = result.insert(stamps.receive(socket, batch));
-                    // The runtime must learn that the socket is empty, or it would keep waking the task.
+                    // The runtime must learn that the socket is empty, or it would keep waking the
+                    // task.
                     if is_empty(received) { Err(io::ErrorKind::WouldBlock.into()) } else { Ok(()) }
                 });
             }
-            // The socket is not registered, or the runtime has seen no readiness yet, so ask the kernel.
+            // The socket is not registered, or the runtime has seen no readiness yet, so ask the
+            // kernel.
             result.unwrap_or_else(|| stamps.receive(socket, batch))
         }
 
         /// Makes the kernel queue the socket's ICMP errors.
         #[cfg(target_os = "linux")]
-        pub(in super::super) fn error_queue(&self) -> io::Result<super::super::error_queue::ErrorQueue> {
+        pub(in super::super) fn error_queue(
+            &self,
+        ) -> io::Result<super::super::error_queue::ErrorQueue> {
             super::super::error_queue::ErrorQueue::of(&self.socket)
         }
 
@@ -90,14 +101,16 @@ mod system {
             Capacity::to_send(&SockRef::from(&self.socket)).min
         }
 
-        /// Whether at least half of the send buffer is in use. Linux reports a UDP socket as writable only below that.
+        /// Whether at least half of the send buffer is in use. Linux reports a UDP socket as
+        /// writable only below that.
         #[cfg(target_os = "linux")]
         pub(in super::super) fn is_half_full(&self) -> bool {
             use std::os::fd::AsFd as _;
 
             use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 
-            poll(&mut [PollFd::new(self.socket.as_fd(), PollFlags::POLLOUT)], PollTimeout::ZERO) == Ok(0)
+            poll(&mut [PollFd::new(self.socket.as_fd(), PollFlags::POLLOUT)], PollTimeout::ZERO)
+                == Ok(0)
         }
 
         /// Implemented only on Linux.
@@ -127,7 +140,8 @@ mod system {
             udp.poll_readable(&mut Context::from_waker(Waker::noop())).is_ready()
         }
 
-        /// However many datagrams were queued, an emptied socket causes no wake-up until more arrive.
+        /// However many datagrams were queued, an emptied socket causes no wake-up until more
+        /// arrive.
         #[tokio::test]
         async fn an_emptied_socket_is_not_readable() {
             let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
@@ -136,9 +150,14 @@ mod system {
             let sender = UdpSocket::bind("127.0.0.1:0").expect("bound");
             let udp = Udp::new(socket).expect("watched");
             let mut batch = Batch::new();
-            for waiting in
-                [1, 2, Batch::CAPACITY - 1, Batch::CAPACITY, Batch::CAPACITY + 1, 2 * Batch::CAPACITY]
-            {
+            for waiting in [
+                1,
+                2,
+                Batch::CAPACITY - 1,
+                Batch::CAPACITY,
+                Batch::CAPACITY + 1,
+                2 * Batch::CAPACITY,
+            ] {
                 for _ in 0..waiting {
                     sender.send_to(b"seven", to).expect("sent");
                 }
@@ -195,7 +214,8 @@ mod system {
             true
         }
 
-        /// Receives one datagram into an empty batch. Returns false, because more may be queued, or `WouldBlock`.
+        /// Receives one datagram into an empty batch. Returns false, because more may be queued, or
+        /// `WouldBlock`.
         pub(in super::super) fn receive(&self, batch: &mut Batch) -> io::Result<bool> {
             batch.receive_one(|buffer| self.0.try_recv_from(buffer))
         }

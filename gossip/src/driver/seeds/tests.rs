@@ -11,9 +11,17 @@ fn a_seed_is_an_address_or_a_name_with_a_port() {
     for good in ["10.0.0.1:7001", "[::1]:7001", "db-1.internal:7001", "localhost:1"] {
         assert!(good.parse::<Seed>().is_ok(), "{good}");
     }
-    for bad in
-        ["", "10.0.0.1", "10.0.0.1:0", "0.0.0.0:7001", "::1:7001", "db-1", ":7001", "a b:1", "db:70000"]
-    {
+    for bad in [
+        "",
+        "10.0.0.1",
+        "10.0.0.1:0",
+        "0.0.0.0:7001",
+        "::1:7001",
+        "db-1",
+        ":7001",
+        "a b:1",
+        "db:70000",
+    ] {
         let error = bad.parse::<Seed>().expect_err(bad);
         assert!(error.to_string().contains(&format!("\"{bad}\"")), "{error}");
     }
@@ -25,7 +33,8 @@ fn of(list: &[&str], bound: SocketAddr) -> Result<Seeds, StartError> {
 
 #[test]
 fn an_address_of_the_other_family_is_refused() {
-    let error = of(&["10.0.0.1:7001", "[fd00::7]:7003"], "0.0.0.0:7001".parse().expect("an address"));
+    let error =
+        of(&["10.0.0.1:7001", "[fd00::7]:7003"], "0.0.0.0:7001".parse().expect("an address"));
     let error = error.expect_err("two families").to_string();
     assert!(error.starts_with("seed [fd00::7]:7003 cannot be called from 0.0.0.0:7001"), "{error}");
     assert!(error.contains("the seed's IPv4 address"), "{error}");
@@ -34,19 +43,26 @@ fn an_address_of_the_other_family_is_refused() {
 /// The resolver answers this name without asking a server.
 #[tokio::test]
 async fn a_name_of_the_other_family_only_has_not_been_resolved() {
-    for (bound, others, failed) in [("[::1]:7001", 0, 1), ("127.0.0.1:7001", 1, 0), ("127.0.0.1:7002", 0, 0)]
+    for (bound, others, failed) in
+        [("[::1]:7001", 0, 1), ("127.0.0.1:7001", 1, 0), ("127.0.0.1:7002", 0, 0)]
     {
         let seeds = of(&["127.1:7002"], bound.parse().expect("an address")).expect("a name");
         seeds.look_up();
-        let resolved = seeds.wait_until(Duration::MAX, |resolved| resolved.pending.is_empty()).await;
-        assert_eq!((resolved.others.len(), resolved.failed.len()), (others, failed), "{bound}: {resolved:?}");
+        let resolved =
+            seeds.wait_until(Duration::MAX, |resolved| resolved.pending.is_empty()).await;
+        assert_eq!(
+            (resolved.others.len(), resolved.failed.len()),
+            (others, failed),
+            "{bound}: {resolved:?}"
+        );
         let started = seeds.resolve_some().await;
         assert_eq!(started.is_err(), failed > 0, "{bound}: waiting would not help");
         if let Err(error) = started {
             assert_eq!(
                 error.to_string(),
-                "seed \"127.1:7002\" has only IPv4 addresses, such as 127.0.0.1:7002, and this node listens on IPv6, at \
-                 [::1]:7001: bind an IPv4 address, or give that host an IPv6 address"
+                "seed \"127.1:7002\" has only IPv4 addresses, such as 127.0.0.1:7002, and this \
+                 node listens on IPv6, at [::1]:7001: bind an IPv4 address, or give that host an \
+                 IPv6 address"
             );
         }
     }
@@ -57,7 +73,10 @@ async fn names_resolve_and_the_node_itself_is_left_out() {
     let bound = "127.0.0.1:7001".parse().expect("an address");
     let seeds = |list: &[&str]| of(list, bound).expect("one family");
     let both = seeds(&["127.0.0.1:7001", "localhost:7002"]);
-    assert_eq!(both.resolve_some().await.expect("one"), ["127.0.0.1:7002".parse().expect("an address")]);
+    assert_eq!(
+        both.resolve_some().await.expect("one"),
+        ["127.0.0.1:7002".parse().expect("an address")]
+    );
     assert!(both.can_change());
 
     let alone = seeds(&["127.0.0.1:7001"]);
@@ -68,9 +87,11 @@ async fn names_resolve_and_the_node_itself_is_left_out() {
 /// The resolver answers the last of these names without asking a server.
 #[tokio::test]
 async fn the_node_itself_is_left_out_where_others_reach_it_too() {
-    let [bound, advertised] = ["127.0.0.1:7001", "127.0.0.2:7002"].map(|s| s.parse().expect("an address"));
+    let [bound, advertised] =
+        ["127.0.0.1:7001", "127.0.0.2:7002"].map(|s| s.parse().expect("an address"));
     for seed in ["127.0.0.2:7002", "127.2:7002"] {
-        let seeds = Seeds::new(vec![seed.parse().expect("a seed")], bound, advertised).expect("one family");
+        let seeds =
+            Seeds::new(vec![seed.parse().expect("a seed")], bound, advertised).expect("one family");
         assert!(seeds.resolve_some().await.expect("none").is_empty(), "{seed}");
     }
 }
@@ -85,7 +106,11 @@ fn a_name_that_is_not_resolved_this_time_keeps_its_addresses() {
         (resolved.others, resolved.failed)
     };
     assert_eq!(learn(&[a], &[b]), (vec![a, b], vec![]));
-    assert_eq!(learn(&[c], &[]), (vec![b, c], vec!["b:7001".to_owned()]), "one has moved, one is unknown");
+    assert_eq!(
+        learn(&[c], &[]),
+        (vec![b, c], vec!["b:7001".to_owned()]),
+        "one has moved, one is unknown"
+    );
     assert_eq!(learn(&[c], &[c]), (vec![c], vec![]));
 }
 
@@ -108,7 +133,10 @@ async fn a_node_starts_with_an_answer_however_late_it_comes() {
         vec![local(7002)]
     });
     let mut start = std::pin::pin!(seeds.resolve_some());
-    assert!(timeout(Duration::from_secs(100), &mut start).await.is_err(), "it must not start alone");
+    assert!(
+        timeout(Duration::from_secs(100), &mut start).await.is_err(),
+        "it must not start alone"
+    );
     tokio::time::resume();
     SLOW.wait();
     let started = timeout(Duration::from_secs(30), start).await.expect("the answer is used");
@@ -132,7 +160,8 @@ async fn a_slow_name_does_not_delay_the_start_and_its_answer_reaches_the_running
     assert!(commands.is_empty());
     tokio::time::resume();
     SLOW.wait();
-    let command = timeout(Duration::from_secs(30), commands.recv()).await.expect("the answer is used");
+    let command =
+        timeout(Duration::from_secs(30), commands.recv()).await.expect("the answer is used");
     assert!(matches!(command, Some(Command::Seeds(all)) if all == [local(7002), local(7003)]));
 }
 

@@ -1,4 +1,5 @@
-//! The validity of one granted lease, which its owner checks against the deadline in [`SharedStatus`].
+//! The validity of one granted lease, which its owner checks against the deadline in
+//! [`SharedStatus`].
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -82,7 +83,8 @@ impl LeaseCell {
         self.ended.notify_waiters();
     }
 
-    /// How long the lease stays valid without further vouchers. After the first `None`, the result is always `None`.
+    /// How long the lease stays valid without further vouchers. After the first `None`, the result
+    /// is always `None`.
     pub(crate) fn remaining(&self) -> Option<Duration> {
         self.read(false)
     }

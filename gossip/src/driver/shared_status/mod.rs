@@ -1,8 +1,10 @@
-//! State that the task shares with lease handles: until when this node is in quorum, and which handles are invalid.
+//! State that the task shares with lease handles: until when this node is in quorum, and which
+//! handles are invalid.
 //!
-//! A handle cannot ask the task whether its lease is valid, because the lease could expire while the request is queued or the
-//! task waits for a CPU. So the task publishes a deadline, which each check compares with the clocks. All checks take one lock,
-//! so once a thread has seen a lease expire, no other thread sees it as valid (T1, T2).
+//! A handle cannot ask the task whether its lease is valid, because the lease could expire while
+//! the request is queued or the task waits for a CPU. So the task publishes a deadline, which each
+//! check compares with the clocks. All checks take one lock, so once a thread has seen a lease
+//! expire, no other thread sees it as valid (T1, T2).
 
 mod lease_cell;
 
@@ -38,7 +40,8 @@ struct Published {
     quorum_status: QuorumStatus,
     storage: StorageState,
     clock: Option<Clock>,
-    /// The latest clock reading of any handle. It is used if the clocks appear to go back, so that no lease revives (V6).
+    /// The latest clock reading of any handle. It is used if the clocks appear to go back, so that
+    /// no lease revives (V6).
     last_read: Moment,
 }
 
@@ -51,8 +54,8 @@ impl SharedStatus {
         self.clocks.clone()
     }
 
-    /// Publishes the quorum status and the lease deadline. The task calls this after invalidating the handles of all leases that
-    /// have ended, and before it sends anything.
+    /// Publishes the quorum status and the lease deadline. The task calls this after invalidating
+    /// the handles of all leases that have ended, and before it sends anything.
     pub(super) fn publish(&self, quorum_status: QuorumStatus, until: Moment) {
         let mut published = self.lock();
         published.quorum_status = quorum_status;
@@ -67,7 +70,8 @@ impl SharedStatus {
         self.lock().clock = Some(clock);
     }
 
-    /// Clears the deadline and the cluster time when the task ends, because nothing updates them any more.
+    /// Clears the deadline and the cluster time when the task ends, because nothing updates them
+    /// any more.
     pub(super) fn close(&self) {
         let mut published = self.lock();
         published.until = Moment::default();
@@ -80,12 +84,15 @@ impl SharedStatus {
         Some((clock, self.clocks.now()))
     }
 
-    /// The current quorum status. It is checked against the clocks, because the task may be late in publishing a change.
+    /// The current quorum status. It is checked against the clocks, because the task may be late in
+    /// publishing a change.
     pub(crate) fn quorum_status(&self) -> QuorumStatus {
         let mut published = self.lock();
         let now = published.read(&self.clocks);
         match published.quorum_status {
-            QuorumStatus::InQuorum if published.until.passed_on_either(now) => QuorumStatus::Isolated,
+            QuorumStatus::InQuorum if published.until.passed_on_either(now) => {
+                QuorumStatus::Isolated
+            }
             quorum_status => quorum_status,
         }
     }
@@ -190,7 +197,10 @@ mod tests {
         };
         for _ in 0..3 {
             pass();
-            assert!(cell.remaining().is_some_and(|left| left <= within / 2), "before it has checked");
+            assert!(
+                cell.remaining().is_some_and(|left| left <= within / 2),
+                "before it has checked"
+            );
             assert!(cell.check().is_some_and(|left| left > within / 2 && left <= within));
         }
         pass();
@@ -213,7 +223,8 @@ mod tests {
     async fn the_end_is_detected_by_the_clock_or_by_notification() {
         let (first_status, by_clock) = status(Duration::ZERO);
         let soon = first_status.now();
-        first_status.publish(QuorumStatus::InQuorum, Moment::from(soon).plus(Duration::from_millis(20)));
+        first_status
+            .publish(QuorumStatus::InQuorum, Moment::from(soon).plus(Duration::from_millis(20)));
         by_clock.ended().await;
         assert!(by_clock.is_invalid());
         let (_, notified) = status(FAR);

@@ -14,7 +14,8 @@
 //! | 2 | at cluster version 0 ([`View::cluster_version`](crate::voters::View::cluster_version)), by every release, so a downgrade is possible |
 //! | 3 | once the file holds a higher version. Releases that do not support it report the format and stop |
 //!
-//! **Every release reads all earlier formats.** To store new data, add a format with its own types for the next cluster version.
+//! **Every release reads all earlier formats.** To store new data, add a format with its own types
+//! for the next cluster version.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -38,8 +39,9 @@ pub(super) const CHECKSUM_LEN: usize = 4;
 const FIRST: u16 = 2;
 const RAISED: u16 = 3;
 
-/// The hard state in formats 2 and 3. It must not change, even if [`Durable`] does. Within a cluster version, neither may the
-/// types in it: they are also sent and hashed, and all releases must agree on their encoding.
+/// The hard state in formats 2 and 3. It must not change, even if [`Durable`] does. Within a
+/// cluster version, neither may the types in it: they are also sent and hashed, and all releases
+/// must agree on their encoding.
 #[derive(Serialize, Deserialize)]
 struct StoredState {
     founders: Option<InitialVoters>,
@@ -68,7 +70,8 @@ impl StoredState {
     /// The oldest format that can hold this state.
     fn format(&self) -> u16 {
         let view = self.view.as_ref().map_or(Minor::FIRST, |view| view.cluster_version());
-        let accepted = self.accepted.as_ref().map_or(Minor::FIRST, |(_, delta)| delta.cluster_version());
+        let accepted =
+            self.accepted.as_ref().map_or(Minor::FIRST, |(_, delta)| delta.cluster_version());
         if view.max(accepted) == Minor::FIRST { FIRST } else { RAISED }
     }
 }

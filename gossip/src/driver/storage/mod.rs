@@ -1,8 +1,10 @@
-//! The state that survives restarts: the storage id, the last incarnation and the voter's hard state.
+//! The state that survives restarts: the storage id, the last incarnation and the voter's hard
+//! state.
 //!
-//! It is one small file (see `format`) that is replaced atomically: temporary file, fsync, rename, fsync of the directory. A
-//! crash leaves either the old or the new state. Any other content is an error for the operator, because a voter that silently
-//! started with empty state could break its promises and vouchers.
+//! It is one small file (see `format`) that is replaced atomically: temporary file, fsync, rename,
+//! fsync of the directory. A crash leaves either the old or the new state. Any other content is an
+//! error for the operator, because a voter that silently started with empty state could break its
+//! promises and vouchers.
 
 mod format;
 
@@ -17,8 +19,8 @@ use crate::core::view::ClusterId;
 use crate::driver::error::StorageError;
 use crate::{Incarnation, NodeId};
 
-/// The largest file that is read, in bytes. A round figure far above any real state, which a smaller limit could lock out. Without
-/// one, a wrong file could exhaust the memory.
+/// The largest file that is read, in bytes. A round figure far above any real state, which a
+/// smaller limit could lock out. Without one, a wrong file could exhaust the memory.
 const FILE_LEN_MAX: u64 = 256 * 1024;
 
 const STATE: &str = "state";
@@ -30,12 +32,14 @@ const LOCK: &str = "lock";
 pub(crate) struct Storage {
     dir: PathBuf,
     state: StateFile,
-    /// A separate file, because every write replaces the state file. The OS releases the lock however the process ends.
+    /// A separate file, because every write replaces the state file. The OS releases the lock
+    /// however the process ends.
     _lock: Lock,
 }
 
-/// A file lock that is released explicitly on drop. Closing is not enough: a child process holds copies of its parent's
-/// descriptors between fork and exec, and the lock lasts until the last copy is closed.
+/// A file lock that is released explicitly on drop. Closing is not enough: a child process holds
+/// copies of its parent's descriptors between fork and exec, and the lock lasts until the last copy
+/// is closed.
 #[derive(Debug)]
 struct Lock(File);
 
@@ -78,7 +82,8 @@ impl Storage {
                 durable: Durable::default(),
             },
         };
-        // The promises in this file were made by one node of one cluster, and no other may vote with them.
+        // The promises in this file were made by one node of one cluster, and no other may vote
+        // with them.
         for (what, found, wanted) in
             [("cluster", &*state.cluster, cluster), ("node", state.id.as_str(), id.as_str())]
         {
@@ -96,20 +101,27 @@ impl Storage {
 
     /// Whether `identity` is the latest incarnation that started from this storage.
     pub(crate) fn is_of(&self, identity: &crate::Identity) -> bool {
-        (self.state.storage, self.state.incarnation) == (identity.storage, identity.incarnation.get())
+        (self.state.storage, self.state.incarnation)
+            == (identity.storage, identity.incarnation.get())
     }
 
-    /// Aborts a bootstrap that cannot complete because an initial voter's storage is lost. This storage gets a new id, and may
-    /// then accept another list of voters (I1). Fails if the bootstrap has completed.
+    /// Aborts a bootstrap that cannot complete because an initial voter's storage is lost. This
+    /// storage gets a new id, and may then accept another list of voters (I1). Fails if the
+    /// bootstrap has completed.
     pub(crate) fn abandon_founding(&mut self, fresh: StorageId) -> Result<(), StorageError> {
         if self.state.durable.view.is_some() {
             return Err(StorageError::Founded { path: self.dir.join(STATE) });
         }
-        self.replace(StateFile { storage: fresh, durable: Durable::default(), ..self.state.clone() })
+        self.replace(StateFile {
+            storage: fresh,
+            durable: Durable::default(),
+            ..self.state.clone()
+        })
     }
 
-    /// Discards a cluster that has lost most voters' storage. This storage gets a new id: the same voters would otherwise
-    /// bootstrap the same cluster id again and reuse its tokens. The view stays for the node to read, until the next write.
+    /// Discards a cluster that has lost most voters' storage. This storage gets a new id: the same
+    /// voters would otherwise bootstrap the same cluster id again and reuse its tokens. The view
+    /// stays for the node to read, until the next write.
     pub(crate) fn abandon_history(
         &mut self,
         cluster_id: ClusterId,
@@ -123,12 +135,14 @@ impl Storage {
         self.replace(StateFile { storage: fresh, durable, ..self.state.clone() })
     }
 
-    /// Starts a new incarnation under a new storage id, because other nodes have seen later incarnations than this storage
-    /// records (I3). It may have lost promises, so it must not vote under its old id again. The view is decided, and remains.
+    /// Starts a new incarnation under a new storage id, because other nodes have seen later
+    /// incarnations than this storage records (I3). It may have lost promises, so it must not vote
+    /// under its old id again. The view is decided, and remains.
     pub(crate) fn reset_after_rollback(&mut self, seen: u64) -> Result<Incarnation, StorageError> {
         let mut fresh = StorageId::default();
-        getrandom::fill(&mut fresh.0)
-            .map_err(|e| StorageError::io("draw another id for", &self.dir.join(STATE), e.into()))?;
+        getrandom::fill(&mut fresh.0).map_err(|e| {
+            StorageError::io("draw another id for", &self.dir.join(STATE), e.into())
+        })?;
         let durable = Durable { view: self.state.durable.view.clone(), ..Durable::default() };
         self.begin(seen, StateFile { storage: fresh, durable, ..self.state.clone() })
     }
@@ -150,22 +164,26 @@ impl Storage {
         Ok(())
     }
 
-    /// Starts an incarnation above all earlier ones and above `seen`, and fsyncs it before returning.
+    /// Starts an incarnation above all earlier ones and above `seen`, and fsyncs it before
+    /// returning.
     pub(crate) fn next_incarnation(&mut self, seen: u64) -> Result<Incarnation, StorageError> {
         self.begin(seen, self.state.clone())
     }
 
     fn begin(&mut self, seen: u64, state: StateFile) -> Result<Incarnation, StorageError> {
         let next = state.incarnation.max(seen).saturating_add(1);
-        let incarnation = Incarnation::new(next)
-            .map_err(|_| StorageError::Exhausted { path: self.dir.join(STATE), incarnation: next })?;
+        let incarnation = Incarnation::new(next).map_err(|_| StorageError::Exhausted {
+            path: self.dir.join(STATE),
+            incarnation: next,
+        })?;
         let incarnation = state.durable.begins_at(incarnation);
         self.replace(StateFile { incarnation: incarnation.get(), ..state })?;
         Ok(incarnation)
     }
 }
 
-/// Creates the directory if necessary, and fsyncs the parent of each new directory so that a power failure cannot remove it.
+/// Creates the directory if necessary, and fsyncs the parent of each new directory so that a power
+/// failure cannot remove it.
 fn create(dir: &Path) -> Result<(), StorageError> {
     #[cfg(unix)]
     let missing: Vec<&Path> = dir.ancestors().take_while(|path| !path.exists()).collect();
@@ -214,7 +232,8 @@ fn write(dir: &Path, bytes: &[u8]) -> Result<(), StorageError> {
     let mut file = File::create(&temporary).map_err(fail("create", &temporary))?;
     file.write_all(bytes).map_err(fail("write", &temporary))?;
     file.sync_all().map_err(fail("sync", &temporary))?;
-    // The rename comes after the fsync, so a crash leaves either the old file or the complete new one.
+    // The rename comes after the fsync, so a crash leaves either the old file or the complete new
+    // one.
     fs::rename(&temporary, &path).map_err(fail("replace", &path))?;
     // Only Unix can fsync a directory.
     #[cfg(unix)]

@@ -35,8 +35,11 @@ fn promised() -> Durable {
         boot: crate::core::types::identity::BootId([8; 16]),
     };
     let view = genesis.after(&Delta::Acquire { lease: id("db"), owner, request: 1 }).expect("free");
-    let ballot =
-        Ballot { round: Round::default(), proposer: StorageId([2; 16]), incarnation: Incarnation::FIRST };
+    let ballot = Ballot {
+        round: Round::default(),
+        proposer: StorageId([2; 16]),
+        incarnation: Incarnation::FIRST,
+    };
     Durable {
         founders: Some(InitialVoters { voters: voters(), vouch_for }),
         view: Some(view),
@@ -57,12 +60,16 @@ fn used_dir() -> (tempfile::TempDir, Vec<u8>) {
     (dir, bytes)
 }
 
-/// Writes `bytes` to the state file, and returns the error on opening it. The file must stay as it was.
+/// Writes `bytes` to the state file, and returns the error on opening it. The file must stay as it
+/// was.
 fn refused(dir: &Path, bytes: &[u8]) -> StorageError {
     fs::write(dir.join(STATE), bytes).expect("written");
     let error = open(dir).expect_err("refused");
     assert_eq!(fs::read(dir.join(STATE)).expect("still there"), bytes);
-    assert!(error.to_string().contains(&dir.join(STATE).display().to_string()), "names the file: {error}");
+    assert!(
+        error.to_string().contains(&dir.join(STATE).display().to_string()),
+        "names the file: {error}"
+    );
     error
 }
 
@@ -74,7 +81,8 @@ fn incarnations_grow_over_restarts_and_above_what_others_have_seen() {
         assert_eq!(storage.id(), FRESH);
         assert_eq!(storage.next_incarnation(0).expect("writes").get(), expected);
     }
-    let mut storage = Storage::open(dir.path(), "demo", &id("n1"), StorageId([9; 16])).expect("opens");
+    let mut storage =
+        Storage::open(dir.path(), "demo", &id("n1"), StorageId([9; 16])).expect("opens");
     assert_eq!(storage.id(), FRESH, "the id of the first start stays");
     assert_eq!(storage.next_incarnation(41).expect("writes").get(), 42);
     assert_eq!(storage.next_incarnation(7).expect("writes").get(), 43);
@@ -93,12 +101,15 @@ fn the_format_never_changes_within_a_version() {
     assert_eq!(bytes[..bytes.len() - CHECKSUM_LEN], expected);
 }
 
-/// serde encodes the body. Changing a type in it requires a new format, and a copy of the old types to read existing files.
+/// serde encodes the body. Changing a type in it requires a new format, and a copy of the old types
+/// to read existing files.
 #[test]
 fn the_types_in_the_file_never_change_within_a_format() {
     let golden = include_str!("../../../tests/golden/durable.hex");
     let hex = golden.split_whitespace().collect::<String>().into_bytes();
-    let byte = |hex: &[u8]| u8::from_str_radix(std::str::from_utf8(hex).expect("text"), 16).expect("digits");
+    let byte = |hex: &[u8]| {
+        u8::from_str_radix(std::str::from_utf8(hex).expect("text"), 16).expect("digits")
+    };
     let golden: Vec<u8> = hex.chunks(2).map(byte).collect();
     assert_eq!(crc32c::crc32c(&golden), 0x6fc9_4dd7, "what was released stays as it is");
     let dir = tempfile::tempdir().expect("a directory");
@@ -109,7 +120,8 @@ fn the_types_in_the_file_never_change_within_a_format() {
     assert_eq!(bytes[8], 2);
 }
 
-/// The format number keeps an earlier release from misreading a higher cluster version, or reporting it as corruption.
+/// The format number keeps an earlier release from misreading a higher cluster version, or
+/// reporting it as corruption.
 #[test]
 fn the_format_says_that_there_is_a_higher_level() {
     let dir = tempfile::tempdir().expect("a directory");
@@ -125,12 +137,19 @@ fn the_format_says_that_there_is_a_higher_level() {
     let accepted = Ballots { promised: Some(ballot), accepted: Some((ballot, raise.clone())) };
     let raised = Durable { view: Some(view.after(&raise).expect("it follows")), ..low.clone() };
     assert_eq!(store(&low), 2);
-    assert_eq!(store(&Durable { ballots: accepted, ..low.clone() }), 3, "this voter's vote may decide it");
+    assert_eq!(
+        store(&Durable { ballots: accepted, ..low.clone() }),
+        3,
+        "this voter's vote may decide it"
+    );
     assert_eq!(store(&low), 2, "something else was decided");
     assert_eq!(store(&raised), 3);
     drop(storage);
     let read = open(dir.path()).expect("opens").durable().view.clone().expect("a view");
-    assert_eq!((read.cluster_version(), read.hash()), (Minor::LEVEL, raised.view.expect("a view").hash()));
+    assert_eq!(
+        (read.cluster_version(), read.hash()),
+        (Minor::LEVEL, raised.view.expect("a view").hash())
+    );
 }
 
 #[test]
@@ -140,7 +159,11 @@ fn the_hard_state_survives_restarts_and_new_incarnations() {
     assert_eq!(*storage.durable(), promised());
     assert_eq!(storage.next_incarnation(0).expect("writes").get(), 4);
     drop(storage);
-    assert_eq!(*open(dir.path()).expect("opens").durable(), promised(), "the hard state is unchanged");
+    assert_eq!(
+        *open(dir.path()).expect("opens").durable(),
+        promised(),
+        "the hard state is unchanged"
+    );
 }
 
 #[test]
@@ -160,7 +183,8 @@ fn a_format_1_file_is_rejected_by_version() {
 fn a_whole_file_that_cannot_be_read_is_from_another_release_and_is_not_to_be_removed() {
     let (dir, bytes) = used_dir();
     let body_end = bytes.len() - CHECKSUM_LEN;
-    // One byte of the promises is missing, but all lengths and the checksum fit. Only the decoder can notice.
+    // One byte of the promises is missing, but all lengths and the checksum fit. Only the decoder
+    // can notice.
     let durable_len = wire::pack(&promised()).len();
     let mut short = bytes[..body_end - 1].to_vec();
     let at = body_end - durable_len - 4;
@@ -198,7 +222,10 @@ fn a_second_process_is_locked_out_until_the_first_is_gone() {
 fn every_truncation_is_found() {
     let (dir, bytes) = used_dir();
     for len in 0..bytes.len() {
-        assert!(matches!(refused(dir.path(), &bytes[..len]), StorageError::Length { .. }), "cut to {len}");
+        assert!(
+            matches!(refused(dir.path(), &bytes[..len]), StorageError::Length { .. }),
+            "cut to {len}"
+        );
     }
     let longer = [&*bytes, b"x"].concat();
     assert!(matches!(refused(dir.path(), &longer), StorageError::Length { .. }));
@@ -242,7 +269,10 @@ fn a_torn_write_is_found_and_a_torn_temporary_file_does_not_matter() {
 fn a_file_of_another_node_or_cluster_is_refused() {
     let (dir, _) = used_dir();
     let error = Storage::open(dir.path(), "demo", &id("n2"), FRESH).expect_err("foreign");
-    assert!(matches!(&error, StorageError::Foreign { what: "node", found, .. } if found == "n1"), "{error}");
+    assert!(
+        matches!(&error, StorageError::Foreign { what: "node", found, .. } if found == "n1"),
+        "{error}"
+    );
     let error = Storage::open(dir.path(), "prod", &id("n1"), FRESH).expect_err("foreign");
     assert!(matches!(&error, StorageError::Foreign { what: "cluster", .. }), "{error}");
 }
@@ -251,12 +281,17 @@ fn a_file_of_another_node_or_cluster_is_refused() {
 fn a_write_that_fails_leaves_the_old_state() {
     let (dir, bytes) = used_dir();
     let mut storage = open(dir.path()).expect("opens");
-    // A directory in place of the temporary file stands for a read-only disk, since root may write everywhere else.
+    // A directory in place of the temporary file stands for a read-only disk, since root may write
+    // everywhere else.
     fs::create_dir(dir.path().join(TEMPORARY)).expect("made");
     assert!(matches!(storage.next_incarnation(0), Err(StorageError::Io { action: "create", .. })));
     assert_eq!(fs::read(dir.path().join(STATE)).expect("still there"), bytes);
     fs::remove_dir(dir.path().join(TEMPORARY)).expect("removed");
-    assert_eq!(storage.next_incarnation(0).expect("writes").get(), 4, "a failed write used no number");
+    assert_eq!(
+        storage.next_incarnation(0).expect("writes").get(),
+        4,
+        "a failed write used no number"
+    );
 }
 
 #[test]
@@ -264,7 +299,10 @@ fn promises_that_cannot_be_written_leave_the_old_ones() {
     let (dir, bytes) = used_dir();
     let mut storage = open(dir.path()).expect("opens");
     fs::create_dir(dir.path().join(TEMPORARY)).expect("made");
-    assert!(matches!(storage.store(Durable::default()), Err(StorageError::Io { action: "create", .. })));
+    assert!(matches!(
+        storage.store(Durable::default()),
+        Err(StorageError::Io { action: "create", .. })
+    ));
     assert_eq!(*storage.durable(), promised());
     assert_eq!(fs::read(dir.path().join(STATE)).expect("still there"), bytes);
 }
@@ -299,7 +337,11 @@ fn what_cannot_be_synced_or_put_in_place_is_reported_and_leaves_the_old_state() 
     assert!(matches!(&error, StorageError::Io { action: "replace", .. }), "{error}");
     assert_eq!(*storage.durable(), promised());
     fs::remove_dir(&state).expect("removed");
-    assert_eq!(storage.next_incarnation(0).expect("writes").get(), 4, "failed writes used no number");
+    assert_eq!(
+        storage.next_incarnation(0).expect("writes").get(),
+        4,
+        "failed writes used no number"
+    );
 }
 
 #[cfg(target_os = "linux")]
@@ -319,7 +361,9 @@ fn only_an_incomplete_bootstrap_can_be_aborted() {
     let other = StorageId([9; 16]);
     let mut storage = open(dir.path()).expect("opens");
     storage.next_incarnation(0).expect("writes");
-    storage.store(Durable { view: None, ballots: Ballots::default(), ..promised() }).expect("writes");
+    storage
+        .store(Durable { view: None, ballots: Ballots::default(), ..promised() })
+        .expect("writes");
     storage.abandon_founding(other).expect("nothing has begun");
     assert_eq!((storage.id(), storage.durable()), (other, &Durable::default()));
     storage.store(promised()).expect("writes");
@@ -341,8 +385,11 @@ fn abandoning_a_cluster_changes_the_storage_id() {
     storage.abandon_history(ClusterId(cluster_id.0 ^ 1), other).expect("nothing to do");
     assert_eq!((storage.id(), storage.durable()), (FRESH, &promised()));
     storage.abandon_history(cluster_id, other).expect("writes");
-    let kept =
-        Durable { view: promised().view, vouch_for_max: promised().vouch_for_max, ..Durable::default() };
+    let kept = Durable {
+        view: promised().view,
+        vouch_for_max: promised().vouch_for_max,
+        ..Durable::default()
+    };
     assert_eq!((storage.id(), storage.durable()), (other, &kept));
 }
 

@@ -6,8 +6,8 @@ use super::{Task, Wake};
 use crate::driver::command::Command;
 use crate::driver::error::StopReason;
 
-/// The most commands run per iteration. A round figure: more would let busy handles delay heartbeats and timers, and fewer would
-/// spend a whole iteration on each few commands.
+/// The most commands run per iteration. A round figure: more would let busy handles delay
+/// heartbeats and timers, and fewer would spend a whole iteration on each few commands.
 const COMMANDS_MAX: usize = 64;
 
 impl Task {
@@ -20,10 +20,15 @@ impl Task {
             Wake::Alarm | Wake::Datagrams | Wake::Written(_) | Wake::Store(_) => None,
         };
         for _ in 0..COMMANDS_MAX {
-            let Some(command) = next.take().or_else(|| self.handles.commands.try_recv().ok()) else { break };
+            let Some(command) = next.take().or_else(|| self.handles.commands.try_recv().ok())
+            else {
+                break;
+            };
             match command {
                 Command::Call(call) => call(&mut self.core, self.clocks.now()),
-                Command::Acquire(lease, answer) => self.leases.acquire(&mut self.core, lease, answer),
+                Command::Acquire(lease, answer) => {
+                    self.leases.acquire(&mut self.core, lease, answer);
+                }
                 Command::Release(lease, answer) => {
                     // The caller may have stopped waiting.
                     _ = answer.send(self.leases.release(&mut self.core, &lease));
@@ -39,7 +44,9 @@ impl Task {
                     }
                 }
                 Command::Keys(request) => self.network.handle_keys(&self.core, request),
-                Command::Feeds(request) => self.feeds.handle(&self.core, self.clocks.boot(), request),
+                Command::Feeds(request) => {
+                    self.feeds.handle(&self.core, self.clocks.boot(), request);
+                }
                 Command::HandOver(pause, answer) => {
                     if let Some(reason) = self.hand_over(pause, answer) {
                         return Some(reason);

@@ -9,8 +9,8 @@ use crate::driver::error::StopReason;
 use crate::driver::handover::{Handover, Parts};
 
 impl Task {
-    /// Announces a pause and answers with the handover. Returns the reason to stop, after which nothing may be sent. A node that has
-    /// nothing to hand over answers `None` and keeps running.
+    /// Announces a pause and answers with the handover. Returns the reason to stop, after which
+    /// nothing may be sent. A node that has nothing to hand over answers `None` and keeps running.
     pub(super) fn hand_over(
         &mut self,
         pause: Duration,

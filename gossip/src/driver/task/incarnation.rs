@@ -15,8 +15,9 @@ impl Task {
         if elapsed { self.start_incarnation(rejoin.highest).await } else { Ok(()) }
     }
 
-    /// Starts a new incarnation above `seen`. The previous one was evicted or had too low a number, for example because the
-    /// storage was rolled back, or because there is none and the wall clock went back.
+    /// Starts a new incarnation above `seen`. The previous one was evicted or had too low a number,
+    /// for example because the storage was rolled back, or because there is none and the wall clock
+    /// went back.
     async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
         let rolled_back = self.core.is_rolled_back();
         let next = tokio::select! {
@@ -24,7 +25,8 @@ impl Task {
             // Other commands wait for the new incarnation.
             _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
         };
-        // The memory of a process with a store is its storage. If that was rolled back with the machine, it is another voter.
+        // The memory of a process with a store is its storage. If that was rolled back with the
+        // machine, it is another voter.
         let mut storage = next.storage;
         if rolled_back && self.store.is_some() {
             let mut fresh = StorageId::default();
@@ -34,8 +36,15 @@ impl Task {
         let incarnation = next.incarnation;
         tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
         let seeds = self.seeds.addrs().to_vec();
-        let setup = self.rejoiner.next_setup(&self.core, incarnation, storage, seeds, self.writer.durable());
-        // The previous incarnation holds no leases any more, so its handles must be invalid before the next one starts.
+        let setup = self.rejoiner.next_setup(
+            &self.core,
+            incarnation,
+            storage,
+            seeds,
+            self.writer.durable(),
+        );
+        // The previous incarnation holds no leases any more, so its handles must be invalid before
+        // the next one starts.
         self.leases.invalidate_all();
         let counters = self.core.counters();
         let address_learnt = self.core.is_address_learnt();

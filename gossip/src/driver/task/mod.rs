@@ -1,10 +1,12 @@
 //! The node's task: the event loop around the core.
 //!
-//! Each iteration waits for a wake-up, receives pending datagrams (up to a limit), and runs commands. Only then does it handle
-//! timers, so that a heartbeat that has arrived is never counted as missing. Finally it sends datagrams and publishes events.
+//! Each iteration waits for a wake-up, receives pending datagrams (up to a limit), and runs
+//! commands. Only then does it handle timers, so that a heartbeat that has arrived is never counted
+//! as missing. Finally it sends datagrams and publishes events.
 //!
-//! [`Task`] only runs the loop and routes between the core and its parts, each of which owns its state: [`network`], [`wake_timer`],
-//! [`seed_refresh`], [`rejoin`] and [`publisher`]. The other modules here are steps of the loop. All times are on the `boot` clock.
+//! [`Task`] only runs the loop and routes between the core and its parts, each of which owns its
+//! state: [`network`], [`wake_timer`], [`seed_refresh`], [`rejoin`] and [`publisher`]. The other
+//! modules here are steps of the loop. All times are on the `boot` clock.
 
 mod commands;
 mod handover;
@@ -45,15 +47,18 @@ use crate::store::StoreReply;
 /// The task's ends of the channels from the handles.
 #[derive(Debug)]
 pub(crate) struct Handles {
-    /// For background work that replies with a command. Weak, so that the task does not keep itself alive.
+    /// For background work that replies with a command. Weak, so that the task does not keep itself
+    /// alive.
     pub(crate) sender: mpsc::WeakSender<Command>,
     pub(crate) commands: mpsc::Receiver<Command>,
-    /// Tells the task to stop even while it is not reading commands. The task also stops when no handle is left.
+    /// Tells the task to stop even while it is not reading commands. The task also stops when no
+    /// handle is left.
     pub(crate) shutdown: watch::Receiver<bool>,
 }
 
-/// If the task is cancelled or panics, the fields are dropped in this order. The sockets are closed, the storage is released and the
-/// lease handles are invalid before the channels close, which is how a handle learns that the node has stopped.
+/// If the task is cancelled or panics, the fields are dropped in this order. The sockets are
+/// closed, the storage is released and the lease handles are invalid before the channels close,
+/// which is how a handle learns that the node has stopped.
 struct Task {
     clocks: Clocks,
     network: Network,
@@ -76,20 +81,34 @@ impl Task {
     async fn run(mut self) {
         let reason = self.run_loop().await;
         tracing::info!(%reason, "gossip.stopped");
-        // After any other end, the files stay as they are, so that the exit of the process is still reported.
+        // After any other end, the files stay as they are, so that the exit of the process is still
+        // reported.
         if !matches!(reason, StopReason::Left { .. }) {
             self.exit_files = None;
         }
-        let Self { core, network, seeds, mut writer, exit_files, handles, leases, feeds, publisher, .. } =
-            self;
+        let Self {
+            core,
+            network,
+            seeds,
+            mut writer,
+            exit_files,
+            handles,
+            leases,
+            feeds,
+            publisher,
+            ..
+        } = self;
         // Lease handles must be invalid before anything else shuts down.
         drop(leases);
-        // The disk may hang, so free the address and wake the callers that wait for leases before waiting for it.
+        // The disk may hang, so free the address and wake the callers that wait for leases before
+        // waiting for it.
         drop((feeds, network, handles));
         seeds.stop();
         if core.is_rolled_back() {
-            // Whatever stopped the node, its next start must not reuse the id of the rolled-back storage (I3).
-            let highest = core.must_rejoin().map_or(core.identity().incarnation, |rejoin| rejoin.highest);
+            // Whatever stopped the node, its next start must not reuse the id of the rolled-back
+            // storage (I3).
+            let highest =
+                core.must_rejoin().map_or(core.identity().incarnation, |rejoin| rejoin.highest);
             if let Err(failed) = writer.next_incarnation(highest, true).await {
                 tracing::error!(?failed, "gossip.storage_still_rewound");
             }
@@ -98,7 +117,8 @@ impl Task {
         if let Some(files) = exit_files {
             files.erase();
         }
-        // A caller may reopen the directory as soon as `stopped` is set, so the write must have finished.
+        // A caller may reopen the directory as soon as `stopped` is set, so the write must have
+        // finished.
         writer.close().await;
         publisher.close(reason);
     }

@@ -1,4 +1,5 @@
-//! The task's side of the network: it passes received datagrams and refusals to the core, and sends the core's datagrams.
+//! The task's side of the network: it passes received datagrams and refusals to the core, and sends
+//! the core's datagrams.
 
 use std::io;
 use std::task::{Context, Poll};
@@ -20,17 +21,19 @@ use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
 use crate::driver::wakeups::Wakeups;
 
-/// The most datagrams received per queue and iteration, whatever the buffer size. More lets a flood delay timers for longer. With
-/// much less, heartbeats could still be queued in a large buffer when their timers fire.
+/// The most datagrams received per queue and iteration, whatever the buffer size. More lets a flood
+/// delay timers for longer. With much less, heartbeats could still be queued in a large buffer when
+/// their timers fire.
 const RECEIVE_MAX: usize = 1 << 16;
 
-/// The socket counts as failed after this many consecutive errors. A round figure: a few may be transient, and without a limit the
-/// task would spin on a broken socket.
+/// The socket counts as failed after this many consecutive errors. A round figure: a few may be
+/// transient, and without a limit the task would spin on a broken socket.
 const RECEIVE_ERRORS_MAX: u32 = 64;
 
-/// If heartbeats have their own queue, an iteration stops reading the other queue once it has reached both limits. A flood must
-/// not delay this node's own heartbeats, or its observers would adapt to the delay and detect a crash later. With smaller limits,
-/// timers would fire ahead of the replies in an ordinary burst.
+/// If heartbeats have their own queue, an iteration stops reading the other queue once it has
+/// reached both limits. A flood must not delay this node's own heartbeats, or its observers would
+/// adapt to the delay and detect a crash later. With smaller limits, timers would fire ahead of the
+/// replies in an ordinary burst.
 const OTHERS_MIN: usize = 256;
 const RECEIVE_TIME_MAX: Duration = Duration::from_millis(4);
 
@@ -39,12 +42,14 @@ pub(super) struct Network {
     link: Link,
     /// Present if the cluster has keys.
     encryption: Option<Encryption>,
-    /// The nonce counts of a previous process. A process without keys passes them on, because its successor may have keys again.
+    /// The nonce counts of a previous process. A process without keys passes them on, because its
+    /// successor may have keys again.
     inherited_counts: Counts,
     outgoing: Box<[u8; DATAGRAM_MAX]>,
     incoming: Batch,
     wakeups: Wakeups,
-    /// The limit per queue and iteration: the queue's capacity, so that all heartbeats already queued are received.
+    /// The limit per queue and iteration: the queue's capacity, so that all heartbeats already
+    /// queued are received.
     receive_max: usize,
     /// The number of socket failures since the last datagram.
     receive_errors: u32,
@@ -69,7 +74,8 @@ impl Network {
         }
     }
 
-    /// Continues after the nonces of the process that has handed over, because a nonce must never be used twice.
+    /// Continues after the nonces of the process that has handed over, because a nonce must never
+    /// be used twice.
     pub(super) fn inherit_counts(&mut self, counts: Counts) {
         match &mut self.encryption {
             Some(encryption) => encryption.continue_after(counts),
@@ -127,7 +133,8 @@ impl Network {
         let can_wait = self.link.can_defer() && core.heartbeats_can_wait(now);
         let may_defer = self.wakeups.may_defer(now, can_wait);
         if let Err(error) = self.link.set_watched(!may_defer) {
-            // The OS cannot register the socket now. Until the next attempt, it is enough to read it whenever a timer fires.
+            // The OS cannot register the socket now. Until the next attempt, it is enough to read
+            // it whenever a timer fires.
             tracing::debug!(%error, "gossip.socket_not_watched");
         }
     }
@@ -147,15 +154,19 @@ impl Network {
         let began = clocks.boot();
         let (heartbeats, mut drained) =
             self.receive_from(Queue::Heartbeats, None, core, clocks, publisher)?;
-        // An idle node awaits no reply, so it saves the system call. A datagram that has only just arrived wakes the task again.
+        // An idle node awaits no reply, so it saves the system call. A datagram that has only just
+        // arrived wakes the task again.
         if !(core.is_idle(began) && self.link.has_only_heartbeats()) {
-            // A queue that also holds the heartbeats has no time limit, because all of them must be read before timers fire.
+            // A queue that also holds the heartbeats has no time limit, because all of them must be
+            // read before timers fire.
             let until = self.link.has_heartbeat_queue().then_some(began + RECEIVE_TIME_MAX);
-            let (_, others_drained) = self.receive_from(Queue::Others, until, core, clocks, publisher)?;
+            let (_, others_drained) =
+                self.receive_from(Queue::Others, until, core, clocks, publisher)?;
             drained &= others_drained;
         }
         self.wakeups.polled(began, heartbeats, drained);
-        // Refusals come last, because a heartbeat that was sent before one must not seem to refute it.
+        // Refusals come last, because a heartbeat that was sent before one must not seem to refute
+        // it.
         let refusals_drained = self.link.receive_refusals(|to, sent| {
             // In this order, the time of sending is never underestimated.
             let ago = sent.elapsed();
@@ -165,7 +176,8 @@ impl Network {
         Ok(drained && refusals_drained)
     }
 
-    /// Passes one queue's datagrams to the core. Returns their number, and whether the queue is now empty.
+    /// Passes one queue's datagrams to the core. Returns their number, and whether the queue is now
+    /// empty.
     fn receive_from(
         &mut self,
         queue: Queue,
@@ -176,7 +188,10 @@ impl Network {
     ) -> io::Result<(usize, bool)> {
         let mut received = 0;
         for _ in 0..self.receive_max.div_ceil(Batch::CAPACITY) {
-            match receive_then_read_clock(|| self.link.receive(queue, &mut self.incoming), || clocks.now()) {
+            match receive_then_read_clock(
+                || self.link.receive(queue, &mut self.incoming),
+                || clocks.now(),
+            ) {
                 Ok((drained, now)) => {
                     received += self.incoming.len();
                     self.deliver(now, core, clocks, publisher);
@@ -224,19 +239,21 @@ impl Network {
     }
 }
 
-/// Windows reports with this error that an earlier datagram expired in transit. Other systems do not use the number.
+/// Windows reports with this error that an earlier datagram expired in transit. Other systems do
+/// not use the number.
 const WSAENETRESET: i32 = 10052;
 
-/// Whether a receive error concerns this socket. Some systems also report there that an earlier datagram was not delivered, as
-/// Linux and Windows do for heartbeats to a dead process.
+/// Whether a receive error concerns this socket. Some systems also report there that an earlier
+/// datagram was not delivered, as Linux and Windows do for heartbeats to a dead process.
 fn is_socket_failure(error: &io::Error) -> bool {
     !matches!(error.kind(), io::ErrorKind::ConnectionReset | io::ErrorKind::ConnectionRefused)
         && error.raw_os_error() != Some(WSAENETRESET)
         && !is_icmp_error(error)
 }
 
-/// A voucher counts from this clock reading, so the reading must not precede the sending of the datagram: the voter would
-/// otherwise guarantee less than the sender relies on (V4, V6). A process pause makes the reading later, which is safe.
+/// A voucher counts from this clock reading, so the reading must not precede the sending of the
+/// datagram: the voter would otherwise guarantee less than the sender relies on (V4, V6). A process
+/// pause makes the reading later, which is safe.
 fn receive_then_read_clock<T>(
     receive: impl FnOnce() -> io::Result<T>,
     read: impl FnOnce() -> Now,

@@ -9,13 +9,16 @@ use crate::core::types::quorum_status::LeaseState;
 use crate::driver::error::StopReason;
 
 impl Task {
-    /// Sends the core's datagrams, and publishes its events and status. Returns the reason to stop, if any.
+    /// Sends the core's datagrams, and publishes its events and status. Returns the reason to stop,
+    /// if any.
     pub(super) fn drain_core(&mut self) -> Option<StopReason> {
         let barred = self.wrong_clock.bars(self.core.is_clock_off(), self.clocks.boot());
         self.leases.bar(&mut self.core, barred);
-        // This comes first: lease handles must be invalid before other nodes learn that the leases are free (T1).
+        // This comes first: lease handles must be invalid before other nodes learn that the leases
+        // are free (T1).
         self.leases.reconcile(&mut self.core);
-        // The write starts before anything is sent. The core holds back messages that depend on it until it succeeds.
+        // The write starts before anything is sent. The core holds back messages that depend on it
+        // until it succeeds.
         if self.writer.is_idle()
             && let Some(durable) = self.core.poll_write()
         {
@@ -28,7 +31,8 @@ impl Task {
         }
         self.network.send(&mut self.core);
         self.feeds.refresh(&self.core, || self.clocks.boot());
-        // Key/value state precedes the events, so that a subscriber that reacts to one does not read older state.
+        // Key/value state precedes the events, so that a subscriber that reacts to one does not
+        // read older state.
         self.publisher.publish_state(&self.core);
         if let Some(files) = &mut self.exit_files {
             files.update(&self.core, self.clocks.boot());
@@ -48,13 +52,16 @@ impl Task {
         match self.core.end() {
             Some(End::Superseded { incarnation }) => Some(StopReason::Superseded { incarnation }),
             Some(End::Left { acknowledged, told }) => Some(StopReason::Left { acknowledged, told }),
-            Some(End::StoreReplaced { cluster_id }) => Some(StopReason::StoreReplaced { cluster_id }),
+            Some(End::StoreReplaced { cluster_id }) => {
+                Some(StopReason::StoreReplaced { cluster_id })
+            }
             Some(End::WrongStore { cluster_id }) => Some(StopReason::WrongStore { cluster_id }),
             None => self.rejoiner.reason_to_stop(&self.core),
         }
     }
 
-    /// The driver's own reaction to an event. Events may be dropped, so nothing here may depend on seeing each one.
+    /// The driver's own reaction to an event. Events may be dropped, so nothing here may depend on
+    /// seeing each one.
     fn on_event(&mut self, event: &Event) {
         match *event {
             Event::Lease { ref lease, state: LeaseState::Denied(denial), .. } => {
@@ -63,7 +70,9 @@ impl Task {
             // A denial may be among the lost events, and its caller would wait for ever.
             Event::Lagged { .. } => self.leases.repeat_requests(&mut self.core),
             Event::SeedsSilent { .. } => self.seeds.look_up(&self.clocks),
-            Event::Refused { by, reason: Refusal::Rewound { highest } } if self.core.is_rolled_back() => {
+            Event::Refused { by, reason: Refusal::Rewound { highest } }
+                if self.core.is_rolled_back() =>
+            {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");
             }
             // All other events are only for the application.

@@ -22,7 +22,8 @@ pub(crate) struct Status {
     pub(crate) genesis: Option<ClusterId>,
     /// The current incarnation; `None` before the first.
     pub(crate) incarnation: Option<Incarnation>,
-    /// Why the task ended. By the time this is set, the socket is closed and the storage is unlocked.
+    /// Why the task ended. By the time this is set, the socket is closed and the storage is
+    /// unlocked.
     pub(crate) stopped: Option<StopReason>,
 }
 
@@ -56,7 +57,8 @@ impl Publisher {
         self.shared_status.state.publish(core);
     }
 
-    /// Publishes what has changed in the status. It is read from the core's state, because events may be dropped.
+    /// Publishes what has changed in the status. It is read from the core's state, because events
+    /// may be dropped.
     pub(super) fn publish_status(&mut self, core: &Core) {
         let ready = core.is_ready();
         let cluster_id = core.quorum().view().map(|view| view.genesis);
@@ -77,11 +79,13 @@ impl Publisher {
     /// Notes that the core was replaced by that of a new incarnation.
     pub(super) fn handle_rejoin(&mut self, incarnation: Incarnation) {
         self.status.send_modify(|s| s.incarnation = Some(incarnation));
-        // The new core counts its revisions anew, and may by chance have reached the same number as the old one.
+        // The new core counts its revisions anew, and may by chance have reached the same number as
+        // the old one.
         self.core_revision = u64::MAX;
     }
 
-    /// Publishes why the task has ended, and only then closes the channels, so that a subscriber always finds the reason.
+    /// Publishes why the task has ended, and only then closes the channels, so that a subscriber
+    /// always finds the reason.
     pub(super) fn close(self, reason: StopReason) {
         self.status.send_modify(|s| s.stopped = Some(reason));
     }

@@ -43,7 +43,9 @@ impl Rejoiner {
     /// The reason to stop, if the node was evicted and must not rejoin.
     pub(super) fn reason_to_stop(&self, core: &Core) -> Option<StopReason> {
         match (self.on_eviction, core.must_rejoin()?.why) {
-            (OnEviction::Stop, RejoinReason::Evicted { epoch }) => Some(StopReason::Evicted { epoch }),
+            (OnEviction::Stop, RejoinReason::Evicted { epoch }) => {
+                Some(StopReason::Evicted { epoch })
+            }
             _ => None,
         }
     }
@@ -58,7 +60,8 @@ impl Rejoiner {
         if self.due.is_none() {
             let wait = self.backoff.wait(why);
             if wait > Duration::ZERO {
-                let advice = "few nodes receive this node's datagrams: check its network, and the firewalls between it and the voters";
+                let advice = "few nodes receive this node's datagrams: check its network, and the \
+                              firewalls between it and the voters";
                 tracing::warn!(?wait, advice, "gossip.comes_back_later");
             }
             self.due = Some(now + wait);
@@ -66,7 +69,8 @@ impl Rejoiner {
         self.due.take_if(|due| now >= *due).is_some()
     }
 
-    /// The setup of the core that follows `previous`. Without a `storage` id, it keeps the previous one.
+    /// The setup of the core that follows `previous`. Without a `storage` id, it keeps the previous
+    /// one.
     pub(super) fn next_setup(
         &mut self,
         previous: &Core,

@@ -78,7 +78,11 @@ pub(crate) fn start(
     let clocks = launch.shared_status.clocks();
     let addr = launch.addr;
     let alarm = Alarm::new();
-    let alarm = alarm.map_err(|source| StartError::Socket { action: "set a timer for the", addr, source })?;
+    let alarm = alarm.map_err(|source| StartError::Socket {
+        action: "set a timer for the",
+        addr,
+        source,
+    })?;
     let random = || getrandom::u64().map_err(|e| StartError::Random(e.into()));
     let rng_seed = random()?;
     let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
@@ -110,7 +114,10 @@ pub(crate) fn start(
     let mut core = match launch.handover {
         Some(Handover(parts)) => {
             network.inherit_counts(parts.counts);
-            #[expect(clippy::expect_used, reason = "invariant: `Launch::handover` has been checked")]
+            #[expect(
+                clippy::expect_used,
+                reason = "invariant: `Launch::handover` has been checked"
+            )]
             Core::take_over(clocks.now(), setup, parts.core).expect("the handover fits")
         }
         None if launch.store.is_some() => Core::with_store(clocks.now(), setup, None),
@@ -122,7 +129,8 @@ pub(crate) fn start(
         core.handle_exit(clocks.now(), notice);
     }
     let leases = Leases::new(launch.shared_status.clone(), handles.sender.clone()).inherit(&core);
-    let publisher = Publisher::new(status, events, launch.shared_status, core.identity().incarnation);
+    let publisher =
+        Publisher::new(status, events, launch.shared_status, core.identity().incarnation);
     let task = Task {
         core,
         clocks,

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use super::{Task, Wake};
 
-/// The deadline if nothing is due. Its value does not matter: only a stopped core has no timer, and the task never waits for one.
+/// The deadline if nothing is due. Its value does not matter: only a stopped core has no timer, and
+/// the task never waits for one.
 const WAIT_MAX: Duration = Duration::from_secs(3600);
 
 impl Task {

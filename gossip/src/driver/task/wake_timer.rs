@@ -8,8 +8,9 @@ use crate::driver::blocked_runtime::BlockDetector;
 use crate::driver::clock::Clocks;
 use crate::driver::timer::Alarm;
 
-/// An alarm that is too early is reset once it is due within this fraction of the interval. A larger part resets it for deadlines
-/// that will move again, and a smaller one lets it fire for nothing more often.
+/// An alarm that is too early is reset once it is due within this fraction of the interval. A
+/// larger part resets it for deadlines that will move again, and a smaller one lets it fire for
+/// nothing more often.
 const NEAR_DIVISOR: u32 = 8;
 
 /// The alarm, and what it is set to.
@@ -29,9 +30,15 @@ impl WakeTimer {
         Self { alarm, armed: None, near: interval / NEAR_DIVISOR, blocked }
     }
 
-    /// Resets the alarm if it would fire after `deadline`. An alarm that would fire too early is left alone until it is nearly due,
-    /// because the deadline often moves again, for example with each heartbeat.
-    pub(super) fn set(&mut self, now: Duration, deadline: Duration, clocks: &Clocks) -> io::Result<()> {
+    /// Resets the alarm if it would fire after `deadline`. An alarm that would fire too early is
+    /// left alone until it is nearly due, because the deadline often moves again, for example with
+    /// each heartbeat.
+    pub(super) fn set(
+        &mut self,
+        now: Duration,
+        deadline: Duration,
+        clocks: &Clocks,
+    ) -> io::Result<()> {
         if let Some(armed) = self.armed
             && (armed == deadline || (now + self.near < armed && armed < deadline))
         {

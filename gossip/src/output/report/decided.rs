@@ -97,18 +97,24 @@ impl From<&crate::core::view::View> for View {
     }
 }
 
-/// Writes a cluster id as hexadecimal digits, because many JSON parsers lose digits of large numbers.
+/// Writes a cluster id as hexadecimal digits, because many JSON parsers lose digits of large
+/// numbers.
 mod digits {
     use super::*;
 
-    pub(super) fn serialize<S: Serializer>(cluster_id: &ClusterId, to: S) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<S: Serializer>(
+        cluster_id: &ClusterId,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
         to.collect_str(cluster_id)
     }
 
     pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<ClusterId, D::Error> {
         let text = String::deserialize(from)?;
         u64::from_str_radix(&text, 16).map(ClusterId).map_err(|_| {
-            de::Error::custom(format!("genesis \"{text}\" is not a number of 16 hexadecimal digits"))
+            de::Error::custom(format!(
+                "genesis \"{text}\" is not a number of 16 hexadecimal digits"
+            ))
         })
     }
 }

@@ -1,6 +1,7 @@
 //! Query results serialize as they do in a line, so that a program can return them unchanged.
 //!
-//! A [`View`](crate::voters::View) is not among these: it serializes in its wire form. Use [`report::View`](super::View) for readable output.
+//! A [`View`](crate::voters::View) is not among these: it serializes in its wire form. Use
+//! [`report::View`](super::View) for readable output.
 
 use serde::{Serialize, Serializer};
 

@@ -1,4 +1,5 @@
-//! Converts events and query results to lines. Other crates cannot construct lines, so lines can gain fields.
+//! Converts events and query results to lines. Other crates cannot construct lines, so lines can
+//! gain fields.
 
 use std::net::SocketAddr;
 
@@ -16,11 +17,13 @@ use crate::{Event, Incarnation, NodeId};
 
 /// Events.
 impl Report {
-    /// The line of the node `own` for an event. `None` if there is none, or if it needs more than the event says: see
-    /// [`started`](Self::started), [`ready`](Self::ready) and [`metadata`](Self::metadata).
+    /// The line of the node `own` for an event. `None` if there is none, or if it needs more than
+    /// the event says: see [`started`](Self::started), [`ready`](Self::ready) and
+    /// [`metadata`](Self::metadata).
     ///
-    /// The `message` of a line is the event's text. For `founders_missing`, `founders_differ`, `lease_length_unfit` and `key_unknown`,
-    /// `advise` writes it instead, so that it can name the program's own options. Pass `ToString::to_string` to use the event's text.
+    /// The `message` of a line is the event's text. For `founders_missing`, `founders_differ`,
+    /// `lease_length_unfit` and `key_unknown`, `advise` writes it instead, so that it can name the
+    /// program's own options. Pass `ToString::to_string` to use the event's text.
     #[deny(clippy::wildcard_enum_match_arm)]
     pub fn of(own: &NodeId, event: &Event, advise: impl FnOnce(&Event) -> String) -> Option<Self> {
         Some(match event {
@@ -28,7 +31,9 @@ impl Report {
             Event::Joined { id, incarnation, addr } => {
                 Self::Joined { node: id.clone(), incarnation: *incarnation, addr: *addr }
             }
-            Event::Left { id, incarnation } => Self::Left { node: id.clone(), incarnation: *incarnation },
+            Event::Left { id, incarnation } => {
+                Self::Left { node: id.clone(), incarnation: *incarnation }
+            }
             Event::Unreachable { id, incarnation } => {
                 Self::Unreachable { node: id.clone(), incarnation: *incarnation }
             }
@@ -41,9 +46,10 @@ impl Report {
             Event::Unobserved { id, incarnation } => {
                 Self::Unobserved { node: id.clone(), incarnation: *incarnation }
             }
-            Event::MetadataChanged { id, changes } => {
-                Self::MetadataChanged { node: id.clone(), changes: changes.iter().map(Into::into).collect() }
-            }
+            Event::MetadataChanged { id, changes } => Self::MetadataChanged {
+                node: id.clone(),
+                changes: changes.iter().map(Into::into).collect(),
+            },
             Event::Told { from, topic, body } => Self::Told {
                 node: from.clone(),
                 topic: topic.clone().into(),
@@ -68,12 +74,14 @@ impl Report {
                     crate::Opinion::Unsure => Self::Unsure { node, incarnation, phi },
                 }
             }
-            Event::SuspicionReason { observer, target, incarnation, reason } => Self::SuspicionReason {
-                observer: observer.clone(),
-                node: target.clone(),
-                incarnation: *incarnation,
-                reason: (*reason).into(),
-            },
+            Event::SuspicionReason { observer, target, incarnation, reason } => {
+                Self::SuspicionReason {
+                    observer: observer.clone(),
+                    node: target.clone(),
+                    incarnation: *incarnation,
+                    reason: (*reason).into(),
+                }
+            }
             Event::ProcessPaused { length } => {
                 Self::Paused { node: own.clone(), seconds: length.as_secs_f64() }
             }
@@ -95,11 +103,15 @@ impl Report {
             Event::Lagged { lost } => Self::lagged(*lost),
 
             // Clocks.
-            Event::ClockOff { id, ahead } => {
-                Self::ClockOff { node: id.clone(), ahead: super::seconds(*ahead), message: event.to_string() }
-            }
+            Event::ClockOff { id, ahead } => Self::ClockOff {
+                node: id.clone(),
+                ahead: super::seconds(*ahead),
+                message: event.to_string(),
+            },
             Event::ClockGood { id } => Self::ClockGood { node: id.clone() },
-            Event::ClockStepped { id, by } => Self::ClockStepped { node: id.clone(), by: *by as f64 / 1e6 },
+            Event::ClockStepped { id, by } => {
+                Self::ClockStepped { node: id.clone(), by: *by as f64 / 1e6 }
+            }
             Event::ClocksDisagree => Self::ClocksDisagree { message: event.to_string() },
             Event::ClocksAgree => Self::ClocksAgree {},
 
@@ -151,14 +163,16 @@ impl Report {
             Event::VotersAwaited { names } => {
                 Self::VotersAwaited { names: names.clone(), message: event.to_string() }
             }
-            Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => Self::FoundersDiffer {
-                by: format!("{by:?}"),
-                theirs: theirs.clone(),
-                ours: ours.clone(),
-                their_lease: their_lease.map(|length| length.as_secs_f64()),
-                our_lease: our_lease.as_secs_f64(),
-                message: advise(event),
-            },
+            Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => {
+                Self::FoundersDiffer {
+                    by: format!("{by:?}"),
+                    theirs: theirs.clone(),
+                    ours: ours.clone(),
+                    their_lease: their_lease.map(|length| length.as_secs_f64()),
+                    our_lease: our_lease.as_secs_f64(),
+                    message: advise(event),
+                }
+            }
             Event::FoundersMissing { names } => {
                 Self::FoundersMissing { names: names.clone(), message: advise(event) }
             }
@@ -168,7 +182,8 @@ impl Report {
             Event::RequestDenied { reason } => Self::RequestDenied { reason: (*reason).into() },
             Event::StorageFailed => Self::StorageFailed { node: own.clone() },
 
-            // These lines need more than the event says, so `started`, `ready` and `metadata` make them.
+            // These lines need more than the event says, so `started`, `ready` and `metadata` make
+            // them.
             Event::Started { .. } | Event::Ready | Event::Updated { .. } => return None,
             // The node stops after this event, and the line of `stopped` reports the leave.
             Event::LeaveDone { .. } => return None,
@@ -250,7 +265,10 @@ impl Report {
 
     /// The cluster time, this host's clock, and its neighbours' clocks, in any order.
     #[cfg(feature = "tokio")]
-    pub fn clocks(clock: &crate::handle::Clock, members: &[crate::core::clock_offset::MemberClock]) -> Self {
+    pub fn clocks(
+        clock: &crate::handle::Clock,
+        members: &[crate::core::clock_offset::MemberClock],
+    ) -> Self {
         let mut members: Vec<_> = members.iter().map(super::MemberClock::from).collect();
         members.sort_by(|a, b| a.node.cmp(&b.node));
         let time = clock.now().map(|time| [time.earliest, time.latest].map(|at| at.as_secs_f64()));
@@ -278,10 +296,10 @@ impl Report {
 
     /// The health of the voters.
     pub fn votes(votes: &VoterHealth) -> Self {
-        let voters = votes
-            .voters
-            .iter()
-            .map(|(node, condition)| super::Voter { node: node.clone(), condition: (*condition).into() });
+        let voters = votes.voters.iter().map(|(node, condition)| super::Voter {
+            node: node.clone(),
+            condition: (*condition).into(),
+        });
         Self::Votes {
             voters: voters.collect(),
             may_fail: votes.may_fail(),
@@ -290,7 +308,8 @@ impl Report {
         }
     }
 
-    /// The node's quorum status, the epoch of the newest view that it has stored, and whether it can store its hard state.
+    /// The node's quorum status, the epoch of the newest view that it has stored, and whether it
+    /// can store its hard state.
     pub fn standing(
         own: &NodeId,
         standing: crate::core::types::quorum_status::QuorumStatus,

@@ -7,8 +7,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Counters, DenialReason, KeyUse, LeaseState, Member, MemberClock, MetadataChange, Opinion, QuorumStatus,
-    RefusalReason, Status, Storage, Suspicion, SuspicionReason, Verdict, View, Voter,
+    Counters, DenialReason, KeyUse, LeaseState, Member, MemberClock, MetadataChange, Opinion,
+    QuorumStatus, RefusalReason, Status, Storage, Suspicion, SuspicionReason, Verdict, View, Voter,
 };
 use crate::core::view::{Epoch, LeaseName};
 use crate::{Incarnation, NodeId};
@@ -136,7 +136,8 @@ pub enum Report {
         /// The suspicion level.
         phi: f64,
     },
-    /// An observer, possibly the node that prints the line, has a reason other than silence to suspect a node.
+    /// An observer, possibly the node that prints the line, has a reason other than silence to
+    /// suspect a node.
     #[non_exhaustive]
     SuspicionReason {
         /// The observer.
@@ -309,24 +310,29 @@ pub enum Report {
     Votes {
         /// All voters, sorted by name.
         voters: Vec<Voter>,
-        /// How many more may fail before nothing can be decided. Null if nothing can be decided now.
+        /// How many more may fail before nothing can be decided. Null if nothing can be decided
+        /// now.
         may_fail: Option<usize>,
-        /// Whether nothing can ever be decided again, because most voters have lost their data directories.
+        /// Whether nothing can ever be decided again, because most voters have lost their data
+        /// directories.
         lost: bool,
         /// The same in words, and what to do.
         message: String,
     },
-    /// A cluster is discarded: the node has dropped its state, as configured. That cluster's leases and tombstones no longer apply.
+    /// A cluster is discarded: the node has dropped its state, as configured. That cluster's leases
+    /// and tombstones no longer apply.
     #[doc(alias = "ClusterDiscarded")]
     HistoryAbandoned(View),
-    /// The view is awaited: another node has shown that this cluster has one, but no node has sent it.
+    /// The view is awaited: another node has shown that this cluster has one, but no node has sent
+    /// it.
     #[doc(alias = "ViewAwaited")]
     #[non_exhaustive]
     HistoryAwaited {
         /// What to do.
         message: String,
     },
-    /// The node has bootstrapped a second cluster although it is a voter of another, and has ended its leases.
+    /// The node has bootstrapped a second cluster although it is a voter of another, and has ended
+    /// its leases.
     #[non_exhaustive]
     DuplicateCluster {
         /// The id of the other cluster, and what to do.
@@ -367,7 +373,8 @@ pub enum Report {
         /// The epoch of the new view.
         epoch: Epoch,
     },
-    /// The node is leaving as an automatically chosen voter, and no other member has taken its vote.
+    /// The node is leaving as an automatically chosen voter, and no other member has taken its
+    /// vote.
     #[non_exhaustive]
     VoteNotHandedOver {
         /// Whether the node has a store, in which it retires its vote instead.
@@ -436,7 +443,8 @@ pub enum Report {
     ClockOff {
         /// The node on that host.
         node: NodeId,
-        /// The clock offset: how many seconds it is ahead of the cluster time, at least and at most.
+        /// The clock offset: how many seconds it is ahead of the cluster time, at least and at
+        /// most.
         #[doc(alias = "offset")]
         ahead: [f64; 2],
         /// What to do.
@@ -517,9 +525,11 @@ pub enum Report {
     /// The answer to `clocks`.
     #[non_exhaustive]
     Clocks {
-        /// The cluster time in seconds since the Unix epoch, at least and at most. Null if it is not known.
+        /// The cluster time in seconds since the Unix epoch, at least and at most. Null if it is
+        /// not known.
         time: Option<[f64; 2]>,
-        /// The clock offset: how many seconds this host's wall clock is ahead of it, at least and at most.
+        /// The clock offset: how many seconds this host's wall clock is ahead of it, at least and
+        /// at most.
         #[doc(alias = "offset")]
         ahead: Option<[f64; 2]>,
         /// The wall clocks of the neighbours, sorted by name.

@@ -1,7 +1,9 @@
-//! The JSON lines of a node: what the `node` example prints, and what scripts and other programs read.
+//! The JSON lines of a node: what the `node` example prints, and what scripts and other programs
+//! read.
 //!
-//! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command. `docs/events.md` in the
-//! repository describes them for people. The types implement the traits of `serde`, so any JSON library works:
+//! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command.
+//! `docs/events.md` in the repository describes them for people. The types implement the traits of
+//! `serde`, so any JSON library works:
 //!
 //! ```
 //! use gossip::report::{Line, Report, Verdict};
@@ -16,9 +18,10 @@
 //!
 //! # What may change
 //!
-//! Later versions add events, fields and words, and change none. So this version can read their lines: it reads an event that it
-//! does not know as [`Report::Unknown`] and an unknown word as `Other`, and ignores unknown fields. A new field must have
-//! a value for lines without it (an `Option`, or `serde(default)`), so that the lines of earlier versions can be read too.
+//! Later versions add events, fields and words, and change none. So this version can read their
+//! lines: it reads an event that it does not know as [`Report::Unknown`] and an unknown word as
+//! `Other`, and ignores unknown fields. A new field must have a value for lines without it (an
+//! `Option`, or `serde(default)`), so that the lines of earlier versions can be read too.
 
 mod decided;
 mod direct;
@@ -33,8 +36,8 @@ pub use decided::{Grant, Instance, View};
 pub use line::{Line, Report};
 pub use state::{Counters, KeyUse, Member, MemberClock, MetadataChange, Suspicion, Voter};
 pub use word::{
-    DenialReason, LeaseState, Opinion, QuorumStatus, RefusalReason, Status, Storage, SuspicionReason,
-    Verdict, VoterCondition,
+    DenialReason, LeaseState, Opinion, QuorumStatus, RefusalReason, Status, Storage,
+    SuspicionReason, Verdict, VoterCondition,
 };
 
 // The names in earlier releases.

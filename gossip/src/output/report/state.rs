@@ -42,7 +42,11 @@ impl From<&crate::Member> for Member {
             opinion: member.opinion.map(Opinion::from),
             accusers: member.accusers,
             verdict: member.verdict.into(),
-            metadata: record.metadata.iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
+            metadata: record
+                .metadata
+                .iter()
+                .map(|(key, value)| (key.to_owned(), value.to_owned()))
+                .collect(),
         }
     }
 }
@@ -62,7 +66,11 @@ pub struct MetadataChange {
 impl From<&crate::core::types::metadata::MetadataChange> for MetadataChange {
     fn from(change: &crate::core::types::metadata::MetadataChange) -> Self {
         let text = |value: &Option<Box<str>>| value.as_deref().map(str::to_owned);
-        Self { key: change.key.clone().into(), before: text(&change.before), after: text(&change.after) }
+        Self {
+            key: change.key.clone().into(),
+            before: text(&change.before),
+            after: text(&change.after),
+        }
     }
 }
 
@@ -92,7 +100,8 @@ pub struct KeyUse {
 pub struct MemberClock {
     /// The neighbour.
     pub node: NodeId,
-    /// The clock offset: how many seconds its clock is ahead of the one of the node that prints the line, at least and at most.
+    /// The clock offset: how many seconds its clock is ahead of the one of the node that prints the
+    /// line, at least and at most.
     #[doc(alias = "offset")]
     pub ahead: [f64; 2],
     /// The same relative to the cluster time. Null if that is not known.
@@ -122,7 +131,8 @@ pub struct Suspicion {
     pub node: NodeId,
     /// The opinion.
     pub opinion: Opinion,
-    /// The suspicion level: the current one if the observer prints the line itself, otherwise that at the observer's last change of opinion.
+    /// The suspicion level: the current one if the observer prints the line itself, otherwise that
+    /// at the observer's last change of opinion.
     pub phi: f64,
 }
 

@@ -32,10 +32,12 @@ macro_rules! words {
     )*};
 }
 
-/// Defines one word for each variant of an enum of the library, and the conversion, which leaves out the variant's fields. A variant
-/// without a word does not compile.
+/// Defines one word for each variant of an enum of the library, and the conversion, which leaves
+/// out the variant's fields. A variant without a word does not compile.
 macro_rules! words_for_variants {
-    ($($(#[$about:meta])* $name:ident from $source:ty { $($(#[$meaning:meta])* $word:ident,)* })*) => {$(
+    (
+        $($(#[$about:meta])* $name:ident from $source:ty { $($(#[$meaning:meta])* $word:ident,)* })*
+    ) => {$(
         words! { $(#[$about])* $name { $($(#[$meaning])* $word,)* } }
 
         impl From<$source> for $name {
@@ -86,7 +88,8 @@ words_for_variants! {
         /// Rolled-back storage: the data directory was copied, or restored from a backup.
         #[doc(alias = "RolledBack")]
         Rewound,
-        /// The low-water mark of the tombstones is not below the incarnation, and the name is unknown.
+        /// The low-water mark of the tombstones is not below the incarnation, and the name is
+        /// unknown.
         #[doc(alias = "BelowLowWaterMark")]
         BelowFloor,
         /// The refusing node has no room for another member.

@@ -7,7 +7,8 @@ use crate::core::types::metadata::MetadataChange;
 use crate::output::deciding_epoch;
 use crate::{Event, NodeId};
 
-/// One line that says what happened, and to which incarnation of which node. If action is needed, the line ends with advice.
+/// One line that says what happened, and to which incarnation of which node. If action is needed,
+/// the line ends with advice.
 ///
 /// ```
 /// # use gossip::lease::Epoch;
@@ -30,8 +31,9 @@ impl Display for Event {
 /// Writes what happened.
 #[deny(clippy::wildcard_enum_match_arm)]
 fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
-    let instance =
-        |id, incarnation| fmt::from_fn(move |f| write!(f, "{}, incarnation {incarnation}", Name(id)));
+    let instance = |id, incarnation| {
+        fmt::from_fn(move |f| write!(f, "{}, incarnation {incarnation}", Name(id)))
+    };
     match event {
         Event::Started { incarnation } => write!(f, "this node starts, incarnation {incarnation}"),
         Event::Ready => f.write_str("this node knows the cluster"),
@@ -45,9 +47,15 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             write!(f, "{} broadcasts on {}: {text:?}", Name(from), topic.escape_debug())
         }
         Event::AddrChanged { id, addr } => write!(f, "{} is now at {addr}", Name(id)),
-        Event::Left { id, incarnation } => write!(f, "{}: leaves gracefully", instance(id, incarnation)),
-        Event::Unreachable { id, incarnation } => write!(f, "{}: unreachable", instance(id, incarnation)),
-        Event::Reachable { id, incarnation } => write!(f, "{}: reachable again", instance(id, incarnation)),
+        Event::Left { id, incarnation } => {
+            write!(f, "{}: leaves gracefully", instance(id, incarnation))
+        }
+        Event::Unreachable { id, incarnation } => {
+            write!(f, "{}: unreachable", instance(id, incarnation))
+        }
+        Event::Reachable { id, incarnation } => {
+            write!(f, "{}: reachable again", instance(id, incarnation))
+        }
         Event::Forgotten { id, incarnation } => {
             write!(f, "{}: forgotten; it rejoins if it is alive", instance(id, incarnation))
         }
@@ -59,8 +67,12 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         }
         Event::Unobserved { id, .. } => write!(f, "this node no longer observes {}", Name(id)),
         Event::ProcessPaused { length } => write!(f, "this process did not run for {length:?}"),
-        Event::SeedsSilent { rounds: 1 } => f.write_str("no seed has answered 1 round of join requests"),
-        Event::SeedsSilent { rounds } => write!(f, "no seed has answered {rounds} rounds of join requests"),
+        Event::SeedsSilent { rounds: 1 } => {
+            f.write_str("no seed has answered 1 round of join requests")
+        }
+        Event::SeedsSilent { rounds } => {
+            write!(f, "no seed has answered {rounds} rounds of join requests")
+        }
         Event::SeedOfOtherCluster { addr } => {
             write!(f, "the seed at {addr} belongs to a cluster with another name")
         }
@@ -79,7 +91,9 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::ClockStepped { id, by } => {
             write!(f, "the clock of {} was set by {:+.4} s", Name(id), *by as f64 / 1e6)
         }
-        Event::ClocksDisagree => f.write_str("the voters' clocks differ too much to tell which is wrong"),
+        Event::ClocksDisagree => {
+            f.write_str("the voters' clocks differ too much to tell which is wrong")
+        }
         Event::ClocksAgree => f.write_str("the clocks of most voters may be right again"),
         Event::Verdict { id, incarnation, verdict } => {
             write!(f, "{}: {verdict}", instance(id, incarnation))?;
@@ -98,10 +112,13 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             write!(f, "lease {} with token {token}: safe again", Name(lease))
         }
         Event::Votes { votes } => write!(f, "voters: {votes}"),
-        Event::HistoryAbandoned { view } => write!(f, "cluster {} is abandoned, after {view}", view.genesis),
+        Event::HistoryAbandoned { view } => {
+            write!(f, "cluster {} is abandoned, after {view}", view.genesis)
+        }
         Event::DuplicateCluster { genesis } => write!(
             f,
-            "this node has bootstrapped a second cluster although it is a voter of cluster {genesis}, and has ended its leases"
+            "this node has bootstrapped a second cluster although it is a voter of cluster \
+             {genesis}, and has ended its leases"
         ),
         Event::StoreFailed { error } => write!(f, "the store cannot be used: {error}"),
         Event::StoreRecovered => f.write_str("the store works again"),
@@ -112,27 +129,39 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
                 "hears no majority of the voters"
             };
             match wait {
-                Some(wait) => write!(f, "{} {cause}, so a node takes over in {} s", Name(by), wait.as_secs()),
+                Some(wait) => {
+                    write!(f, "{} {cause}, so a node takes over in {} s", Name(by), wait.as_secs())
+                }
                 None => write!(f, "{} {cause}, and the grace period is \"never\"", Name(by)),
             }
         }
         Event::TakeoverCancelled { by } => {
             write!(f, "the voters have cancelled the takeover that {} announced", Name(by))
         }
-        Event::TakenOver { epoch } => write!(f, "this node has taken over as the only voter (view {epoch})"),
+        Event::TakenOver { epoch } => {
+            write!(f, "this node has taken over as the only voter (view {epoch})")
+        }
         Event::VoteNotHandedOver { .. } => {
             f.write_str("this voter leaves, and no other member has taken its vote")
         }
-        Event::HistoryAwaited => f.write_str("this cluster has voters, but no node has sent its view"),
+        Event::HistoryAwaited => {
+            f.write_str("this cluster has voters, but no node has sent its view")
+        }
         Event::Outdated { id, .. } => {
             write!(f, "{} runs a release that is too old for the cluster version", Name(id))
         }
-        Event::VotersAwaited { names } => write!(f, "the reconfiguration waits for {}", Names(names.iter())),
+        Event::VotersAwaited { names } => {
+            write!(f, "the reconfiguration waits for {}", Names(names.iter()))
+        }
         Event::FoundersMissing { names } if names.is_empty() => {
             f.write_str("there are no voters yet, and this node has no list of initial voters")
         }
         Event::FoundersMissing { names } => {
-            write!(f, "there are no voters yet, because the bootstrap waits for {}", Names(names.iter()))
+            write!(
+                f,
+                "there are no voters yet, because the bootstrap waits for {}",
+                Names(names.iter())
+            )
         }
         Event::FoundersDiffer { theirs, ours, .. } => {
             let (theirs, ours) = (Names(theirs.iter()), Names(ours.iter()));
@@ -141,7 +170,9 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::LeaseLengthUnfit { problem, .. } => {
             write!(f, "the lease length does not fit this node's settings ({problem})")
         }
-        Event::RequestDenied { reason } => write!(f, "a request to the voters was denied: {reason}"),
+        Event::RequestDenied { reason } => {
+            write!(f, "a request to the voters was denied: {reason}")
+        }
         Event::StorageFailed => {
             f.write_str("the disk has failed, so this node neither votes nor gives vouchers")
         }
@@ -149,7 +180,11 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::Lagged { lost } => write!(f, "{lost} events were not read in time and are lost"),
         #[cfg(feature = "seal")]
         Event::KeyUnknown { from, entry } => {
-            write!(f, "{from} uses {entry}, which is not among this node's keys, or has another cluster name")
+            write!(
+                f,
+                "{from} uses {entry}, which is not among this node's keys, or has another cluster \
+                 name"
+            )
         }
     }
 }
@@ -197,35 +232,41 @@ fn advice(event: &Event) -> Option<&'static str> {
         }
         Event::ClocksDisagree => "compare each voter's clock with one that you trust",
         Event::DuplicateCluster { .. } => {
-            "stop it, delete its data directory, and start it without initial voters and with a seed of that cluster"
+            "stop it, delete its data directory, and start it without initial voters and with a \
+             seed of that cluster"
         }
         Event::HistoryAwaited => {
-            "start the voters, or a former member. If all data directories are new, old datagrams are being replayed, so give all \
-             nodes another key"
+            "start the voters, or a former member. If all data directories are new, old datagrams \
+             are being replayed, so give all nodes another key"
         }
         Event::TakeoverPending { wait: None, .. } => {
             "make sure that the voters have ended, and force a takeover"
         }
         Event::TakeoverPending { record_lost: false, .. } => {
-            "if the voters are running, a firewall or a NetworkPolicy blocks UDP between them and that node"
+            "if the voters are running, a firewall or a NetworkPolicy blocks UDP between them and \
+             that node"
         }
         Event::VoteNotHandedOver { has_store: false } => {
-            "keep its data directory until it runs again or the voters have changed, and stop no other voter meanwhile"
+            "keep its data directory until it runs again or the voters have changed, and stop no \
+             other voter meanwhile"
         }
         Event::TakeoverCancelled { .. } => {
             "if this repeats, check that UDP passes between that node and the voters"
         }
         Event::Outdated { .. } => "upgrade it, as it gets no lease until then",
         Event::VotersAwaited { .. } => {
-            "start them within a minute, each with a data directory and a release that supports the cluster version"
+            "start them within a minute, each with a data directory and a release that supports \
+             the cluster version"
         }
         Event::FoundersMissing { names } if names.is_empty() => {
             "start the initial voters, or read their logs"
         }
-        Event::FoundersMissing { .. } => "start them, each with a data directory and the same initial voters",
+        Event::FoundersMissing { .. } => {
+            "start them, each with a data directory and the same initial voters"
+        }
         Event::FoundersDiffer { .. } => {
-            "give all of them the same list and the same lease length, which is ten intervals by default. If this repeats, start \
-             each once with abandon_founding"
+            "give all of them the same list and the same lease length, which is ten intervals by \
+             default. If this repeats, start each once with abandon_founding"
         }
         Event::LeaseLengthUnfit { .. } => {
             "change the lease length of the cluster, or restore this node's former settings"
@@ -251,7 +292,8 @@ fn advice(event: &Event) -> Option<&'static str> {
     })
 }
 
-/// Logs a warning if the event needs an operator, because the program may not read its events. The names and fields are released.
+/// Logs a warning if the event needs an operator, because the program may not read its events. The
+/// names and fields are released.
 #[cfg(feature = "tokio")]
 #[deny(clippy::wildcard_enum_match_arm)]
 pub(crate) fn log_problem(event: &Event) {
@@ -262,9 +304,13 @@ pub(crate) fn log_problem(event: &Event) {
         Event::FoundersDiffer { by, theirs, ours, their_lease, our_lease } => {
             warn!(?by, ?theirs, ?ours, ?their_lease, ?our_lease, advice, "gossip.founders_differ");
         }
-        Event::FoundersMissing { names } if names.is_empty() => warn!(advice, "gossip.founders_missing"),
+        Event::FoundersMissing { names } if names.is_empty() => {
+            warn!(advice, "gossip.founders_missing");
+        }
         Event::FoundersMissing { names } => warn!(?names, advice, "gossip.founders_missing"),
-        Event::LeaseLengthUnfit { problem, .. } => warn!(%problem, advice, "gossip.lease_length_unfit"),
+        Event::LeaseLengthUnfit { problem, .. } => {
+            warn!(%problem, advice, "gossip.lease_length_unfit");
+        }
         Event::Votes { votes } if !votes.all_well() => warn!(%votes, "gossip.votes"),
         Event::SeedOfOtherCluster { addr } => warn!(%addr, advice, "gossip.seed_of_other_cluster"),
         Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
@@ -273,21 +319,32 @@ pub(crate) fn log_problem(event: &Event) {
             warn!(?by, ?wait, record_lost, advice, "gossip.takeover_pending");
         }
         Event::TakeoverCancelled { by } => warn!(?by, advice, "gossip.takeover_cancelled"),
-        Event::VoteNotHandedOver { has_store: false } => warn!(advice, "gossip.vote_not_handed_over"),
-        Event::VoteNotHandedOver { has_store: true } => tracing::info!("gossip.vote_not_handed_over"),
+        Event::VoteNotHandedOver { has_store: false } => {
+            warn!(advice, "gossip.vote_not_handed_over");
+        }
+        Event::VoteNotHandedOver { has_store: true } => {
+            tracing::info!("gossip.vote_not_handed_over");
+        }
         Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
         Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),
         Event::VotersAwaited { names } => warn!(?names, advice, "gossip.voters_awaited"),
         Event::HistoryAbandoned { view } => {
             let leases: Vec<_> = view.leases.keys().collect();
-            warn!(genesis = %view.genesis, epoch = %view.epoch, ?leases, dead = view.gone.len(), "gossip.history_abandoned");
+            warn!(
+                genesis = %view.genesis,
+                epoch = %view.epoch,
+                ?leases,
+                dead = view.gone.len(),
+                "gossip.history_abandoned"
+            );
         }
         Event::ClockOff { id, ahead } => warn!(%id, %ahead, advice, "gossip.clock_off"),
         Event::ClocksDisagree => warn!(advice, "gossip.clocks_disagree"),
         Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
         // These are part of normal operation, in which members fail and the voters stay healthy.
         routine_event!() | Event::Votes { .. } => {}
-        // The driver reacts to these itself, and logs a failed write, rolled-back storage or the reason to stop.
+        // The driver reacts to these itself, and logs a failed write, rolled-back storage or the
+        // reason to stop.
         Event::SeedsSilent { .. }
         | Event::Refused { .. }
         | Event::Superseded { .. }

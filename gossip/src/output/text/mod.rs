@@ -1,7 +1,7 @@
 //! One line of text for each value that programs print: verdicts, members, events.
 //!
-//! Names and metadata come from other nodes. Characters in them that would garble a terminal or a log, or reverse the direction of the
-//! text around it, are shown as `\u{…}`.
+//! Names and metadata come from other nodes. Characters in them that would garble a terminal or a
+//! log, or reverse the direction of the text around it, are shown as `\u{…}`.
 
 pub(super) mod event;
 #[cfg(test)]
@@ -98,13 +98,17 @@ words! {
     }
     // Why a request was denied, and what to do about it.
     Denial {
-        Self::Full => "the cluster has the maximum number of leases; release some, or use one for several resources",
-        Self::EarlierLife => "an earlier incarnation of this node still owns a lease; wait until it has been evicted",
+        Self::Full => "the cluster has the maximum number of leases; release some, or use one for \
+            several resources",
+        Self::EarlierLife => "an earlier incarnation of this node still owns a lease; wait until \
+            it has been evicted",
         Self::Voters => "the list of voters is empty",
         Self::Unchanged => "the requested state is already in effect; there is nothing to do",
-        Self::Overtaken => "the voters have changed in another way since; ask again if it is still wanted",
+        Self::Overtaken => "the voters have changed in another way since; ask again if it is still \
+            wanted",
         Self::Lapsed => {
-            "some voters were absent for a minute; start them, each with a data directory and a release that supports the cluster version, and ask again"
+            "some voters were absent for a minute; start them, each with a data directory and a \
+                release that supports the cluster version, and ask again"
         },
     }
 }
@@ -113,7 +117,9 @@ impl Display for LeaseState {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Self::Granted => f.pad("granted"),
-            Self::Endangered { remaining } => write!(f, "endangered, good for {} ms", remaining.as_millis()),
+            Self::Endangered { remaining } => {
+                write!(f, "endangered, good for {} ms", remaining.as_millis())
+            }
             Self::Expired => f.pad("expired"),
             Self::Lost => f.pad("lost"),
             Self::Released => f.pad("released"),
@@ -132,7 +138,8 @@ impl Display for Refusal {
             Self::Full => f.write_str("its member list is full"),
             Self::Rewound { highest } => write!(
                 f,
-                "this data directory is a copy or was restored from a backup: incarnation {highest} has already used it"
+                "this data directory is a copy or was restored from a backup: incarnation \
+                 {highest} has already used it"
             ),
             Self::BelowFloor { highest } => {
                 write!(f, "it treats every unknown node up to incarnation {highest} as dead")
@@ -211,7 +218,12 @@ fn write_opinion(
 /// As `view 12: voters n1, n2, n3; gone now n4`, without the tombstones of earlier views.
 impl Display for View {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "view {}: voters {}", self.epoch, Names(sorted_names(&self.electorate.voters).iter()))?;
+        write!(
+            f,
+            "view {}: voters {}",
+            self.epoch,
+            Names(sorted_names(&self.electorate.voters).iter())
+        )?;
         if let Some(next) = &self.electorate.next {
             write!(f, "; next {}", Names(sorted_names(next).iter()))?;
         }

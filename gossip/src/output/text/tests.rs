@@ -5,7 +5,9 @@ use std::time::Duration;
 
 use crate::core::types::identity::{BootId, StorageId, Version};
 use crate::core::view::Epoch;
-use crate::{Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict};
+use crate::{
+    Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict,
+};
 
 fn id(name: &str) -> NodeId {
     NodeId::new(name).expect("a name")
@@ -19,7 +21,13 @@ fn record(name: &str, metadata: &[(&str, &str)]) -> Arc<Record> {
         said.set(key, value).expect("fits");
     }
     let addr = ([10, 0, 0, 2], 7000).into();
-    Arc::new(Record { identity, version: Version::FIRST, addr, status: Status::Running, metadata: said })
+    Arc::new(Record {
+        identity,
+        version: Version::FIRST,
+        addr,
+        status: Status::Running,
+        metadata: said,
+    })
 }
 
 #[test]
@@ -30,7 +38,8 @@ fn members_and_events_read_as_sentences_about_one_incarnation() {
     let said = r#"n2 at 10.0.0.2:7000, incarnation 1: undecided, suspected here, suspected by 2, role="db""#;
     assert_eq!(member.to_string(), said);
     let (epoch, incarnation) = (Epoch::GENESIS.next(), Incarnation::FIRST);
-    let suspended = Event::Verdict { id: id("n2"), incarnation, verdict: Verdict::Suspended { epoch } };
+    let suspended =
+        Event::Verdict { id: id("n2"), incarnation, verdict: Verdict::Suspended { epoch } };
     assert_eq!(suspended.to_string(), "n2, incarnation 1: suspended (view 1)");
     assert_eq!(
         Event::Lagged { lost: 1 }.to_string(),
@@ -41,7 +50,8 @@ fn members_and_events_read_as_sentences_about_one_incarnation() {
     assert_eq!(format!("{:>9}|{:<8}|", Verdict::Alive, Opinion::Trust), "    alive|trust   |");
 }
 
-/// U+202E reverses the direction of all that follows it on the line. ESC begins a command to a terminal.
+/// U+202E reverses the direction of all that follows it on the line. ESC begins a command to a
+/// terminal.
 #[test]
 fn foreign_text_cannot_garble_the_line() {
     let record = record("<b>d'b</b>\u{202e}", &[("k\u{1b}[2J", "v\u{1b}[2J\n")]);

@@ -12,7 +12,9 @@ async fn start(trio: &Trio, what: OnEviction) -> (Vec<Node>, LinkFaults) {
     for index in 0..2 {
         nodes.push(trio.builder(index).start().await.expect("starts"));
     }
-    nodes.push(trio.builder(2).faults(faults.clone()).on_eviction(what).start().await.expect("starts"));
+    nodes.push(
+        trio.builder(2).faults(faults.clone()).on_eviction(what).start().await.expect("starts"),
+    );
     (nodes, faults)
 }
 
@@ -47,7 +49,10 @@ async fn a_minority_steps_down_before_the_majority_takes_over_and_returns_by_its
         faults.heal();
         soon("another incarnation", nodes[2].rejoined(before)).await.expect("runs");
         let now = nodes[2].counters().await.expect("runs");
-        assert!(now.heartbeats >= counted.heartbeats && now.sent > counted.sent, "{counted:?}, then {now:?}");
+        assert!(
+            now.heartbeats >= counted.heartbeats && now.sent > counted.sent,
+            "{counted:?}, then {now:?}"
+        );
     });
     assert!(waiter.expect("granted in the new incarnation").token() > moved.token());
     assert!(lease.check().is_err());

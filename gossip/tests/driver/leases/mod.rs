@@ -1,4 +1,5 @@
-//! Leases, views and verdicts with real sockets and disks, on loopback. Tests wait for events, never for a fixed time.
+//! Leases, views and verdicts with real sockets and disks, on loopback. Tests wait for events,
+//! never for a fixed time.
 
 #[cfg(feature = "faults")]
 mod faults;
@@ -19,14 +20,17 @@ const NAMES: [&str; 3] = ["n1", "n2", "n3"];
 
 /// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
 async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(30), future).await.unwrap_or_else(|_| panic!("{what} took 30 s"))
+    tokio::time::timeout(Duration::from_secs(30), future)
+        .await
+        .unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
-/// A free port that the system never assigns by itself. So a node that was down finds its port free again, whatever other
-/// tests have opened meanwhile.
+/// A free port that the system never assigns by itself. So a node that was down finds its port free
+/// again, whatever other tests have opened meanwhile.
 fn own_port() -> u16 {
     static TAKEN: AtomicU32 = AtomicU32::new(0);
-    // This range is below the ports that Linux, macOS and Windows assign. Each process begins at another place in it.
+    // This range is below the ports that Linux, macOS and Windows assign. Each process begins at
+    // another place in it.
     let candidates = std::iter::repeat_with(|| {
         let taken = TAKEN.fetch_add(1, Ordering::Relaxed);
         20_000 + (std::process::id().wrapping_mul(64).wrapping_add(taken) % 10_000) as u16
@@ -45,7 +49,10 @@ impl Trio {
     fn new() -> Self {
         Self {
             disks: NAMES.iter().map(|_| tempfile::tempdir().expect("a directory")).collect(),
-            addrs: NAMES.iter().map(|_| SocketAddr::from((Ipv4Addr::LOCALHOST, own_port()))).collect(),
+            addrs: NAMES
+                .iter()
+                .map(|_| SocketAddr::from((Ipv4Addr::LOCALHOST, own_port())))
+                .collect(),
         }
     }
 
@@ -130,11 +137,14 @@ async fn a_node_that_loses_the_majority_loses_the_lease_by_its_own_clock() {
     let mut events = third.events();
     let begun = Instant::now();
     tokio::join!(one.shutdown(), two.shutdown());
-    assert!(lease.check().is_ok_and(|permit| !permit.good_for().is_zero()), "vouchers are good for a while");
+    assert!(
+        lease.check().is_ok_and(|permit| !permit.good_for().is_zero()),
+        "vouchers are good for a while"
+    );
     let over = soon("the end", lease.expired()).await;
     assert_eq!(over.token, lease.token());
-    // The handle lasts for about a second from the last heartbeat that was vouched for, and there are twenty heartbeats
-    // in that time.
+    // The handle lasts for about a second from the last heartbeat that was vouched for, and there
+    // are twenty heartbeats in that time.
     let lasted = begun.elapsed();
     assert!(lasted > Duration::from_millis(500) && lasted < Duration::from_secs(5), "{lasted:?}");
     assert_eq!(lease.check().expect_err("over"), over);
@@ -294,7 +304,8 @@ async fn voters_are_replaced() {
     let n4 = NodeId::new("n4").expect("a name");
     said(&nodes[1], "a change", |e| match e {
         Event::View { view } => {
-            view.electorate.next.is_none() && view.electorate.voters.iter().any(|(_, name)| *name == n4)
+            view.electorate.next.is_none()
+                && view.electorate.voters.iter().any(|(_, name)| *name == n4)
         }
         _ => false,
     })
@@ -351,13 +362,21 @@ async fn a_voter_that_is_put_back_from_a_backup_has_to_be_made_a_voter_again() {
     std::fs::write(&state, backup).expect("put back");
     let back = trio.builder(2).start().await.expect("starts");
     said(&back, "a refusal", |event| {
-        matches!(event, Event::Refused { reason: Refusal::Rewound { highest }, .. } if *highest == lived.incarnation)
+        matches!(
+            event,
+            Event::Refused { reason: Refusal::Rewound { highest }, .. }
+                if *highest == lived.incarnation
+        )
     })
     .await;
     standing(&back, QuorumStatus::InQuorum).await;
     let now = back.identity().await.expect("runs");
-    assert!(now.incarnation > lived.incarnation && now.storage != lived.storage, "{now:?} after {lived:?}");
-    let votes = |view: &View, disk| view.electorate.voters.iter().any(|(storage, _)| *storage == disk);
+    assert!(
+        now.incarnation > lived.incarnation && now.storage != lived.storage,
+        "{now:?} after {lived:?}"
+    );
+    let votes =
+        |view: &View, disk| view.electorate.voters.iter().any(|(storage, _)| *storage == disk);
     let view = back.view().await.expect("runs").expect("it kept the views it knew");
     assert!(votes(&view, lived.storage) && !votes(&view, now.storage));
 
@@ -386,7 +405,9 @@ async fn a_follower_leaves_for_good_and_that_is_decided() {
         .expect("starts");
     let lease = soon("a grant", fourth.acquire("db")).await.expect("granted");
     let id = fourth.id().clone();
-    soon("a leave notice", fourth.leave()).await.expect("leaves, and does not begin another incarnation");
+    soon("a leave notice", fourth.leave())
+        .await
+        .expect("leaves, and does not begin another incarnation");
     assert!(lease.check().is_err());
     for node in &nodes {
         soon("a verdict", async {
@@ -455,8 +476,8 @@ async fn founders_that_were_told_different_leases_start_over_with_other_disks() 
     assert_eq!(view.vouch_for.get(), short);
 }
 
-/// The test puts a directory in the way of the temporary file, so that writes fail. Missing permissions would not do,
-/// since root may write everywhere.
+/// The test puts a directory in the way of the temporary file, so that writes fail. Missing
+/// permissions would not do, since root may write everywhere.
 #[tokio::test]
 async fn a_voter_whose_disk_fails_says_so_and_goes_on_watching() {
     let trio = Trio::new();
@@ -480,7 +501,11 @@ async fn a_voter_whose_disk_fails_says_so_and_goes_on_watching() {
     .await;
     let storage: Vec<StorageState> = nodes.iter().map(Node::storage).collect();
     assert_eq!(storage, [StorageState::Good, StorageState::Failed, StorageState::Good]);
-    drop(soon("a grant", nodes[2].acquire("other")).await.expect("granted: two are a majority of three"));
+    drop(
+        soon("a grant", nodes[2].acquire("other"))
+            .await
+            .expect("granted: two are a majority of three"),
+    );
     assert_eq!(nodes[1].members().await.expect("runs").len(), 3);
     assert!(nodes[0].members().await.expect("runs").len() == 3, "no node has left");
 }
@@ -500,14 +525,16 @@ async fn a_handover_keeps_the_lease_with_keys_and_other_settings_and_is_ignored_
     assert!(nodes[0].hand_over(pause).await.expect("runs").is_none(), "it holds no lease");
     let old = soon("the grant", nodes[0].acquire("db")).await.expect("granted");
     let identity = nodes[0].identity().await.expect("still runs");
-    let bytes = nodes[0].hand_over(pause).await.expect("runs").expect("it holds a lease").into_bytes();
+    let bytes =
+        nodes[0].hand_over(pause).await.expect("runs").expect("it holds a lease").into_bytes();
     assert!(old.check().is_err(), "the handle ends with its node");
     for damaged in [&bytes[..bytes.len() - 1], &bytes[1..], &[]] {
         assert!(gossip::exit::Handover::from_bytes(damaged).is_err());
     }
     let handover = || gossip::exit::Handover::from_bytes(&bytes).expect("readable");
 
-    let (other_disk, loopback) = (tempfile::tempdir().expect("a directory"), (Ipv4Addr::LOCALHOST, 0).into());
+    let (other_disk, loopback) =
+        (tempfile::tempdir().expect("a directory"), (Ipv4Addr::LOCALHOST, 0).into());
     let alone = |name| Node::builder("lease-test", name).bind(loopback);
     for stranger in [alone("n9"), alone("n1"), alone("n1").data_dir(other_disk.path())] {
         let stranger = stranger.start_from(handover()).await.expect("starts");
@@ -515,7 +542,8 @@ async fn a_handover_keeps_the_lease_with_keys_and_other_settings_and_is_ignored_
         assert!(stranger.inherited_leases().await.expect("runs").is_empty());
     }
 
-    let next = builder(0).configure(|c| c.interval(Duration::from_millis(40))).metadata("release", "next");
+    let next =
+        builder(0).configure(|c| c.interval(Duration::from_millis(40))).metadata("release", "next");
     let next = next.start_from(handover()).await.expect("starts");
     assert_eq!(next.identity().await.expect("runs"), identity);
     let lease = next.inherited_leases().await.expect("runs").pop().expect("a lease");

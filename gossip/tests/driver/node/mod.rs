@@ -15,7 +15,9 @@ use gossip::{Builder, Event, Events, Incarnation, LeaveOutcome, Node, NodeId, Op
 
 /// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
 async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(30), future).await.unwrap_or_else(|_| panic!("{what} took 30 s"))
+    tokio::time::timeout(Duration::from_secs(30), future)
+        .await
+        .unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
 fn id(name: &str) -> NodeId {
@@ -143,7 +145,8 @@ async fn a_crash_is_suspected_by_all_and_a_restart_from_the_same_disk_is_trusted
 async fn a_node_that_lost_its_disk_rises_above_what_others_remember() {
     let one = start("one", &[]).await;
     let mut events = one.events();
-    // Without a disk, the incarnation comes from the wall clock, and is far above the first start of a new disk.
+    // Without a disk, the incarnation comes from the wall clock, and is far above the first start
+    // of a new disk.
     let two = start("two", &[one.addr()]).await;
     let high = joined(&mut events, "two").await;
     soon("the leave", two.leave()).await.expect("leaves");
@@ -161,7 +164,10 @@ async fn a_node_that_lost_its_disk_rises_above_what_others_remember() {
     assert!(back.identity().await.expect("runs").incarnation > high);
     back.shutdown().await;
     let again = builder("two", &[one.addr()]).data_dir(disk.path()).start().await.expect("starts");
-    assert!(again.identity().await.expect("runs").incarnation.get() > high.get() + 1, "it was written down");
+    assert!(
+        again.identity().await.expect("runs").incarnation.get() > high.get() + 1,
+        "it was written down"
+    );
 }
 
 #[tokio::test]
@@ -216,7 +222,8 @@ async fn a_node_can_be_started_again_at_once_although_other_programs_are_started
     starting.join().expect("no panic");
 }
 
-/// This happens behind port forwarding, where all nodes are given one list of the addresses that others see.
+/// This happens behind port forwarding, where all nodes are given one list of the addresses that
+/// others see.
 #[tokio::test]
 async fn the_first_node_is_ready_although_its_advertised_address_is_a_seed() {
     let forwarded = "192.0.2.1:7001".parse().expect("an address");
@@ -226,7 +233,9 @@ async fn the_first_node_is_ready_although_its_advertised_address_is_a_seed() {
 
 #[tokio::test]
 async fn nodes_speak_ipv6() {
-    let v6 = |name, seeds: &[SocketAddr]| builder(name, seeds).bind("[::1]:0".parse().expect("an address"));
+    let v6 = |name, seeds: &[SocketAddr]| {
+        builder(name, seeds).bind("[::1]:0".parse().expect("an address"))
+    };
     let one = match v6("one", &[]).start().await {
         Ok(node) => node,
         // A host without IPv6 has nothing to test.
@@ -243,14 +252,25 @@ async fn bad_descriptions_are_refused_with_a_reason() {
     let refused = async |b: Builder| b.start().await.expect_err("refused").to_string();
     let node = || Node::builder("c", "n");
     let any: SocketAddr = "0.0.0.0:0".parse().expect("an address");
-    assert!(refused(node().bind(any)).await.starts_with("refusing to listen on 0.0.0.0:0: any host"));
+    assert!(
+        refused(node().bind(any)).await.starts_with("refusing to listen on 0.0.0.0:0: any host")
+    );
     assert!(refused(node().seed("nowhere")).await.starts_with("seed \"nowhere\" is not HOST:PORT"));
     assert!(
-        refused(node().seed("[fd00::7]:7001")).await.starts_with("seed [fd00::7]:7001 cannot be called from")
+        refused(node().seed("[fd00::7]:7001"))
+            .await
+            .starts_with("seed [fd00::7]:7001 cannot be called from")
     );
-    assert!(refused(node().socket_buffer(0)).await.starts_with("socket buffers of 0 bytes are outside"));
-    assert_eq!(refused(node().configure(|c| c.threshold(0.1))).await, "threshold = 0.1 is outside 1..=100");
-    assert!(refused(node().metadata("k", "v".repeat(300))).await.starts_with("a metadata value must"));
+    assert!(
+        refused(node().socket_buffer(0)).await.starts_with("socket buffers of 0 bytes are outside")
+    );
+    assert_eq!(
+        refused(node().configure(|c| c.threshold(0.1))).await,
+        "threshold = 0.1 is outside 1..=100"
+    );
+    assert!(
+        refused(node().metadata("k", "v".repeat(300))).await.starts_with("a metadata value must")
+    );
     assert!(refused(Node::builder("c", "")).await.starts_with("a name must have"));
     assert!(refused(node().advertise(any)).await.starts_with("cannot advertise 0.0.0.0:"));
 }
@@ -276,7 +296,8 @@ struct Hung(std::path::PathBuf);
 impl Hung {
     fn new(disk: &std::path::Path) -> Self {
         let path = disk.join("state.tmp");
-        let made = std::process::Command::new("mkfifo").arg(&path).status().expect("there is mkfifo");
+        let made =
+            std::process::Command::new("mkfifo").arg(&path).status().expect("there is mkfifo");
         assert!(made.success());
         Self(path)
     }
@@ -287,7 +308,8 @@ impl Hung {
 #[cfg(unix)]
 impl Drop for Hung {
     fn drop(&mut self) {
-        // A pipe that is opened for both reading and writing does not block. It stays open, so that the write finds a reader.
+        // A pipe that is opened for both reading and writing does not block. It stays open, so that
+        // the write finds a reader.
         if let Ok(file) = std::fs::File::options().read(true).write(true).open(&self.0) {
             std::mem::forget(file);
         }
@@ -298,7 +320,8 @@ impl Drop for Hung {
 #[tokio::test]
 async fn a_disk_that_hangs_holds_up_the_end_but_not_the_address() {
     let disk = tempfile::tempdir().expect("a directory");
-    let node = builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
+    let node =
+        builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
     let addr = node.addr();
     let lease = soon("a grant", node.acquire("db")).await.expect("granted");
     let hung = Hung::new(disk.path());
@@ -396,13 +419,15 @@ async fn no_incarnation_is_announced_before_it_is_persisted() {
     let start = std::thread::spawn({
         let starter = starter.clone();
         move || {
-            let started = tokio::runtime::Runtime::new().expect("a runtime").block_on(starter.start());
+            let started =
+                tokio::runtime::Runtime::new().expect("a runtime").block_on(starter.start());
             tell.send("has returned").expect("listens");
             started.map(drop)
         }
     });
     for _ in 0..2 {
-        let what = told.recv_timeout(Duration::from_secs(30)).expect("it is written, and that fails");
+        let what =
+            told.recv_timeout(Duration::from_secs(30)).expect("it is written, and that fails");
         assert!(!heard(), "it {what}");
     }
     // fsync fails on a FIFO, so the state does not count as written.
@@ -447,7 +472,11 @@ mod faults {
         faults.heal();
         for (events, who) in [(&mut at_one, "two"), (&mut at_two, "one")] {
             event(events, "trust", |e| match e {
-                Event::Opinion { target, opinion: Opinion::Trust, .. } if target.as_str() == who => Some(()),
+                Event::Opinion { target, opinion: Opinion::Trust, .. }
+                    if target.as_str() == who =>
+                {
+                    Some(())
+                }
                 _ => None,
             })
             .await;

@@ -35,7 +35,13 @@ async fn a_pool_follows_readiness_metadata_draining_and_leaving() {
     let mut changes = pool(&one).await.changes();
     assert_eq!(next(&mut changes).await, "added one");
 
-    let two = builder("two", &[one.addr()]).ready(false).zone("b").weight(3).start().await.expect("starts");
+    let two = builder("two", &[one.addr()])
+        .ready(false)
+        .zone("b")
+        .weight(3)
+        .start()
+        .await
+        .expect("starts");
     let own = pool(&two).await;
     let all = one.pool().include_unready().in_zone("b").hold(LONG).build().await.expect("runs");
     sized(&all, 1).await;
@@ -90,14 +96,17 @@ async fn the_pool_of_a_stopped_node_is_empty_and_its_changes_end() {
 
 #[tokio::test]
 async fn a_node_with_full_metadata_is_in_the_pool_and_is_told_that_it_cannot_drain() {
-    let full = builder("one", &[]).metadata("zone", "x".repeat(252)).metadata("ready", "x".repeat(251));
+    let full =
+        builder("one", &[]).metadata("zone", "x".repeat(252)).metadata("ready", "x".repeat(251));
     let one = full.ready(false).ready(true).weight(1).start().await.expect("starts");
     let pool = pool(&one).await;
     assert!(!one.set_ready(true).await.expect("needs no room"));
     let refused = one.set_draining(true).await;
-    assert!(
-        matches!(refused, Err(NodeError::Metadata(MetadataError::Total { len })) if len == Metadata::TOTAL_LEN_MAX + 19)
-    );
+    assert!(matches!(
+        refused,
+        Err(NodeError::Metadata(MetadataError::Total { len }))
+            if len == Metadata::TOTAL_LEN_MAX + 19
+    ));
     assert!(pool.snapshot().owns("key"));
     assert!(matches!(one.pool().with_key("").build().await, Err(NodeError::Metadata(_))));
 }
@@ -122,7 +131,8 @@ async fn reading_a_snapshot_and_placing_a_key_allocate_nothing() {
 #[tokio::test]
 async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
     let disk = tempfile::tempdir().expect("a directory");
-    let voter = builder("one", &[]).voters(["one"]).lease(Duration::from_secs(60)).data_dir(disk.path());
+    let voter =
+        builder("one", &[]).voters(["one"]).lease(Duration::from_secs(60)).data_dir(disk.path());
     let one = voter.start().await.expect("starts");
     let two = start("two", &[one.addr()]).await;
     let mut leader = two.watch_holder("leader").await.expect("runs");
@@ -164,7 +174,9 @@ async fn a_node_without_a_view_or_a_majority_says_why_a_lease_waits() {
     );
 
     let disks = tempfile::tempdir().expect("a directory");
-    let voter = |name, seeds: &[_]| builder(name, seeds).voters(["a", "b"]).data_dir(disks.path().join(name));
+    let voter = |name, seeds: &[_]| {
+        builder(name, seeds).voters(["a", "b"]).data_dir(disks.path().join(name))
+    };
     let a = voter("a", &[]).start().await.expect("starts");
     assert_eq!(why(&a).await, Some(LeaseWait::Bootstrapping { founders: vec![id("a"), id("b")] }));
     let b = voter("b", &[a.addr()]).start().await.expect("starts");
@@ -180,7 +192,8 @@ async fn a_pool_keeps_its_members_when_its_node_is_declared_dead_and_rejoins() {
     use gossip::faults::{Direction, Fault, LinkFaults};
 
     let disk = tempfile::tempdir().expect("a directory");
-    let one = builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
+    let one =
+        builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
     let faults = LinkFaults::new(1);
     let two = builder("two", &[one.addr()]).faults(faults.clone()).start().await.expect("starts");
     let (theirs, own) = (pool(&one).await, pool(&two).await);
@@ -210,8 +223,9 @@ async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopp
     use tower::{BoxError, Service as _, ServiceExt as _, service_fn};
 
     let client = start("client", &[]).await;
-    let server =
-        async |name| builder(name, &[client.addr()]).metadata("url", name).start().await.expect("starts");
+    let server = async |name| {
+        builder(name, &[client.addr()]).metadata("url", name).start().await.expect("starts")
+    };
     let pool = client.pool().with_key("url").hold(LONG).build().await.expect("runs");
     let services = pool.discover(|peer| {
         let url = peer.value("url").expect("filtered").to_owned();
@@ -225,7 +239,8 @@ async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopp
     let b = server("b").await;
     b.set_metadata("url", "moved").await.expect("fits");
     a.set_draining(true).await.expect("fits");
-    let only_b = pool.wait_for(|members| members.iter().map(|peer| peer.value("url")).eq([Some("moved")]));
+    let only_b =
+        pool.wait_for(|members| members.iter().map(|peer| peer.value("url")).eq([Some("moved")]));
     soon("the pool", only_b).await.expect("runs");
     for _ in 0..10 {
         assert_eq!(request().await.expect("served"), "moved");

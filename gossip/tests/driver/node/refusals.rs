@@ -33,7 +33,8 @@ async fn a_closed_port_is_the_reason_for_a_suspicion_with_and_without_encryption
         }
         let nodes = three(|builder| {
             // No silence is long enough to come first, even on a busy machine.
-            let builder = builder.configure(|c| c.threshold(100.0)).bind(bind.parse().expect("an address"));
+            let builder =
+                builder.configure(|c| c.threshold(100.0)).bind(bind.parse().expect("an address"));
             if sealed { builder.key_file(&keys) } else { builder }
         })
         .await;

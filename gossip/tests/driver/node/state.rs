@@ -23,7 +23,11 @@ async fn next(changes: &mut Subscription) -> String {
 async fn a_subscription_reports_what_exists_then_writes_removals_expiry_and_the_leave() {
     let one = start("one", &[]).await;
     one.state().write(Batch::new().set("shard/1", "a").set("other", "b")).await.expect("fits");
-    assert_eq!(one.state().of(one.id()).map(|own| own.len()), Some(2), "a node reads its own write at once");
+    assert_eq!(
+        one.state().of(one.id()).map(|own| own.len()),
+        Some(2),
+        "a node reads its own write at once"
+    );
 
     let two = start("two", &[one.addr()]).await;
     let mut changes = two.state().subscribe("shard/");

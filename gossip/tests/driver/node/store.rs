@@ -48,7 +48,10 @@ async fn a_lease_and_the_vote_pass_to_the_next_pod_and_survive_a_stop_of_all() {
     let first = soon("the first lease", one.acquire("leader")).await.expect("granted").token();
     let two = pod("two", store.clone()).start_on_thread().await.expect("starts");
     soon("joining without seeds", two.ready()).await.expect("ready");
-    assert!(matches!(one.force_takeover().await, Err(NodeError::Command(CommandError::VotersAlive))));
+    assert!(matches!(
+        one.force_takeover().await,
+        Err(NodeError::Command(CommandError::VotersAlive))
+    ));
 
     soon("the leave", one.leave()).await.expect("leaves");
     let second = soon("the second lease", two.acquire("leader")).await.expect("granted").token();
@@ -59,7 +62,9 @@ async fn a_lease_and_the_vote_pass_to_the_next_pod_and_survive_a_stop_of_all() {
     // The grace period is a minute, so only a retired voter lets the next pod start in time.
     soon("the last leave", two.leave()).await.expect("leaves");
     let three = pod("three", store).start().await.expect("starts");
-    assert!(soon("the third lease", three.acquire("leader")).await.expect("granted").token() > second);
+    assert!(
+        soon("the third lease", three.acquire("leader")).await.expect("granted").token() > second
+    );
 }
 
 #[tokio::test]
@@ -83,9 +88,11 @@ async fn a_store_that_panics_is_reported_and_tried_again() {
 
     let node = pod("one", PanicsOnce(false, Memory::new())).start().await.expect("starts");
     let mut events = node.events();
-    let failed = |event: &Event| matches!(event, Event::StoreFailed { .. }).then(|| event.to_string());
+    let failed =
+        |event: &Event| matches!(event, Event::StoreFailed { .. }).then(|| event.to_string());
     assert!(event(&mut events, "the failure", failed).await.contains("a bug in the client"));
-    event(&mut events, "the recovery", |event| (*event == Event::StoreRecovered).then_some(())).await;
+    event(&mut events, "the recovery", |event| (*event == Event::StoreRecovered).then_some(()))
+        .await;
 }
 
 #[tokio::test]
@@ -97,6 +104,9 @@ async fn options_that_do_not_go_with_a_store_are_rejected() {
         (pod.bind(([0, 0, 0, 0], 0).into()), "advertise"),
     ] {
         let error = builder.start().await.expect_err("rejected");
-        assert!(matches!(error, StartError::Store { .. }) && error.to_string().contains(advice), "{error}");
+        assert!(
+            matches!(error, StartError::Store { .. }) && error.to_string().contains(advice),
+            "{error}"
+        );
     }
 }

@@ -21,7 +21,8 @@ fn no_ballot_is_used_twice() {
     voter.write(true);
     let mut asked = Vec::new();
     for request in 0..40 {
-        let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: id(&format!("lease{request}")) });
+        let (owner, wish) =
+            (voter.owner(), RequestKind::Acquire { lease: id(&format!("lease{request}")) });
         voter.hear(8, Message::Request { owner, number: request, wish });
         voter.wait(5000 * MS);
         voter.write(true);
@@ -49,7 +50,10 @@ fn a_delta_that_cannot_follow_is_not_accepted() {
     let accepted = |output: &Output| {
         matches!(
             output,
-            Output::Send { message: Message::Register { message: RegisterMessage::Accepted { .. }, .. }, .. }
+            Output::Send {
+                message: Message::Register { message: RegisterMessage::Accepted { .. }, .. },
+                ..
+            }
         )
     };
     assert!(!voter.outputs().iter().any(accepted));
@@ -61,14 +65,27 @@ fn what_a_voter_has_accepted_it_finishes_after_a_restart() {
     let delta = Delta::Suspend(subjects("x", 1));
     voter.hear_register(RegisterMessage::Accept { ballot: first_ballot(), delta });
     let found = voter.quorum.poll_write().cloned().expect("something to write");
-    let identity =
-        Identity { id: id("b"), storage: disk(2), incarnation: incarnation_of(2), boot: BootId([8; 16]) };
-    let start = Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
+    let identity = Identity {
+        id: id("b"),
+        storage: disk(2),
+        incarnation: incarnation_of(2),
+        boot: BootId([8; 16]),
+    };
+    let start = Start {
+        identity,
+        settings: settings(),
+        found,
+        register: Paxos::new(200 * MS),
+        rng_seed: 1,
+    };
     voter.quorum = Quorum::new(Now::from(voter.now), start);
     let prepares = |output: &Output| {
         matches!(
             output,
-            Output::Send { message: Message::Register { message: RegisterMessage::Prepare { .. }, .. }, .. }
+            Output::Send {
+                message: Message::Register { message: RegisterMessage::Prepare { .. }, .. },
+                ..
+            }
         )
     };
     let mut prepared = false;
@@ -128,7 +145,11 @@ fn rounds_that_have_grown_apart_meet_again() {
         asked.hear_register(RegisterMessage::Prepare { ballot: high(round) });
         promised.push(promises(&mut asked, high(round)));
     }
-    assert_eq!(promised, [false, false, false, true, true, true], "three leaps of 65,536, and it believes");
+    assert_eq!(
+        promised,
+        [false, false, false, true, true, true],
+        "three leaps of 65,536, and it believes"
+    );
 
     let mut beaten = Bench::new("b", 2, 1);
     let mut rounds = Vec::new();
@@ -159,7 +180,8 @@ fn rounds_that_have_grown_apart_meet_again() {
 }
 
 impl Bench {
-    /// Whether this voter promises a ballot on the newest view that the voter with the disk `from` begins.
+    /// Whether this voter promises a ballot on the newest view that the voter with the disk `from`
+    /// begins.
     fn votes_for(&mut self, from: u8) -> bool {
         let ballot = Ballot { proposer: disk(from), ..first_ballot() };
         let (base, hash, message) =
@@ -204,8 +226,8 @@ fn while_the_next_view_is_being_written_no_ballot_is_answered() {
     assert!(promises(&mut voter, first_ballot()));
 }
 
-/// P2: dropped earlier, a promise would be forgotten while it still binds; dropped later, it would be taken for one about
-/// the next view.
+/// P2: dropped earlier, a promise would be forgotten while it still binds; dropped later, it would
+/// be taken for one about the next view.
 #[test]
 fn ballots_are_dropped_in_the_write_that_stores_the_next_view() {
     let mut voter = Bench::new("b", 2, 1);
@@ -214,7 +236,11 @@ fn ballots_are_dropped_in_the_write_that_stores_the_next_view() {
     let mut write = |voter: &mut Bench| {
         while let Some(durable) = voter.quorum.poll_write().cloned() {
             let epoch = durable.view.map(|view| view.epoch.get());
-            written.push((epoch, durable.ballots.promised.is_some(), durable.ballots.accepted.is_some()));
+            written.push((
+                epoch,
+                durable.ballots.promised.is_some(),
+                durable.ballots.accepted.is_some(),
+            ));
             voter.quorum.handle_written(Now::from(voter.now), &voter.sees, true);
         }
     };
@@ -227,13 +253,14 @@ fn ballots_are_dropped_in_the_write_that_stores_the_next_view() {
     assert_eq!(written, [(Some(0), true, true), (Some(1), false, false), (Some(1), true, false)]);
 }
 
-/// P3: of the values that two of three voters have accepted, only the one with the highest ballot can have been chosen.
+/// P3: of the values that two of three voters have accepted, only the one with the highest ballot
+/// can have been chosen.
 #[test]
 fn what_was_accepted_in_the_highest_ballot_is_proposed_unchanged() {
     let of = |number: u8| Ballot { proposer: disk(number), ..first_ballot() };
     let [ours, theirs] = ["y", "z"].map(|name| Delta::Leave(subject(name, 1)));
-    // This voter has accepted its value in the second voter's ballot. The third voter has accepted its own in the first
-    // voter's, which is lower, or in the third voter's, which is higher.
+    // This voter has accepted its value in the second voter's ballot. The third voter has accepted
+    // its own in the first voter's, which is lower, or in the third voter's, which is higher.
     for (accepted, proposed) in [(None, &ours), (Some(of(1)), &ours), (Some(of(3)), &theirs)] {
         let mut voter = Bench::new("a", 1, 1);
         let accept = RegisterMessage::Accept { ballot: of(2), delta: ours.clone() };
@@ -247,7 +274,8 @@ fn what_was_accepted_in_the_highest_ballot_is_proposed_unchanged() {
     }
 }
 
-/// P5: the value may already have been chosen, so it is proposed again without asking whether it is still justified.
+/// P5: the value may already have been chosen, so it is proposed again without asking whether it is
+/// still justified.
 #[test]
 fn an_eviction_that_was_accepted_is_finished_although_its_subject_is_heard_again() {
     let evict = Delta::Evict(subjects("x", 1));
@@ -297,7 +325,10 @@ fn a_node_that_is_suspended_or_dead_votes_and_is_counted_like_any_other() {
         let mut asking = after("a", 1);
         let (owner, wish) = (asking.owner(), RequestKind::Acquire { lease: lease() });
         asking.hear(8, Message::Request { owner, number: 1, wish });
-        assert!(matches!(asking.proposal(1), Some(Delta::Acquire { .. })), "with its promise: {decided:?}");
+        assert!(
+            matches!(asking.proposal(1), Some(Delta::Acquire { .. })),
+            "with its promise: {decided:?}"
+        );
     }
 }
 
@@ -364,9 +395,19 @@ fn a_restarted_voter_does_not_use_round_0_again() {
     voter.hear(8, Message::Request { owner, number: 1, wish });
     assert_eq!(voter.said(), [], "nothing leaves before the write");
     let found = voter.quorum.poll_write().cloned().expect("its own acceptance");
-    let identity =
-        Identity { id: id("a"), storage: disk(1), incarnation: incarnation_of(2), boot: BootId([8; 16]) };
-    let start = Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
+    let identity = Identity {
+        id: id("a"),
+        storage: disk(1),
+        incarnation: incarnation_of(2),
+        boot: BootId([8; 16]),
+    };
+    let start = Start {
+        identity,
+        settings: settings(),
+        found,
+        register: Paxos::new(200 * MS),
+        rng_seed: 1,
+    };
     voter.quorum = Quorum::new(Now::from(voter.now), start);
     assert!(!skips_phase_1(&mut voter));
 }

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Delta, Durable, Envelope, LeaseLength, Message, Output, Quorum, Recipient, Settings, Start, View,
+    Delta, Durable, Envelope, LeaseLength, Message, Output, Quorum, Recipient, Settings, Start,
+    View,
 };
 use gossip::core::register::Paxos;
 use gossip::lease::Epoch;
@@ -51,8 +52,13 @@ impl Bench {
             vouch_for_max: Some(chain.vouch_for),
             ..Durable::default()
         };
-        let start =
-            Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
+        let start = Start {
+            identity,
+            settings: settings(),
+            found,
+            register: Paxos::new(200 * MS),
+            rng_seed: 1,
+        };
         Self { quorum: Quorum::new(Now::from(now), start), now, sees: Sees::default(), chain }
     }
 
@@ -60,8 +66,13 @@ impl Bench {
     pub fn begin_with(&mut self, identity: Identity, view: View) {
         let (view_kept, longest) = (Some(view.clone().into()), Some(view.vouch_for));
         let found = Durable { view: view_kept, vouch_for_max: longest, ..Durable::default() };
-        let start =
-            Start { identity, settings: settings(), found, register: Paxos::new(200 * MS), rng_seed: 1 };
+        let start = Start {
+            identity,
+            settings: settings(),
+            found,
+            register: Paxos::new(200 * MS),
+            rng_seed: 1,
+        };
         self.quorum = Quorum::new(Now::from(self.now), start);
         self.chain = view;
     }
@@ -113,15 +124,21 @@ impl Bench {
         self.outputs().into_iter().filter_map(event).collect()
     }
 
-    /// A driver calls a state machine until nothing is due, so something that stays due is an endless loop.
+    /// A driver calls a state machine until nothing is due, so something that stays due is an
+    /// endless loop.
     pub fn assert_at_rest(&self) {
         let due = self.quorum.poll_timeout();
-        assert!(due.is_none_or(|due| due > self.now), "due at {due:?}, and it is {:?} already", self.now);
+        assert!(
+            due.is_none_or(|due| due > self.now),
+            "due at {due:?}, and it is {:?} already",
+            self.now
+        );
     }
 
     /// The messages that the node sends.
     pub fn said(&mut self) -> Vec<Message> {
-        let message = |output| if let Output::Send { message, .. } = output { Some(message) } else { None };
+        let message =
+            |output| if let Output::Send { message, .. } = output { Some(message) } else { None };
         self.outputs().into_iter().filter_map(message).collect()
     }
 
@@ -140,7 +157,12 @@ impl Bench {
     }
 
     pub fn owner(&self) -> Identity {
-        Identity { id: id("x"), storage: disk(8), incarnation: incarnation_of(1), boot: BootId([9; 16]) }
+        Identity {
+            id: id("x"),
+            storage: disk(8),
+            incarnation: incarnation_of(1),
+            boot: BootId([9; 16]),
+        }
     }
 
     pub fn grant(&mut self, request: u64) {
@@ -155,8 +177,10 @@ impl Bench {
         let outputs = self.outputs();
         let mut answered = 0;
         for output in outputs {
-            if let Output::Send { to: Recipient::Voter(to), message: Message::Ask { question, subject } } =
-                output
+            if let Output::Send {
+                to: Recipient::Voter(to),
+                message: Message::Ask { question, subject },
+            } = output
             {
                 self.hear(to.0[0], Message::Answer { question, subject, opinion });
                 answered += 1;
@@ -165,8 +189,8 @@ impl Bench {
         answered
     }
 
-    /// Takes the ballots of this voter, which has the disk `own`, through phase 1 with the third voter's help. Returns
-    /// what it then proposes.
+    /// Takes the ballots of this voter, which has the disk `own`, through phase 1 with the third
+    /// voter's help. Returns what it then proposes.
     pub fn proposal(&mut self, own: u8) -> Option<Delta> {
         self.proposal_after(own, None)
     }

@@ -2,8 +2,8 @@
 
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Delta, Durable, InitialVoters, LeaseLength, Message, Names, Output, Quorum, Recipient, Settings, Start,
-    View,
+    Delta, Durable, InitialVoters, LeaseLength, Message, Names, Output, Quorum, Recipient,
+    Settings, Start, View,
 };
 use gossip::core::register::Paxos;
 use gossip::lease::ClusterId;
@@ -18,8 +18,12 @@ use crate::quorum_rules::names::{MS, disk, genesis, id, incarnation_of, subjects
 fn wiped_founder(found: Durable) -> Bench {
     let mut bench = Bench::new("a", 4, 1);
     let settings = Settings { founders: vec![id("a"), id("b"), id("c")], ..settings() };
-    let identity =
-        Identity { id: id("a"), storage: disk(4), incarnation: incarnation_of(1), boot: BootId([8; 16]) };
+    let identity = Identity {
+        id: id("a"),
+        storage: disk(4),
+        incarnation: incarnation_of(1),
+        boot: BootId([8; 16]),
+    };
     let start = Start { identity, settings, found, register: Paxos::new(200 * MS), rng_seed: 1 };
     bench.quorum = Quorum::new(Now::from(bench.now), start);
     bench.sees.heard = [(2, "b"), (3, "c")]
@@ -35,7 +39,8 @@ fn wiped_founder(found: Durable) -> Bench {
 
 /// Whether the initial voter has announced a list.
 fn says_list(bench: &mut Bench) -> bool {
-    let says = |output: &Output| matches!(output, Output::Send { message: Message::Founding { .. }, .. });
+    let says =
+        |output: &Output| matches!(output, Output::Send { message: Message::Founding { .. }, .. });
     bench.outputs().iter().any(says)
 }
 
@@ -83,8 +88,10 @@ fn a_list_is_announced_once_it_is_on_the_disk() {
 /// second one.
 #[test]
 fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
-    let list =
-        InitialVoters { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
+    let list = InitialVoters {
+        voters: voters([(4, "a"), (2, "b"), (3, "c")]),
+        vouch_for: genesis().vouch_for,
+    };
     let agrees = |shown: bool| {
         let mut voter = wiped_founder(Durable::default());
         voter.quorum.note_cluster_epoch(shown.then_some(voter.chain.epoch));
@@ -99,8 +106,10 @@ fn a_node_that_knows_of_a_cluster_agrees_to_no_list() {
 
 #[test]
 fn an_initial_voter_that_missed_the_bootstrap_follows_the_cluster_it_agreed_to() {
-    let list =
-        InitialVoters { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
+    let list = InitialVoters {
+        voters: voters([(4, "a"), (2, "b"), (3, "c")]),
+        vouch_for: genesis().vouch_for,
+    };
     let mut voter = wiped_founder(Durable { founders: Some(list.clone()), ..Durable::default() });
     let later = list.view().after(&Delta::Suspend(subjects("x", 1))).expect("applicable");
     voter.chain = View::clone(&later);
@@ -127,10 +136,15 @@ fn a_view_on_its_way_to_the_disk_ends_the_bootstrap() {
     let known = genesis();
     let whole = gossip::wire::pack(&known);
     let (epoch, hash, len) = (known.epoch, known.hash(), whole.len() as u32);
-    voter.hear(2, Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) });
+    voter.hear(
+        2,
+        Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) },
+    );
     assert_eq!(voter.quorum.view(), None, "not yet");
-    let list =
-        InitialVoters { voters: voters([(4, "a"), (2, "b"), (3, "c")]), vouch_for: genesis().vouch_for };
+    let list = InitialVoters {
+        voters: voters([(4, "a"), (2, "b"), (3, "c")]),
+        vouch_for: genesis().vouch_for,
+    };
     voter.hear(3, Message::Founding { founders: list, complete: false });
     voter.write(true);
     assert!(!says_list(&mut voter));
@@ -177,7 +191,10 @@ fn a_list_is_void_once_a_disk_on_it_is_bound_to_another() {
     assert!(!says_list(&mut voter), "nothing is left to found with it");
     let (epoch, whole) = (genesis().epoch, gossip::wire::pack(&genesis()));
     let (hash, len) = (genesis().hash(), whole.len() as u32);
-    voter.hear(9, Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) });
+    voter.hear(
+        9,
+        Message::Snapshot { epoch, hash, len, at: 0, part: gossip::wire::Bytes::of(&whole) },
+    );
     voter.write(true);
     assert_eq!(voter.quorum.view(), None, "it ignores a third cluster id");
     assert_eq!(shown_cluster(&mut voter, 9), Some(theirs.view()));
@@ -226,7 +243,9 @@ fn a_lease_that_differs_is_told_once_it_is_known() {
     ] {
         voter.hear(2, message);
         leases.extend(voter.events().into_iter().map(|event| match event {
-            Event::FoundersDiffer { theirs, ours, their_lease, .. } if theirs == ours => their_lease,
+            Event::FoundersDiffer { theirs, ours, their_lease, .. } if theirs == ours => {
+                their_lease
+            }
             other => panic!("{other:?}"),
         }));
     }

@@ -1,9 +1,11 @@
-//! Snapshots for nodes that missed many views (section 13), and what may have happened in the skipped views (S4).
+//! Snapshots for nodes that missed many views (section 13), and what may have happened in the
+//! skipped views (S4).
 
 use gossip::Identity;
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Cause, Delta, Durable, GONE_MAX, LeaseLength, Message, Output, Recipient, Subject, Tombstone, View,
+    Cause, Delta, Durable, GONE_MAX, LeaseLength, Message, Output, Recipient, Subject, Tombstone,
+    View,
 };
 use gossip::lease::{ClusterId, Epoch};
 use gossip::member::BootId;
@@ -76,7 +78,8 @@ fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
     let view = later(100, None);
     let (whole, said) = (gossip::wire::pack(&view), (view.epoch, view.hash()));
     let foreign = View { genesis: ClusterId(8), ..view.clone() };
-    let altered = gossip::wire::pack(&View { vouch_for: LeaseLength::clamped(1001 * MS), ..view.clone() });
+    let altered =
+        gossip::wire::pack(&View { vouch_for: LeaseLength::clamped(1001 * MS), ..view.clone() });
     for (what, said, bytes) in [
         ("another fingerprint", (view.epoch, view.hash() ^ 1), whole.clone()),
         ("another content", said, altered),
@@ -89,7 +92,8 @@ fn a_snapshot_that_is_not_sound_is_refused_and_an_honest_one_taken() {
         hear_whole(&mut node, 1, said, &bytes);
         assert_eq!((epoch(&node), node.quorum.refused()), (Some(Epoch::GENESIS), 1), "{what}");
         node.said();
-        // The next heartbeat of an honest node shows a later view, and this node asks for that from the beginning.
+        // The next heartbeat of an honest node shows a later view, and this node asks for that from
+        // the beginning.
         node.wait(100 * MS);
         node.quorum.handle_epoch(Recipient::Voter(disk(2)), Some(view.epoch));
         let fetch = Message::Fetch { after: Some(Epoch::GENESIS), snapshot: None };
@@ -136,7 +140,10 @@ fn an_incarnation_a_few_views_behind_is_not_ended_by_a_snapshot_at_once() {
     let mut nobody = offered();
     nobody.wait(10 * settings().ballot_timeout);
     hear_part(&mut nobody, 1, &view, 0, 1000);
-    assert_eq!((epoch(&nobody), nobody.quorum.quorum_status()), (Some(view.epoch), QuorumStatus::Evicted));
+    assert_eq!(
+        (epoch(&nobody), nobody.quorum.quorum_status()),
+        (Some(view.epoch), QuorumStatus::Evicted)
+    );
 }
 
 /// S2: the same for an incarnation that was evicted before it got any voucher. The members that
@@ -204,7 +211,8 @@ fn a_node_that_has_seen_its_own_end_decided_counts_itself_out_for_ever() {
 fn a_stranger_a_step_ahead_does_not_end_an_incarnation_in_quorum() {
     let mut node = among_many_dead();
     node.vouched();
-    let next = node.chain.after(&Delta::Leave(subject("y", 1_800_000_000_000))).expect("applicable");
+    let next =
+        node.chain.after(&Delta::Leave(subject("y", 1_800_000_000_000))).expect("applicable");
     let floor = next.floor.expect("it has risen");
     assert!(node.quorum.ignores_floor_refusal(floor));
     node.wait(9 * settings().ballot_timeout);
@@ -243,7 +251,8 @@ fn the_floor_rises_with_each_dropped_tombstone() {
 #[test]
 fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
     let forgotten_first = |view: &View| {
-        let mut all: Vec<_> = view.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
+        let mut all: Vec<_> =
+            view.gone.iter().map(|(id, gone)| (gone.epoch, gone.incarnation, id)).collect();
         all.sort();
         all.truncate(all.len().div_ceil(2));
         all.into_iter()
@@ -257,7 +266,9 @@ fn which_incarnation_is_forgotten_is_the_same_in_every_release() {
     // epochs.
     for number in 0..3 * GONE_MAX {
         let name = format!("n{}", number * 7919 % 4001);
-        let next = view.after(&Delta::Leave(subject(&name, 1 + number as u64 * 31 % 5))).expect("a new name");
+        let next = view
+            .after(&Delta::Leave(subject(&name, 1 + number as u64 * 31 % 5)))
+            .expect("a new name");
         if view.gone.is_full() {
             let expected = forgotten_first(&view);
             assert!(!next.gone.contains(&expected), "{expected} at {number}");
@@ -280,7 +291,10 @@ fn a_stranger_does_not_end_an_incarnation_that_has_outlived_the_floor() {
     );
     knows.vouched();
     assert!(knows.quorum.outlives_floor(incarnation_of(5)));
-    assert!(!knows.quorum.outlives_floor(incarnation_of(6)), "what has been dropped since, it does not know");
+    assert!(
+        !knows.quorum.outlives_floor(incarnation_of(6)),
+        "what has been dropped since, it does not know"
+    );
     let mut behind = node(None);
     behind.vouched();
     assert!(!behind.quorum.outlives_floor(incarnation_of(5)));
@@ -381,7 +395,8 @@ fn served(node: &mut Bench, snapshot: Option<(Epoch, u32)>) -> Option<(Epoch, u3
     })
 }
 
-/// L1: views may come faster than a distant reader can read one. The snapshot that it reads stays the same to the end.
+/// L1: views may come faster than a distant reader can read one. The snapshot that it reads stays
+/// the same to the end.
 #[test]
 fn a_snapshot_that_is_being_read_is_not_swapped_for_another() {
     let mut server = among_many_dead();
@@ -452,7 +467,10 @@ fn a_refusal_does_not_use_up_the_time_in_which_steps_are_looked_for() {
     }
     assert!(!node.quorum.ignores_floor_refusal(incarnation_of(3)));
     hear_part(&mut node, 1, &later(5, Some(3)), 0, 1000);
-    assert_eq!((epoch(&node), node.quorum.quorum_status()), (Some(Epoch::GENESIS), QuorumStatus::InQuorum));
+    assert_eq!(
+        (epoch(&node), node.quorum.quorum_status()),
+        (Some(Epoch::GENESIS), QuorumStatus::InQuorum)
+    );
 }
 
 /// L2: in a large cluster, a node that has released its last lease gets no more vouchers. It still

@@ -33,7 +33,8 @@ fn new() -> BootId {
 fn a_level_is_raised_and_a_length_changed_and_neither_undoes_the_other() {
     let raised = genesis().after(&raise(1)).expect("it follows");
     assert_eq!((raised.cluster_version().get(), raised.vouch_for.get()), (1, 1000 * MS));
-    let longer = raised.after(&Delta::SetVouch(LeaseLength::clamped(2000 * MS))).expect("it follows");
+    let longer =
+        raised.after(&Delta::SetVouch(LeaseLength::clamped(2000 * MS))).expect("it follows");
     assert_eq!((longer.cluster_version().get(), longer.vouch_for.get()), (1, 2000 * MS));
     // Asked for when leases were shorter.
     let higher = longer.after(&raise(2)).expect("it follows");
@@ -41,8 +42,13 @@ fn a_level_is_raised_and_a_length_changed_and_neither_undoes_the_other() {
     for over in [raise(1), raise(2), Delta::SetVouch(LeaseLength::clamped(2000 * MS))] {
         assert_eq!(higher.after(&over), Err(Inapplicable::Moot), "{over:?}");
     }
-    let sealed = genesis().after(&Delta::Seal(voters([(1, "a"), (2, "b"), (4, "d")]))).expect("it follows");
-    assert_eq!(sealed.after(&raise(1)), Err(Inapplicable::Sealed), "the next voters may not follow");
+    let sealed =
+        genesis().after(&Delta::Seal(voters([(1, "a"), (2, "b"), (4, "d")]))).expect("it follows");
+    assert_eq!(
+        sealed.after(&raise(1)),
+        Err(Inapplicable::Sealed),
+        "the next voters may not follow"
+    );
     assert_ne!(raised.hash(), genesis().after(&raise(2)).expect("it follows").hash());
 }
 
@@ -92,7 +98,9 @@ fn a_level_is_not_raised_while_a_voter_is_silent() {
 /// It would never learn of its lease, which would be blocked for as long as it runs.
 #[test]
 fn a_node_that_cannot_follow_is_granted_nothing() {
-    for (boot, asks_before, granted) in [(OLD, false, false), (OLD, true, false), (new(), false, true)] {
+    for (boot, asks_before, granted) in
+        [(OLD, false, false), (OLD, true, false), (new(), false, true)]
+    {
         let mut voter = Bench::new("a", 1, 1);
         let owner = process("x", 8, boot);
         let wish = RequestKind::Acquire { lease: lease() };
@@ -125,7 +133,10 @@ fn a_node_that_cannot_follow_stays_where_it_is_and_says_so_once() {
     assert_eq!(voter.events().iter().filter(|event| is_outdated(event)).count(), 1);
     voter.learn(Delta::SetVouch(LeaseLength::clamped(2000 * MS)));
     let owner = voter.owner();
-    voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } });
+    voter.hear(
+        2,
+        Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } },
+    );
     voter.wait(1000 * MS);
     assert_eq!(voter.quorum.view().map(|view| view.epoch), Some(Epoch::GENESIS));
     let outputs = voter.outputs();
@@ -151,7 +162,8 @@ fn a_whole_view_of_a_later_release_is_no_damage() {
 fn a_request_for_a_higher_level_lapses() {
     let mut node = Bench::new("x", 8, 1);
     node.quorum.raise_cluster_version(Minor::LEVEL);
-    let asks = |output: &Output| matches!(output, Output::Send { message: Message::Request { .. }, .. });
+    let asks =
+        |output: &Output| matches!(output, Output::Send { message: Message::Request { .. }, .. });
     node.wait(MS);
     assert!(node.outputs().iter().any(asks));
     node.pass(61 * 1000 * MS);

@@ -8,7 +8,8 @@ use gossip::{Identity, Incarnation, Opinion};
 use crate::quorum_rules::bench::Bench;
 use crate::quorum_rules::names::{MS, disk, id, lease, subject, subjects};
 
-/// What a voter proposes while a lease is granted or released every 50 ms. All voters certified a death before that began.
+/// What a voter proposes while a lease is granted or released every 50 ms. All voters certified a
+/// death before that began.
 fn proposed_among_leases(name: &str, own: u8) -> Option<Delta> {
     let mut voter = Bench::new(name, own, 1);
     let (dead, owner) = (subject("x", 1), Identity { id: id("y"), ..voter.owner() });
@@ -125,7 +126,10 @@ fn step(voter: &mut Bench, poll_reply: Option<(Opinion, u32)>) -> (bool, Option<
 }
 
 /// The same with several observers, each with its own reply.
-fn step_among(voter: &mut Bench, poll_reply: &dyn Fn(Key) -> Option<(Opinion, u32)>) -> (bool, Option<u32>) {
+fn step_among(
+    voter: &mut Bench,
+    poll_reply: &dyn Fn(Key) -> Option<(Opinion, u32)>,
+) -> (bool, Option<u32>) {
     let (mut certified, mut called) = (false, None);
     voter.wait(10 * MS);
     while let Some(output) = voter.quorum.poll_output() {
@@ -187,7 +191,8 @@ fn a_silence_that_was_interrupted_starts_over() {
 fn what_observers_said_is_no_silence_any_more_when_they_hear_it_again() {
     let mut voter = asking();
     assert!((1..=60).all(|n| !step(&mut voter, Some((Opinion::Suspect, 300 + 10 * n))).0));
-    let after = (1..300).find(|_| step(&mut voter, Some((Opinion::Unsure, 0))).0).expect("it is certified");
+    let after =
+        (1..300).find(|_| step(&mut voter, Some((Opinion::Unsure, 0))).0).expect("it is certified");
     // An observer poll takes 400 ms, and the last one ends a second after the first.
     assert!((120..=200).contains(&after), "{after}");
 }
@@ -198,8 +203,9 @@ fn what_observers_said_is_no_silence_any_more_when_they_hear_it_again() {
 fn one_observer_that_hears_nothing_does_not_hurry_a_death() {
     let mut voter = asking();
     voter.sees.observers = vec![Key(7), Key(8), Key(9)];
-    let deaf =
-        |observer| Some(if observer == Key(9) { (Opinion::Suspect, 5000) } else { (Opinion::Unsure, 0) });
+    let deaf = |observer| {
+        Some(if observer == Key(9) { (Opinion::Suspect, 5000) } else { (Opinion::Unsure, 0) })
+    };
     let after = (1..300).find(|_| step_among(&mut voter, &deaf).0).expect("it is certified");
     assert!((120..=200).contains(&after), "{after}");
 }
@@ -214,7 +220,8 @@ fn a_voter_s_own_stop_is_no_time_in_which_a_node_could_have_answered() {
     );
     voter.now += 5000 * MS;
     voter.quorum.handle_local_pause(5000 * MS);
-    let after = (1..300).find(|_| step(&mut voter, Some((Opinion::Unsure, 0))).0).expect("it is certified");
+    let after =
+        (1..300).find(|_| step(&mut voter, Some((Opinion::Unsure, 0))).0).expect("it is certified");
     assert!((60..=140).contains(&after), "{after}");
 }
 
@@ -241,7 +248,12 @@ fn an_unobserved_node_is_certified_after_as_long_a_time_without_an_answer() {
     assert_eq!(called, Some(question), "the same so far");
     (0..40).for_each(|_| _ = step(&mut answers, None));
     let question = (0..100).find_map(|_| step(&mut answers, None).1).expect("it is called again");
-    answers.quorum.handle_probe_reply(Now::from(answers.now), question, &id("x"), Incarnation::FIRST);
+    answers.quorum.handle_probe_reply(
+        Now::from(answers.now),
+        question,
+        &id("x"),
+        Incarnation::FIRST,
+    );
     let after = until_certified(&mut answers).expect("it is certified");
     assert!((120..=200).contains(&after), "{after}: what was before its answer is void");
 }

@@ -37,9 +37,11 @@ impl Three {
         let heard: Vec<Identity> = heard.map(|(number, name)| identity(number, name)).collect();
         let start = |(identity, ((names, lease), (_, found))): (&Identity, ((&[&str], _), _))| {
             let founders = names.iter().map(|name| id(name)).collect();
-            let settings = Settings { founders, vouch_for: LeaseLength::clamped(lease), ..settings() };
+            let settings =
+                Settings { founders, vouch_for: LeaseLength::clamped(lease), ..settings() };
             let register = Paxos::new(200 * MS);
-            let start = Start { identity: identity.clone(), settings, found, register, rng_seed: 1 };
+            let start =
+                Start { identity: identity.clone(), settings, found, register, rng_seed: 1 };
             Quorum::new(Now::from(1000 * MS), start)
         };
         let written = disks.clone().map(|(_, found)| found);
@@ -75,9 +77,16 @@ impl Three {
                     Output::Send { to, message } => {
                         let envelope = self.founders[from].envelope(message);
                         let to = self.place(to).expect("a founder");
-                        self.founders[to].handle_message(now, &self.sees, Recipient::Voter(own), &envelope);
+                        self.founders[to].handle_message(
+                            now,
+                            &self.sees,
+                            Recipient::Voter(own),
+                            &envelope,
+                        );
                     }
-                    Output::Event(event @ Event::FoundersDiffer { .. }) => self.differ.push((own, event)),
+                    Output::Event(event @ Event::FoundersDiffer { .. }) => {
+                        self.differ.push((own, event));
+                    }
                     _ => {}
                 }
             }
@@ -99,8 +108,13 @@ impl Three {
 
     /// What the voter with one disk reports about another disk that has a different list.
     fn differ(&self, by: u8, of: u8) -> Vec<&Event> {
-        let about = |event: &Event| matches!(event, Event::FoundersDiffer { by, .. } if *by == disk(of));
-        self.differ.iter().filter(|(own, event)| *own == disk(by) && about(event)).map(|(_, e)| e).collect()
+        let about =
+            |event: &Event| matches!(event, Event::FoundersDiffer { by, .. } if *by == disk(of));
+        self.differ
+            .iter()
+            .filter(|(own, event)| *own == disk(by) && about(event))
+            .map(|(_, e)| e)
+            .collect()
     }
 }
 
@@ -124,12 +138,19 @@ fn initial_voters_with_the_same_settings_bootstrap() {
 fn founders_that_are_missing_are_named() {
     let mut voter = Bench::new("a", 1, 1);
     let start = |voter: &mut Bench, founders: &[&str]| {
-        let settings = Settings { founders: founders.iter().map(|name| id(name)).collect(), ..settings() };
-        let identity =
-            Identity { id: id("a"), storage: disk(1), incarnation: incarnation_of(1), boot: BootId([1; 16]) };
+        let settings =
+            Settings { founders: founders.iter().map(|name| id(name)).collect(), ..settings() };
+        let identity = Identity {
+            id: id("a"),
+            storage: disk(1),
+            incarnation: incarnation_of(1),
+            boot: BootId([1; 16]),
+        };
         let (found, register) = (Durable::default(), Paxos::new(200 * MS));
-        voter.quorum =
-            Quorum::new(Now::from(voter.now), Start { identity, settings, found, register, rng_seed: 1 });
+        voter.quorum = Quorum::new(
+            Now::from(voter.now),
+            Start { identity, settings, found, register, rng_seed: 1 },
+        );
     };
     let told = |voter: &mut Bench, seconds: u32| {
         let mut told = Vec::new();
@@ -170,7 +191,8 @@ fn founders_that_are_missing_are_named() {
 /// others, which are waiting for it.
 #[test]
 fn initial_voters_with_different_lists_never_bootstrap() {
-    let mut three = Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (&["b", "c"], 1000 * MS)], blank());
+    let mut three =
+        Three::new([(ALL, 1000 * MS), (ALL, 1000 * MS), (&["b", "c"], 1000 * MS)], blank());
     three.run();
     assert_eq!(three.founded(), [None; 3]);
     let names = |event: &Event| match event {
@@ -196,7 +218,11 @@ fn initial_voters_with_different_lease_lengths_never_bootstrap() {
             _ => false,
         })
     };
-    assert!(said(1, 3, (2000 * MS, 1000 * MS)) && said(3, 1, (1000 * MS, 2000 * MS)), "{:?}", three.differ);
+    assert!(
+        said(1, 3, (2000 * MS, 1000 * MS)) && said(3, 1, (1000 * MS, 2000 * MS)),
+        "{:?}",
+        three.differ
+    );
     assert!(three.differ.len() <= 8, "once or twice for each pair that differs, and not for ever");
 }
 
@@ -230,11 +256,17 @@ fn only_new_disks_everywhere_free_founders_that_are_bound_to_different_lists() {
 fn a_view_that_no_node_sends_is_fetched() {
     let mut voter = Bench::new("a", 1, 1);
     let settings = Settings { founders: ALL.iter().map(|name| id(name)).collect(), ..settings() };
-    let identity =
-        Identity { id: id("a"), storage: disk(1), incarnation: incarnation_of(1), boot: BootId([1; 16]) };
+    let identity = Identity {
+        id: id("a"),
+        storage: disk(1),
+        incarnation: incarnation_of(1),
+        boot: BootId([1; 16]),
+    };
     let (found, register) = (Durable::default(), Paxos::new(200 * MS));
-    voter.quorum =
-        Quorum::new(Now::from(voter.now), Start { identity, settings, found, register, rng_seed: 1 });
+    voter.quorum = Quorum::new(
+        Now::from(voter.now),
+        Start { identity, settings, found, register, rng_seed: 1 },
+    );
     voter.quorum.note_cluster_epoch(Some(Epoch::GENESIS));
     let mut told = |seconds: u32| {
         (0..10 * seconds).for_each(|_| voter.wait(100 * MS));

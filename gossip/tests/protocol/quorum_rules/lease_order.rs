@@ -82,7 +82,9 @@ fn a_lease_is_not_kept_for_waiters_that_have_given_up() {
     ask(&mut voter, 20);
     assert_eq!(voter.proposal(1), None, "m21 may come");
     voter.pass(settings().ballot_timeout);
-    assert!(matches!(voter.proposal(1), Some(Delta::Acquire { owner, .. }) if owner == contender(20)));
+    assert!(
+        matches!(voter.proposal(1), Some(Delta::Acquire { owner, .. }) if owner == contender(20))
+    );
 }
 
 #[test]
@@ -100,11 +102,14 @@ fn a_waiter_announces_itself_to_all_voters_three_times() {
         Output::Send { to, message: Message::Request { .. } } => Some(to),
         _ => None,
     });
-    assert_eq!(requests.collect::<Vec<_>>(), [1, 2, 3].map(|voter| Recipient::Voter(disk(voter))).repeat(3));
+    assert_eq!(
+        requests.collect::<Vec<_>>(),
+        [1, 2, 3].map(|voter| Recipient::Voter(disk(voter))).repeat(3)
+    );
 }
 
-/// The node that gets a lease for which these requests (node, number) arrived while it was held. When it is released,
-/// m21 repeats its request at once, and m20 100 ms later.
+/// The node that gets a lease for which these requests (node, number) arrived while it was held.
+/// When it is released, m21 repeats its request at once, and m20 100 ms later.
 fn winner(requests: &[(u8, u64)]) -> NodeId {
     let mut voter = Bench::new("a", 1, 1);
     voter.grant(1);
@@ -126,6 +131,10 @@ fn winner(requests: &[(u8, u64)]) -> NodeId {
 #[test]
 fn waiters_are_served_in_order_of_arrival() {
     assert_eq!(winner(&[(20, 1), (21, 1)]), contender(20).id);
-    assert_eq!(winner(&[(20, 1), (21, 1), (20, 1)]), contender(20).id, "a duplicate keeps its place");
+    assert_eq!(
+        winner(&[(20, 1), (21, 1), (20, 1)]),
+        contender(20).id,
+        "a duplicate keeps its place"
+    );
     assert_eq!(winner(&[(20, 1), (21, 1), (20, 2)]), contender(21).id, "a new request does not");
 }

@@ -31,7 +31,10 @@ fn a_lease_is_asked_for_once_it_can_be_held() {
     let asks = |output: &Output| {
         matches!(
             output,
-            Output::Send { message: Message::Request { wish: RequestKind::Acquire { .. }, .. }, .. }
+            Output::Send {
+                message: Message::Request { wish: RequestKind::Acquire { .. }, .. },
+                ..
+            }
         )
     };
     assert!(owner.quorum.acquire(&lease()));
@@ -40,17 +43,20 @@ fn a_lease_is_asked_for_once_it_can_be_held() {
     owner.vouched();
     owner.wait(MS);
     assert!(owner.outputs().iter().any(asks));
-    let Some(Wanted::Grant { request }) = owner.quorum.leases().map(|(_, wanted)| wanted).next() else {
+    let Some(Wanted::Grant { request }) = owner.quorum.leases().map(|(_, wanted)| wanted).next()
+    else {
         panic!("it is asked for");
     };
     owner.grant(request);
-    let granted =
-        |event: &Event| matches!(event, Event::Lease { state: LeaseState::Granted, token: Some(_), .. });
+    let granted = |event: &Event| {
+        matches!(event, Event::Lease { state: LeaseState::Granted, token: Some(_), .. })
+    };
     assert!(owner.events().iter().any(granted));
     assert_eq!(owner.quorum.holds(&lease()), Some(owner.chain.epoch));
 }
 
-/// A node asks until it has a grant that it can use. One that arrives after its vouchers have run out is of no use.
+/// A node asks until it has a grant that it can use. One that arrives after its vouchers have run
+/// out is of no use.
 #[test]
 fn a_grant_that_comes_too_late_is_given_back_and_asked_for_anew() {
     let mut owner = Bench::new("x", 8, 1);
@@ -75,9 +81,12 @@ fn a_grant_that_comes_too_late_is_given_back_and_asked_for_anew() {
     assert!(matches!(wanted(&owner), Some(Wanted::Grant { request: next }) if next != request));
 }
 
-/// When a holder is warned, and when its handle ends, both counted from its last vouched heartbeat. Waits for at most
-/// `longest`.
-fn warned_and_expired(owner: &mut Bench, longest: Duration) -> (Option<Duration>, Option<Duration>) {
+/// When a holder is warned, and when its handle ends, both counted from its last vouched heartbeat.
+/// Waits for at most `longest`.
+fn warned_and_expired(
+    owner: &mut Bench,
+    longest: Duration,
+) -> (Option<Duration>, Option<Duration>) {
     let since = owner.now;
     let (mut warned, mut expired) = (None, None);
     while owner.now < since + longest {
@@ -88,11 +97,17 @@ fn warned_and_expired(owner: &mut Bench, longest: Duration) -> (Option<Duration>
             match event {
                 Event::Lease { state: LeaseState::Endangered { remaining }, .. } => {
                     assert!(warned.is_none() && expired.is_none(), "once, and before the end");
-                    assert_eq!(owner.quorum.holds(&lease()), Some(owner.chain.epoch), "it is held still");
+                    assert_eq!(
+                        owner.quorum.holds(&lease()),
+                        Some(owner.chain.epoch),
+                        "it is held still"
+                    );
                     assert_eq!(owner.now + remaining, owner.quorum.lease_until().boot);
                     warned = Some(owner.now - since);
                 }
-                Event::Lease { state: LeaseState::Expired, .. } => expired = Some(owner.now - since),
+                Event::Lease { state: LeaseState::Expired, .. } => {
+                    expired = Some(owner.now - since);
+                }
                 _ => {}
             }
         }
@@ -107,13 +122,15 @@ fn a_holder_is_warned_a_third_before_the_end() {
     let mut owner = Bench::new("x", 8, 1);
     owner.vouched();
     assert!(owner.quorum.acquire(&lease()));
-    let Some(Wanted::Grant { request }) = owner.quorum.leases().map(|(_, wanted)| wanted).next() else {
+    let Some(Wanted::Grant { request }) = owner.quorum.leases().map(|(_, wanted)| wanted).next()
+    else {
         panic!("it is asked for");
     };
     owner.grant(request);
     owner.events();
     let whole = lease_of(owner.chain.vouch_for, settings().rho, settings().margin);
-    let near = |at: Option<Duration>, due: Duration| at.is_some_and(|at| (due..due + MS).contains(&at));
+    let near =
+        |at: Option<Duration>, due: Duration| at.is_some_and(|at| (due..due + MS).contains(&at));
 
     // It is warned, and heard again in time.
     owner.vouched();
@@ -126,5 +143,8 @@ fn a_holder_is_warned_a_third_before_the_end() {
     // It is not heard any more.
     owner.vouched();
     let (warned, expired) = warned_and_expired(&mut owner, 2000 * MS);
-    assert!(near(warned, whole - whole / 3) && near(expired, whole), "{warned:?}, {expired:?} of {whole:?}");
+    assert!(
+        near(warned, whole - whole / 3) && near(expired, whole),
+        "{warned:?}, {expired:?} of {whole:?}"
+    );
 }

@@ -13,7 +13,9 @@ fn leave(name: &str, incarnation: u64) -> Delta {
 
 /// The view to which these deltas lead from view 0.
 fn after(deltas: &[Delta]) -> View {
-    deltas.iter().fold(genesis(), |view, delta| View::clone(&view.after(delta).expect("applicable")))
+    deltas
+        .iter()
+        .fold(genesis(), |view, delta| View::clone(&view.after(delta).expect("applicable")))
 }
 
 /// Grants a lease to the first incarnation of x.
@@ -57,7 +59,10 @@ fn a_process_does_not_end_what_another_of_its_name_owns() {
                 "I4"
             );
         }
-        voter.hear(8, Message::Request { owner: other.clone(), number: 7, wish: RequestKind::Leave });
+        voter.hear(
+            8,
+            Message::Request { owner: other.clone(), number: 7, wish: RequestKind::Leave },
+        );
         if granted_first {
             assert!(matches!(voter.said()[..], [Message::Snapshot { .. }]), "it is shown the view");
         } else {
@@ -67,13 +72,16 @@ fn a_process_does_not_end_what_another_of_its_name_owns() {
     }
 }
 
-/// A planned restart must not cost the cluster a voter: a voter has to be replaced before it can leave.
+/// A planned restart must not cost the cluster a voter: a voter has to be replaced before it can
+/// leave.
 #[test]
 fn a_voter_does_not_leave_and_neither_does_one_to_come() {
     let sealed = after(&[Delta::Seal(voters([(4, "d"), (5, "e"), (6, "f")]))]);
     let changed = View::clone(&sealed.after(&Delta::Change).expect("applicable"));
     let votes = Some(Inapplicable::Votes);
-    for (view, old, new) in [(genesis(), votes, None), (sealed, votes, votes), (changed, None, votes)] {
+    for (view, old, new) in
+        [(genesis(), votes, None), (sealed, votes, votes), (changed, None, votes)]
+    {
         assert_eq!(view.after(&leave("b", 1)).err(), old, "{:?}", view.electorate);
         assert_eq!(view.after(&leave("d", 1)).err(), new, "{:?}", view.electorate);
     }
@@ -82,8 +90,11 @@ fn a_voter_does_not_leave_and_neither_does_one_to_come() {
 /// Sends a leave request to the first voter. Returns its denials, and what it then proposes.
 fn on_leave_notice(voter: &mut Bench, owner: Identity) -> (Vec<Message>, Option<Delta>) {
     voter.hear(8, Message::Request { owner, number: 7, wish: RequestKind::Leave });
-    let denied =
-        voter.said().into_iter().filter(|message| matches!(message, Message::Denied { .. })).collect();
+    let denied = voter
+        .said()
+        .into_iter()
+        .filter(|message| matches!(message, Message::Denied { .. }))
+        .collect();
     (denied, voter.proposal(1))
 }
 

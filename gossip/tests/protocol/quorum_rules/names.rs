@@ -31,7 +31,11 @@ pub fn voters(list: [(u8, &str); 3]) -> Voters {
 }
 
 pub fn genesis() -> View {
-    View::genesis(ClusterId(7), voters([(1, "a"), (2, "b"), (3, "c")]), LeaseLength::clamped(1000 * MS))
+    View::genesis(
+        ClusterId(7),
+        voters([(1, "a"), (2, "b"), (3, "c")]),
+        LeaseLength::clamped(1000 * MS),
+    )
 }
 
 pub fn lease() -> LeaseName {

@@ -28,7 +28,11 @@ fn answer_to(voter: &mut Bench, asker: u8, about: Subject) -> Option<Opinion> {
 #[test]
 fn a_voter_knows_that_its_own_previous_incarnation_is_over() {
     let mut voter = Bench::new("b", 2, 5);
-    assert_eq!(answer(&mut voter, subject("b", 5)), Some(Opinion::Trust), "a node that answers is alive");
+    assert_eq!(
+        answer(&mut voter, subject("b", 5)),
+        Some(Opinion::Trust),
+        "a node that answers is alive"
+    );
     assert_eq!(answer(&mut voter, subject("b", 4)), Some(Opinion::Suspect));
 }
 
@@ -47,13 +51,17 @@ fn a_voter_reports_no_suspicion_to_a_voter_that_it_has_not_heard_again() {
     voter.sees.observers = vec![Key(1), Key(2)];
     assert_eq!(answer(&mut voter, subject("y", 1)), Some(Opinion::Unsure));
     voter.sees.whom = Some((subject("x", 2), Opinion::Suspect));
-    assert_eq!(answer(&mut voter, subject("x", 1)), Some(Opinion::Suspect), "a later incarnation is heard");
+    assert_eq!(
+        answer(&mut voter, subject("x", 1)),
+        Some(Opinion::Suspect),
+        "a later incarnation is heard"
+    );
     voter.sees.whom = Some((subject("x", 1), Opinion::Trust));
     assert_eq!(answer(&mut voter, subject("x", 1)), Some(Opinion::Trust));
 }
 
-/// L3: others may reach the node, or this voter may be cut off. But a node that the voters have not heard for W keeps no
-/// lease.
+/// L3: others may reach the node, or this voter may be cut off. But a node that the voters have not
+/// heard for W keeps no lease.
 #[test]
 fn a_silence_of_w_counts_even_if_others_reach_the_node() {
     let mut voter = Bench::new("b", 2, 1);
@@ -71,7 +79,8 @@ fn reacquainting(name: &str, number: u8, opinion: Opinion, third_is_heard: bool)
     voter.sees.whom = Some((subject("x", 1), opinion));
     voter.sees.returned.insert(id("c"), voter.now);
     if !third_is_heard {
-        voter.sees.silent_voters = ["a", "b"].into_iter().filter(|other| *other != name).map(id).collect();
+        voter.sees.silent_voters =
+            ["a", "b"].into_iter().filter(|other| *other != name).map(id).collect();
     }
     voter
 }
@@ -95,11 +104,16 @@ fn a_voter_counts_no_silence_until_it_can_have_heard_all_again() {
             "{opinion:?}, {third_is_heard}"
         );
         voter.wait(10 * MS);
-        assert_eq!(answer_to(&mut voter, 2, subject("x", 1)), Some(opinion), "{opinion:?}, {third_is_heard}");
+        assert_eq!(
+            answer_to(&mut voter, 2, subject("x", 1)),
+            Some(opinion),
+            "{opinion:?}, {third_is_heard}"
+        );
     }
 }
 
-/// D6: what observers say counts no more than what a voter hears itself, as they may have been cut off with it.
+/// D6: what observers say counts no more than what a voter hears itself, as they may have been cut
+/// off with it.
 #[test]
 fn what_observers_do_not_hear_says_nothing_to_a_voter_that_has_just_come_back() {
     for (returned, expected) in [(true, Opinion::Unsure), (false, Opinion::Suspect)] {
@@ -152,16 +166,18 @@ fn a_voter_that_has_just_come_back_certifies_no_silence() {
     voter.sees.silent_voters = vec![id("b")];
     voter.write(true);
     voter.outputs();
-    let certifies =
-        |voter: &mut Bench| voter.said().iter().any(|message| matches!(message, Message::Certificate { .. }));
+    let certifies = |voter: &mut Bench| {
+        voter.said().iter().any(|message| matches!(message, Message::Certificate { .. }))
+    };
     voter.pass(990 * MS);
     assert!(!certifies(&mut voter));
     voter.pass(20 * MS);
     assert!(certifies(&mut voter));
 }
 
-/// D4: when a view suspends or restores a node, all answers to earlier queries are void, however fresh. Otherwise a
-/// voter that still has the old ones would suspend a node again that another voter has just had restored.
+/// D4: when a view suspends or restores a node, all answers to earlier queries are void, however
+/// fresh. Otherwise a voter that still has the old ones would suspend a node again that another
+/// voter has just had restored.
 #[test]
 fn an_answer_from_before_a_restoration_suspends_no_node() {
     let mut voter = Bench::new("a", 1, 1);
@@ -187,7 +203,10 @@ fn an_answer_from_before_a_restoration_suspends_no_node() {
 ///
 /// Returns the reply after one ballot timeout, whether the voter probed the node, and the reply
 /// after another timeout.
-fn answer_on_poll_replies(replies: &[Opinion], answers: bool) -> (Option<Opinion>, bool, Option<Opinion>) {
+fn answer_on_poll_replies(
+    replies: &[Opinion],
+    answers: bool,
+) -> (Option<Opinion>, bool, Option<Opinion>) {
     answer_of_observers(4, replies, answers)
 }
 
@@ -216,7 +235,10 @@ fn answer_of_observers(
         voter.pass(210 * MS);
         for output in voter.outputs() {
             match output {
-                Output::Send { message: Message::Answer { question: 2, opinion: said, .. }, .. } => {
+                Output::Send {
+                    message: Message::Answer { question: 2, opinion: said, .. },
+                    ..
+                } => {
                     opinion = Some(said);
                 }
                 Output::Call { member, question } if member == id("y").key() => {
@@ -248,13 +270,17 @@ fn a_poll_from_before_a_suspension_is_not_waited_for_after_it() {
     voter.sees.observers = (1..=4).map(Key).collect();
     voter.hear(1, Message::Ask { question: 2, subject: subject("y", 1) });
     assert!(
-        voter.outputs().iter().any(|o| matches!(o, Output::Send { message: Message::Inquire { .. }, .. }))
+        voter
+            .outputs()
+            .iter()
+            .any(|o| matches!(o, Output::Send { message: Message::Inquire { .. }, .. }))
     );
     voter.learn(Delta::Suspend(subjects("y", 1)));
     voter.write(true);
     voter.outputs();
     voter.pass(420 * MS);
-    let answers = |o: &Output| matches!(o, Output::Send { message: Message::Answer { question: 2, .. }, .. });
+    let answers =
+        |o: &Output| matches!(o, Output::Send { message: Message::Answer { question: 2, .. }, .. });
     assert!(!voter.outputs().iter().any(answers), "the question was put before the suspension");
 }
 
@@ -281,11 +307,18 @@ fn a_node_is_probed_if_its_observers_disagree() {
         [Suspect, Suspect, Unsure, Unsure],
         [Trust, Suspect, Trust, Suspect],
     ] {
-        assert_eq!(answer_on_poll_replies(&divided, true), (None, true, Some(Trust)), "{divided:?}");
+        assert_eq!(
+            answer_on_poll_replies(&divided, true),
+            (None, true, Some(Trust)),
+            "{divided:?}"
+        );
     }
     // One more *unsure* makes no difference as long as too few observers have a definite opinion.
     assert_eq!(answer_of_observers(6, &[Suspect, Suspect], true), (None, true, Some(Trust)));
-    assert_eq!(answer_of_observers(6, &[Suspect, Suspect, Unsure], true), (None, true, Some(Trust)));
+    assert_eq!(
+        answer_of_observers(6, &[Suspect, Suspect, Unsure], true),
+        (None, true, Some(Trust))
+    );
     assert_eq!(
         answer_on_poll_replies(&[Suspect, Suspect, Trust, Unsure], false),
         (None, true, Some(Suspect))
@@ -333,10 +366,14 @@ fn observers_that_do_not_answer_are_asked_again() {
             }
         }
         // Two of the four answer the first time, and one the second.
-        let answering = if asked.is_empty() { &now[..2.min(now.len())] } else { &now[..1.min(now.len())] };
+        let answering =
+            if asked.is_empty() { &now[..2.min(now.len())] } else { &now[..1.min(now.len())] };
         for (observer, question) in answering {
-            let message =
-                Message::Testimony { question: *question, opinion: Opinion::Trust, silent_ms: 5000 };
+            let message = Message::Testimony {
+                question: *question,
+                opinion: Opinion::Trust,
+                silent_ms: 5000,
+            };
             let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
             voter.quorum.handle_message(Now::from(voter.now), &voter.sees, *observer, &envelope);
         }
@@ -352,8 +389,14 @@ fn observers_that_do_not_answer_are_asked_again() {
 fn a_call_that_is_not_answered_does_not_outweigh_an_observer_that_hears_the_node() {
     use Opinion::{Suspect, Trust, Unsure};
     assert_eq!(answer_on_poll_replies(&[Trust], false), (None, true, Some(Unsure)));
-    assert_eq!(answer_on_poll_replies(&[Unsure, Unsure, Unsure, Trust], false), (None, true, Some(Unsure)));
-    assert_eq!(answer_on_poll_replies(&[Trust, Suspect, Trust, Suspect], false), (None, true, Some(Unsure)));
+    assert_eq!(
+        answer_on_poll_replies(&[Unsure, Unsure, Unsure, Trust], false),
+        (None, true, Some(Unsure))
+    );
+    assert_eq!(
+        answer_on_poll_replies(&[Trust, Suspect, Trust, Suspect], false),
+        (None, true, Some(Unsure))
+    );
     assert_eq!(answer_on_poll_replies(&[Unsure; 4], false), (None, true, Some(Suspect)));
 }
 
@@ -361,7 +404,9 @@ fn a_call_that_is_not_answered_does_not_outweigh_an_observer_that_hears_the_node
 fn poll_reply(observer: &mut Bench, about: Subject) -> Option<Opinion> {
     observer.hear(1, Message::Inquire { question: 4, subject: about });
     observer.outputs().into_iter().find_map(|output| match output {
-        Output::Send { message: Message::Testimony { question: 4, opinion, .. }, .. } => Some(opinion),
+        Output::Send { message: Message::Testimony { question: 4, opinion, .. }, .. } => {
+            Some(opinion)
+        }
         _ => None,
     })
 }
@@ -382,8 +427,14 @@ fn the_voters_probe_a_node_that_is_heard_but_long_isolated() {
     assert_eq!(poll_reply(&mut observer, subject("y", 1)), Some(Opinion::Unsure));
     observer.sees.whom = Some((subject("y", 1), Opinion::Suspect));
     assert_eq!(poll_reply(&mut observer, subject("y", 1)), Some(Opinion::Suspect));
-    assert_eq!(answer_on_poll_replies(&[Opinion::Unsure; 4], true), (None, true, Some(Opinion::Trust)));
-    assert_eq!(answer_on_poll_replies(&[Opinion::Unsure; 4], false), (None, true, Some(Opinion::Suspect)));
+    assert_eq!(
+        answer_on_poll_replies(&[Opinion::Unsure; 4], true),
+        (None, true, Some(Opinion::Trust))
+    );
+    assert_eq!(
+        answer_on_poll_replies(&[Opinion::Unsure; 4], false),
+        (None, true, Some(Opinion::Suspect))
+    );
 }
 
 /// E1: a voter probes a node several times, within one ballot timeout, before its silence counts.
@@ -410,7 +461,9 @@ fn a_node_is_not_lost_with_one_call() {
                             );
                         }
                     }
-                    Output::Send { message: Message::Answer { question: 2, opinion, .. }, .. } => {
+                    Output::Send {
+                        message: Message::Answer { question: 2, opinion, .. }, ..
+                    } => {
                         answers.push(opinion);
                     }
                     _ => {}
@@ -482,11 +535,14 @@ fn a_reply_from_a_node_that_was_not_polled_is_not_counted() {
         let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
         let envelope = Envelope { genesis: voter.chain.genesis, from: disk(9), message };
         voter.quorum.handle_message(Now::from(voter.now), &voter.sees, from, &envelope);
-        let answers = |o: &Output| matches!(o, Output::Send { message: Message::Answer { .. }, .. });
+        let answers =
+            |o: &Output| matches!(o, Output::Send { message: Message::Answer { .. }, .. });
         voter.outputs().iter().any(answers)
     };
     let stranger = Recipient::Sender(SocketAddr::from(([10, 0, 0, 9], 7000)), Tag::default());
-    for by in [stranger, Recipient::Member(Key(4)), Recipient::Member(Key(5)), Recipient::Voter(disk(3))] {
+    for by in
+        [stranger, Recipient::Member(Key(4)), Recipient::Member(Key(5)), Recipient::Voter(disk(3))]
+    {
         assert!(!answered(&mut voter, by), "{by:?} is none of the observers");
     }
     assert!(!answered(&mut voter, Recipient::Member(Key(1))), "one of three");
@@ -507,7 +563,12 @@ fn a_poll_reply_counts_from_an_observer_that_has_no_view_yet() {
     let question = voter.outputs().into_iter().find_map(polled).expect("it asks");
     let message = Message::Testimony { question, opinion: Opinion::Suspect, silent_ms: 5000 };
     let envelope = Envelope { genesis: ClusterId(0), from: disk(9), message };
-    voter.quorum.handle_message(Now::from(voter.now), &voter.sees, Recipient::Member(Key(1)), &envelope);
+    voter.quorum.handle_message(
+        Now::from(voter.now),
+        &voter.sees,
+        Recipient::Member(Key(1)),
+        &envelope,
+    );
     let answers = |o: &Output| matches!(o, Output::Send { message: Message::Answer { .. }, .. });
     assert!(voter.outputs().iter().any(answers));
 }

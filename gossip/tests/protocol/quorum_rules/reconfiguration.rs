@@ -30,7 +30,11 @@ fn say_sealed(voter: &mut Bench, who: &[u8]) {
 }
 
 /// Lets time pass in small steps until the voter proposes something, at most so long.
-fn proposed_within(voter: &mut Bench, length: Duration, mut each: impl FnMut(&mut Bench)) -> Option<Delta> {
+fn proposed_within(
+    voter: &mut Bench,
+    length: Duration,
+    mut each: impl FnMut(&mut Bench),
+) -> Option<Delta> {
     let until = voter.now + length;
     while voter.now < until {
         voter.wait(50 * MS);
@@ -56,7 +60,8 @@ fn the_vote_goes_to_next_voters_that_have_the_seal_and_are_there() {
 /// These next voters confirm that they are reachable.
 fn answer(voter: &mut Bench, who: &[u8]) {
     for &number in who {
-        voter.hear(number, Message::Enlisted { name: id(["d", "e", "f"][usize::from(number) - 4]) });
+        voter
+            .hear(number, Message::Enlisted { name: id(["d", "e", "f"][usize::from(number) - 4]) });
     }
 }
 
@@ -89,7 +94,10 @@ fn next_voters_that_have_fallen_silent_do_not_count_and_the_seal_is_taken_back()
 #[test]
 fn a_seal_is_not_taken_back_from_next_voters_that_are_heard() {
     let mut voter = sealed();
-    assert_eq!(proposed_within(&mut voter, 5000 * MS, |voter| say_sealed(voter, &[1, 2, 3, 4])), None);
+    assert_eq!(
+        proposed_within(&mut voter, 5000 * MS, |voter| say_sealed(voter, &[1, 2, 3, 4])),
+        None
+    );
     say_sealed(&mut voter, &[1, 4, 6]);
     assert_eq!(voter.proposal(1), None, "it asks them once more");
     answer(&mut voter, &[4, 6]);

@@ -33,7 +33,8 @@ fn a_late_copy_of_a_change_of_voters_is_not_obeyed_again() {
     let mut voter = Bench::new("a", 1, 1);
     assert!(begins(&mut voter, change(Epoch::GENESIS)));
     // The change is decided, and then the change back.
-    let (first, other) = (voter.chain.electorate.voters.clone(), voters([(4, "d"), (5, "e"), (6, "f")]));
+    let (first, other) =
+        (voter.chain.electorate.voters.clone(), voters([(4, "d"), (5, "e"), (6, "f")]));
     for next in [other, first] {
         voter.learn(Delta::Seal(next));
         voter.learn(Delta::Change);
@@ -50,7 +51,8 @@ fn a_late_copy_of_a_change_of_voters_is_not_obeyed_again() {
 #[test]
 fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
     let mut owner = Bench::new("x", 8, 1);
-    let names = owner.chain.electorate.voters.iter().map(|(_, name)| name.clone()).collect::<Vec<_>>();
+    let names =
+        owner.chain.electorate.voters.iter().map(|(_, name)| name.clone()).collect::<Vec<_>>();
     let mut wanted = Names::default();
     assert!(names.into_iter().all(|name| wanted.insert(name, ())));
     owner.quorum.change_voters(wanted);
@@ -59,7 +61,10 @@ fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
         let request = |output: &Output| {
             matches!(
                 output,
-                Output::Send { message: Message::Request { wish: RequestKind::Change { .. }, .. }, .. }
+                Output::Send {
+                    message: Message::Request { wish: RequestKind::Change { .. }, .. },
+                    ..
+                }
             )
         };
         owner.outputs().iter().any(request)
@@ -78,7 +83,8 @@ fn a_change_whose_seal_was_taken_back_is_asked_for_again() {
     }
 }
 
-/// The answer of a lost disk may arrive late. It does not count if another disk is heard under that name.
+/// The answer of a lost disk may arrive late. It does not count if another disk is heard under that
+/// name.
 #[test]
 fn a_late_answer_of_a_lost_disk_makes_it_no_voter() {
     let mut voter = Bench::new("a", 1, 1);
@@ -128,24 +134,33 @@ fn a_length_of_vouchers_that_the_settings_do_not_allow_is_neither_asked_for_nor_
         let asks = |output: &Output| {
             matches!(
                 output,
-                Output::Send { message: Message::Request { wish: RequestKind::SetVouch { .. }, .. }, .. }
+                Output::Send {
+                    message: Message::Request { wish: RequestKind::SetVouch { .. }, .. },
+                    ..
+                }
             )
         };
         assert_eq!(owner.outputs().iter().any(asks), allowed, "{ms} ms");
 
         let mut voter = Bench::new("a", 1, 1);
         let owner = voter.owner();
-        voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::SetVouch { length } });
+        voter
+            .hear(2, Message::Request { owner, number: 1, wish: RequestKind::SetVouch { length } });
         voter.wait(MS);
         assert_eq!(voter.proposal(1), allowed.then_some(Delta::SetVouch(length)), "{ms} ms");
     }
 }
 
-/// A node whose heartbeats are too far apart for the leases in force loses them again and again. Long leases are no trouble.
+/// A node whose heartbeats are too far apart for the leases in force loses them again and again.
+/// Long leases are no trouble.
 #[test]
 fn leases_are_unfit_only_if_they_are_too_short() {
     for (ms, fit) in [(499, false), (500, true), (2001, true), (60_000, true)] {
-        assert_eq!(crate::quorum_rules::bench::settings().check_lease(ms * MS).is_ok(), fit, "{ms} ms");
+        assert_eq!(
+            crate::quorum_rules::bench::settings().check_lease(ms * MS).is_ok(),
+            fit,
+            "{ms} ms"
+        );
     }
 }
 
@@ -175,7 +190,9 @@ fn a_joint_configuration_is_aborted_on_request() {
     owner.quorum.abort_reconfig();
     let since = owner.chain.electorate.since;
     let asks = |output: &Output| {
-        let Output::Send { message: Message::Request { wish, .. }, .. } = output else { return false };
+        let Output::Send { message: Message::Request { wish, .. }, .. } = output else {
+            return false;
+        };
         *wish == RequestKind::Unseal { since }
     };
     assert!(owner.outputs().iter().any(asks));
@@ -184,8 +201,9 @@ fn a_joint_configuration_is_aborted_on_request() {
     assert!(owner.quorum.is_idle());
 }
 
-/// L3: each view may have made a lease free, so the owner asks again. If it always returned to the first voter, and that
-/// one were out of reach, the owner would wait for as long as others' requests are decided.
+/// L3: each view may have made a lease free, so the owner asks again. If it always returned to the
+/// first voter, and that one were out of reach, the owner would wait for as long as others'
+/// requests are decided.
 #[test]
 fn others_decisions_do_not_keep_a_request_with_a_voter_that_is_out_of_reach() {
     let mut owner = Bench::new("x", 8, 1);
@@ -199,7 +217,9 @@ fn others_decisions_do_not_keep_a_request_with_a_voter_that_is_out_of_reach() {
         owner.write(true);
         owner.wait(Duration::ZERO);
         for output in owner.outputs() {
-            if let Output::Send { to: Recipient::Voter(to), message: Message::Request { .. } } = output {
+            if let Output::Send { to: Recipient::Voter(to), message: Message::Request { .. } } =
+                output
+            {
                 asked.push(to);
             }
         }
@@ -217,7 +237,10 @@ fn a_request_for_the_current_voters_is_reported_as_unchanged() {
     let mut wanted = Names::default();
     assert!(["a", "b", "c"].into_iter().all(|name| wanted.insert(id(name), ())));
     let mut voter = Bench::new("a", 1, 1);
-    assert!(begins(&mut voter, RequestKind::Change { voters: wanted.clone(), since: Epoch::GENESIS }));
+    assert!(begins(
+        &mut voter,
+        RequestKind::Change { voters: wanted.clone(), since: Epoch::GENESIS }
+    ));
     for (disk, name) in [(1, "a"), (2, "b"), (3, "c")] {
         voter.hear(disk, Message::Enlisted { name: id(name) });
     }
@@ -227,7 +250,8 @@ fn a_request_for_the_current_voters_is_reported_as_unchanged() {
 
     let mut owner = Bench::new("x", 8, 1);
     owner.quorum.change_voters(wanted);
-    let asked = |message| if let Message::Request { number, .. } = message { Some(number) } else { None };
+    let asked =
+        |message| if let Message::Request { number, .. } = message { Some(number) } else { None };
     owner.wait(MS);
     let number = owner.said().into_iter().find_map(asked).expect("it asks");
     owner.hear(1, Message::Denied { number, reason });
@@ -258,7 +282,10 @@ fn an_incarnation_that_the_floor_has_passed_is_granted_nothing_unless_it_is_hear
         let floor = (floor > 0).then(|| incarnation_of(floor));
         let own = Identity { id: id("a"), storage: disk(1), ..owner.clone() };
         voter.begin_with(own, View { floor, ..voter.chain.clone() });
-        voter.hear(2, Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } });
+        voter.hear(
+            2,
+            Message::Request { owner, number: 1, wish: RequestKind::Acquire { lease: lease() } },
+        );
         assert_eq!(voter.proposal(1).is_some(), granted, "floor {floor:?}, heard: {heard}");
     }
 }
@@ -274,7 +301,10 @@ fn long_vouchers_of_long_ago_do_not_hold_up_a_change_of_voters() {
         voter.write(true);
     }
     let certifies = |voter: &mut Bench| {
-        voter.said().iter().any(|message| matches!(message, Message::Sealed { certified: Some(_), .. }))
+        voter
+            .said()
+            .iter()
+            .any(|message| matches!(message, Message::Sealed { certified: Some(_), .. }))
     };
     let vouches = |voter: &mut Bench| {
         let (owner, now) = (voter.owner(), Now::from(voter.now).into());

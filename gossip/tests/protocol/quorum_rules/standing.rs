@@ -18,7 +18,8 @@ fn a_node_that_is_suspended_keeps_its_lease_for_as_long_as_it_was_promised() {
         let mut node = Bench::new("x", 8, 3);
         node.vouched();
         assert!(node.quorum.acquire(&lease()));
-        let Some(Wanted::Grant { request }) = node.quorum.leases().map(|(_, wanted)| wanted).next() else {
+        let Some(Wanted::Grant { request }) = node.quorum.leases().map(|(_, wanted)| wanted).next()
+        else {
             panic!("it is asked for");
         };
         let owner = Identity { incarnation: incarnation_of(3), ..node.owner() };
@@ -59,7 +60,8 @@ fn a_lease_is_endangered_only_while_it_is() {
     let mut node = Bench::new("x", 8, 1);
     node.vouched();
     assert!(node.quorum.acquire(&lease()));
-    let Some(Wanted::Grant { request }) = node.quorum.leases().map(|(_, wanted)| wanted).next() else {
+    let Some(Wanted::Grant { request }) = node.quorum.leases().map(|(_, wanted)| wanted).next()
+    else {
         panic!("it is asked for");
     };
     node.grant(request);
@@ -121,7 +123,8 @@ fn a_voucher_of_a_later_electorate_takes_nothing_from_an_earlier_one() {
         owner.wait(100 * MS);
         // The old voters have stored the joint configuration, and are heard first.
         owner.hear_vouchers();
-        let expired = |event: &Event| matches!(event, Event::Lease { state: LeaseState::Expired, .. });
+        let expired =
+            |event: &Event| matches!(event, Event::Lease { state: LeaseState::Expired, .. });
         assert!(!owner.events().iter().any(expired), "stored here: {stored}");
         assert!(owner.quorum.holds(&lease()).is_some());
         owner.wait(100 * MS);

@@ -68,12 +68,15 @@ fn a_suspended_node_keeps_its_round_among_many() {
     voter.write(true);
     let (asked, certified) = ask(&mut voter, 100);
     let times = asked[&subject("c", 1)];
-    assert!(times >= 120, "three voters were asked {times} times in all: it had to wait for its turn");
+    assert!(
+        times >= 120,
+        "three voters were asked {times} times in all: it had to wait for its turn"
+    );
     assert_eq!(certified, 3, "once to each voter: certificates are remembered with the case");
 }
 
-/// L1: a voter that is asked about too many subjects at once answers only about the first ones. If the asker kept the
-/// same order, it would never get an answer about the last ones.
+/// L1: a voter that is asked about too many subjects at once answers only about the first ones. If
+/// the asker kept the same order, it would never get an answer about the last ones.
 #[test]
 fn many_are_not_always_asked_about_in_the_same_order() {
     let mut voter = in_large_cluster("a", 1);
@@ -83,8 +86,10 @@ fn many_are_not_always_asked_about_in_the_same_order() {
         for _ in 0..10 {
             voter.wait(100 * MS);
             for output in voter.outputs() {
-                if let Output::Send { to: Recipient::Voter(to), message: Message::Ask { subject, .. } } =
-                    output
+                if let Output::Send {
+                    to: Recipient::Voter(to),
+                    message: Message::Ask { subject, .. },
+                } = output
                     && to == disk(2)
                 {
                     burst.push(subject);

@@ -32,7 +32,8 @@ impl Bench {
     /// view.
     fn certify(&mut self, subject: &Subject) {
         for from in 1..=3 {
-            let message = Message::Certificate { subject: subject.clone(), since: self.chain.epoch };
+            let message =
+                Message::Certificate { subject: subject.clone(), since: self.chain.epoch };
             self.hear(from, message);
         }
     }
@@ -43,7 +44,10 @@ impl Bench {
             let Message::Ask { question, subject } = message else { continue };
             for from in 2..=3 {
                 if let Some(opinion) = think(&subject) {
-                    self.hear(from, Message::Answer { question, subject: subject.clone(), opinion });
+                    self.hear(
+                        from,
+                        Message::Answer { question, subject: subject.clone(), opinion },
+                    );
                 }
             }
         }
@@ -59,7 +63,8 @@ fn acquire(number: u64, owner: Identity) -> Delta {
     Delta::Acquire { lease: lease(), owner, request: number }
 }
 
-/// Nodes that die together are suspended in one view and evicted in another, not one after the other.
+/// Nodes that die together are suspended in one view and evicted in another, not one after the
+/// other.
 #[test]
 fn verdicts_share_a_view() {
     let both = [subject("y", 1), subject("z", 2)];

@@ -54,8 +54,8 @@ fn vouches(view: &View, incarnation: u64) -> bool {
     Vouching::new(now, None).vouch(view, &disk(1), &owner(incarnation), now)
 }
 
-/// If a death or a suspension were about one incarnation only, an old machine of that name could go on as before, with a
-/// lease that is granted to others meanwhile.
+/// If a death or a suspension were about one incarnation only, an old machine of that name could go
+/// on as before, with a lease that is granted to others meanwhile.
 #[test]
 fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
     let (mut gone, mut suspended) = (0, 0);
@@ -70,15 +70,17 @@ fn a_tombstone_or_suspension_covers_all_previous_incarnations() {
                 assert!(!is_gone(view, higher) || is_gone(view, lower), "x@{lower}: {what}");
                 assert!(is_good(higher) || !is_good(lower), "x@{lower}: {what}");
                 assert!(is_good(higher) || !vouches(view, lower), "x@{lower}: {what}");
-                let acquire = Delta::Acquire { lease: id("other"), owner: owner(lower), request: 1 };
+                let acquire =
+                    Delta::Acquire { lease: id("other"), owner: owner(lower), request: 1 };
                 let barred = view.after(&acquire).err() == Some(Inapplicable::Barred);
                 assert!(is_good(higher) || barred, "x@{lower}: {what}");
             }
             gone += u32::from(is_gone(view, higher));
             suspended += u32::from(!is_good(higher) && !is_gone(view, higher));
         }
-        let of_the_dead =
-            |i: u64| is_gone(view, i) && view.leases.iter().any(|(_, grant)| grant.owner == owner(i));
+        let of_the_dead = |i: u64| {
+            is_gone(view, i) && view.leases.iter().any(|(_, grant)| grant.owner == owner(i))
+        };
         assert!(!INCARNATIONS.into_iter().any(of_the_dead), "{view:?}");
     });
     assert!(gone > 1000 && suspended > 1000, "{gone} gone, {suspended} suspended");
@@ -128,8 +130,9 @@ fn the_newer_half_of_the_record_of_the_dead_is_kept() {
     let mut forgotten = 0;
     for number in 0..4 * GONE_MAX as u64 {
         let floor = view.floor;
-        view =
-            view.after(&Delta::Leave(subject(&format!("n{number}"), scattered(number)))).expect("it is well");
+        view = view
+            .after(&Delta::Leave(subject(&format!("n{number}"), scattered(number))))
+            .expect("it is well");
         let newest = number.saturating_sub(GONE_MAX as u64 / 2 - 1)..=number;
         assert!(newest.clone().all(|number| view.gone.contains(&name(number))), "{newest:?}");
         let dropped = number + 1 - view.gone.len() as u64;
@@ -139,7 +142,8 @@ fn the_newer_half_of_the_record_of_the_dead_is_kept() {
     }
     let lost = (0..4 * GONE_MAX as u64).filter(|&number| !view.gone.contains(&name(number)));
     assert!(
-        lost.map(|number| Some(incarnation_of(scattered(number)))).all(|dropped| dropped <= view.floor),
+        lost.map(|number| Some(incarnation_of(scattered(number))))
+            .all(|dropped| dropped <= view.floor),
         "{:?}",
         view.floor
     );

@@ -17,7 +17,8 @@ fn a_failed_write_is_reported() {
     voter.write(false);
     let outputs = voter.outputs();
     assert!(outputs.contains(&Output::Event(Event::StorageFailed)), "{outputs:?}");
-    let promised = |output: &Output| matches!(output, Output::Send { message: Message::Register { .. }, .. });
+    let promised =
+        |output: &Output| matches!(output, Output::Send { message: Message::Register { .. }, .. });
     assert!(!outputs.iter().any(promised), "what was not written was promised: {outputs:?}");
 }
 
@@ -31,8 +32,8 @@ fn after_a_write(good: bool) -> Bench {
     voter
 }
 
-/// What the voter had to remember of its vouchers, promises and certificates is not on the disk, and the next write would
-/// do no better.
+/// What the voter had to remember of its vouchers, promises and certificates is not on the disk,
+/// and the next write would do no better.
 #[test]
 fn after_a_failed_write_no_voucher_is_given() {
     for good in [true, false] {
@@ -40,7 +41,12 @@ fn after_a_failed_write_no_voucher_is_given() {
         let (whom, now) = (voter.owner(), Now::from(voter.now).into());
         assert_eq!(voter.quorum.vouch(&whom, now).is_some(), good);
         // The voter's own voucher and another one make a majority.
-        voter.quorum.handle_voucher(disk(1), voter.chain.electorate.since, voter.chain.vouch_for, now);
+        voter.quorum.handle_voucher(
+            disk(1),
+            voter.chain.electorate.since,
+            voter.chain.vouch_for,
+            now,
+        );
         assert_eq!(voter.quorum.quorum_status(), QuorumStatus::Unvoted);
         voter.quorum.vouch_for_self(now);
         assert_eq!(voter.quorum.quorum_status() == QuorumStatus::InQuorum, good);
@@ -83,13 +89,17 @@ fn after_a_failed_write_nothing_is_promised_accepted_or_proposed() {
         let mut voter = after_a_write(good);
         let ballot = first_ballot();
         voter.hear_register(RegisterMessage::Prepare { ballot });
-        voter.hear_register(RegisterMessage::Accept { ballot, delta: Delta::Suspend(subjects("x", 1)) });
+        voter.hear_register(RegisterMessage::Accept {
+            ballot,
+            delta: Delta::Suspend(subjects("x", 1)),
+        });
         let (owner, wish) = (voter.owner(), RequestKind::Acquire { lease: lease() });
         voter.hear(8, Message::Request { owner, number: 1, wish });
         voter.pass(1000 * MS);
         voter.write(true);
-        let register =
-            |m: Message| if let Message::Register { message, .. } = m { Some(message) } else { None };
+        let register = |m: Message| {
+            if let Message::Register { message, .. } = m { Some(message) } else { None }
+        };
         let said: Vec<RegisterMessage> = voter.said().into_iter().filter_map(register).collect();
         let promises = said.iter().any(|m| matches!(m, RegisterMessage::Promise { .. }));
         let accepts = said.iter().any(|m| matches!(m, RegisterMessage::Accepted { .. }));
@@ -120,7 +130,10 @@ fn after_a_failed_write_an_observer_still_says_what_it_hears() {
     let mut voter = after_a_write(false);
     voter.sees.whom = Some((subject("x", 1), Opinion::Trust));
     voter.hear(1, Message::Inquire { question: 4, subject: subject("x", 1) });
-    assert_eq!(voter.said(), [Message::Testimony { question: 4, opinion: Opinion::Trust, silent_ms: 0 }]);
+    assert_eq!(
+        voter.said(),
+        [Message::Testimony { question: 4, opinion: Opinion::Trust, silent_ms: 0 }]
+    );
 }
 
 /// The event comes only once, so the state can be asked for later.
@@ -129,7 +142,11 @@ fn a_failed_disk_can_be_asked_for_as_long_as_it_is_failed() {
     let mut voter = Bench::new("b", 2, 1);
     assert_eq!(voter.quorum.storage(), StorageState::Good);
     voter.learn(Delta::Suspend(subjects("x", 1)));
-    assert_eq!(voter.quorum.storage(), StorageState::Good, "a write that is under way has not failed");
+    assert_eq!(
+        voter.quorum.storage(),
+        StorageState::Good,
+        "a write that is under way has not failed"
+    );
     voter.write(false);
     voter.events();
     voter.learn(Delta::Evict(subjects("x", 1)));
@@ -161,7 +178,8 @@ fn stepping_down_does_not_wait_for_the_disk() {
     assert!(voter.quorum.poll_write().is_some(), "and it hangs");
     voter.wait(5000 * MS);
     assert_eq!(voter.quorum.quorum_status(), QuorumStatus::Isolated);
-    let isolated = |event: &Event| matches!(event, Event::Standing { standing: QuorumStatus::Isolated, .. });
+    let isolated =
+        |event: &Event| matches!(event, Event::Standing { standing: QuorumStatus::Isolated, .. });
     assert!(voter.events().iter().any(isolated));
 }
 

@@ -86,7 +86,9 @@ fn clusters_that_share_a_key_by_mistake_stay_apart() {
     let mut good = said(&mut sealer(1, &KEYS[..1]));
     assert_eq!(theirs.open(&mut good.clone()), Err(Reject::Key));
     // Even if their keys had the same tag.
-    let Some(gossip::crypto::Entry::Key(tag)) = theirs.keys().entries().next() else { panic!("a key") };
+    let Some(gossip::crypto::Entry::Key(tag)) = theirs.keys().entries().next() else {
+        panic!("a key")
+    };
     good[4..8].copy_from_slice(&tag);
     assert_eq!(theirs.open(&mut good), Err(Reject::Checksum));
 }
@@ -119,7 +121,9 @@ fn an_answer_to_a_copy_is_no_longer_than_the_copy() {
 fn only_messages_to_this_incarnation_count() {
     let mut a = sealer(1, &KEYS[..1]);
     let recorded: Vec<_> = (0..20).map(|_| said(&mut a)).collect();
-    for mut other in [sealer(3, &KEYS[..1]), Sealer::new(&config(), keys(&KEYS[..1]), &identity(2, 2))] {
+    for mut other in
+        [sealer(3, &KEYS[..1]), Sealer::new(&config(), keys(&KEYS[..1]), &identity(2, 2))]
+    {
         recorded.iter().for_each(|copy| assert!(other.open(&mut copy.clone()).is_ok()));
         assert_eq!(other.heard().count(), 0);
     }
@@ -152,7 +156,8 @@ fn nonsense_is_refused() {
         // Plain text can be forged. It may contain anything, as long as the node does not panic.
         if bytes.len() > 8 {
             bytes[3] = 2 * rng.index(2) as u8;
-            bytes[4..8].copy_from_slice(&plain(identity(1, 1).instance_id(), Tag(0), &Head::Who)[4..8]);
+            bytes[4..8]
+                .copy_from_slice(&plain(identity(1, 1).instance_id(), Tag(0), &Head::Who)[4..8]);
             reseal(&config(), &mut bytes);
             _ = b.open(&mut bytes);
             b.answered();

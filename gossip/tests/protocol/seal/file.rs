@@ -58,8 +58,10 @@ fn errors_name_the_line_and_never_the_key() {
 #[test]
 fn a_list_has_at_most_eight_entries() {
     let line = |number: usize| {
-        KEYS[0]
-            .replace("AAEC", ["AAAA", "BAAA", "CAAA", "DAAA", "EAAA", "FAAA", "GAAA", "HAAA", "IAAA"][number])
+        KEYS[0].replace(
+            "AAEC",
+            ["AAAA", "BAAA", "CAAA", "DAAA", "EAAA", "FAAA", "GAAA", "HAAA", "IAAA"][number],
+        )
     };
     let lines = |count: usize| (0..count).map(line).collect::<Vec<_>>().join("\n");
     assert!(parse(lines(8)).is_ok());

@@ -20,7 +20,8 @@ fn a_sealed_datagram_is_what_it_always_was() {
     assert_eq!(hex(&who), include_str!("../../golden/who.hex").trim());
     assert_eq!(keys(&KEYS[..1]).entries().next(), Some(Entry::Key([0xf5, 0xa8, 0xcc, 0xb4])));
     let mut sent = sealed(&mut sealer(1, &KEYS[..1]), &who);
-    let sealed = "cf861101f5a8ccb44444333322221111010000000000e9ae01081f93451991ee32e81fb1cdb11a9be83571";
+    let sealed =
+        "cf861101f5a8ccb44444333322221111010000000000e9ae01081f93451991ee32e81fb1cdb11a9be83571";
     assert_eq!(sent.iter().map(|bytes| hex(bytes)).collect::<Vec<_>>(), [sealed]);
     let opened = sealer(2, &KEYS[..1]).open(&mut sent[0]).expect("genuine");
     assert_eq!(sent[0][..opened], who);
@@ -40,7 +41,10 @@ fn a_name_of_a_key_is_skipped() {
     }
     let sent = sealed(&mut a, &from_a);
     let [named] = &sent[..] else { panic!("{sent:?}") };
-    assert_eq!((named.len(), named[3], Sealer::entry_of(named)), (from_a.len() + 4, 2, Some(Entry::Plain)));
+    assert_eq!(
+        (named.len(), named[3], Sealer::entry_of(named)),
+        (from_a.len() + 4, 2, Some(Entry::Plain))
+    );
     let mut items = Vec::new();
     assert_eq!(decode(&config(), named, &mut items), decode(&config(), &from_a, &mut items));
 }
@@ -52,8 +56,8 @@ fn a_sealed_heartbeat_is_known_without_the_key() {
         let byte = |at| u8::from_str_radix(&text[at..at + 2], 16).expect("hexadecimal");
         (0..text.len()).step_by(2).map(byte).collect()
     };
-    let kinds =
-        [include_str!("../../golden/who.hex"), include_str!("../../golden/heartbeat.hex")].map(golden);
+    let kinds = [include_str!("../../golden/who.hex"), include_str!("../../golden/heartbeat.hex")]
+        .map(golden);
     let (mut sender, mut receiver) = (sealer(1, &KEYS[..1]), sealer(2, &KEYS[..1]));
     for heartbeat in [true, true, false, false, true] {
         let plain = &kinds[usize::from(heartbeat)];

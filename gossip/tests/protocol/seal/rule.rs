@@ -76,10 +76,14 @@ impl Net {
     }
 
     fn arrive(&mut self, from: usize, to: usize) {
-        while let Some((_, copies)) = self.links[from][to].pop_front_if(|(due, _)| *due <= self.step) {
+        while let Some((_, copies)) =
+            self.links[from][to].pop_front_if(|(due, _)| *due <= self.step)
+        {
             let Some(sealer) = &mut self.nodes[to] else { continue };
-            let outcomes: Vec<_> = copies.into_iter().map(|mut copy| sealer.open(&mut copy)).collect();
-            if let Some(Err(reason)) = outcomes.iter().find(|_| outcomes.iter().all(Result::is_err)) {
+            let outcomes: Vec<_> =
+                copies.into_iter().map(|mut copy| sealer.open(&mut copy)).collect();
+            if let Some(Err(reason)) = outcomes.iter().find(|_| outcomes.iter().all(Result::is_err))
+            {
                 self.lost.push((self.step, from, to, *reason));
             }
         }
@@ -88,7 +92,8 @@ impl Net {
     /// The entries that the other nodes use towards this node.
     fn heard(&self, node: usize) -> Vec<Entry> {
         let sealer = self.nodes[node].as_ref().expect("it runs");
-        let present = |instance| (0..NODES).any(|other| self.identity(other).instance_id() == instance);
+        let present =
+            |instance| (0..NODES).any(|other| self.identity(other).instance_id() == instance);
         sealer.heard().filter(|&(instance, _)| present(instance)).map(|(_, entry)| entry).collect()
     }
 

@@ -31,9 +31,14 @@ fn quorum_status(state: &AgentState) -> Finding {
         ),
         _ if !state.own.ready => {
             let source = if state.store.is_some() { "store" } else { "seeds" };
-            Finding::wrong(CHECK, format!("this member has not met the cluster yet: see the {source}"))
+            Finding::wrong(
+                CHECK,
+                format!("this member has not met the cluster yet: see the {source}"),
+            )
         }
-        QuorumStatus::InQuorum => Finding::good(CHECK, "a majority of the voters vouches for this member"),
+        QuorumStatus::InQuorum => {
+            Finding::good(CHECK, "a majority of the voters vouches for this member")
+        }
         _ => Finding::good(CHECK, "this member knows the cluster"),
     }
 }
@@ -41,7 +46,9 @@ fn quorum_status(state: &AgentState) -> Finding {
 fn readiness(state: &AgentState) -> Option<Finding> {
     let message = match (state.own.draining, state.own.not_ready) {
         (true, _) => "this member is draining, and gets no work until `gossipd undrain`",
-        (false, true) => "this member is not ready, and gets no work until `gossipd set-ready true`",
+        (false, true) => {
+            "this member is not ready, and gets no work until `gossipd set-ready true`"
+        }
         (false, false) => return None,
     };
     Some(Finding::note("readiness", message))
@@ -56,22 +63,31 @@ fn voters(state: &AgentState) -> Finding {
     match (may_fail, voters.len()) {
         (None, _) => Finding::wrong(CHECK, message.clone()),
         (_, count) if well < count => Finding::wrong(CHECK, message.clone()),
-        (_, 1) if state.store.is_some() || state.setting("auto-voters") == Some("true") => Finding::note(
-            CHECK,
-            "there is one only, and nothing is decided without it: run at least three members that may vote",
-        ),
+        (_, 1) if state.store.is_some() || state.setting("auto-voters") == Some("true") => {
+            Finding::note(
+                CHECK,
+                "there is one only, and nothing is decided without it: run at least three members \
+                 that may vote",
+            )
+        }
         (_, 1) => Finding::note(
             CHECK,
-            "there is one only, and nothing is decided without it: name 3 or 5 with `gossipd voters`",
+            "there is one only, and nothing is decided without it: name 3 or 5 with `gossipd \
+             voters`",
         ),
         (_, count) if count % 2 == 0 => {
             let fewer = count - 1;
             Finding::note(
                 CHECK,
-                format!("{count} voters tolerate no more failures than {fewer}: add one, or take one away"),
+                format!(
+                    "{count} voters tolerate no more failures than {fewer}: add one, or take one \
+                     away"
+                ),
             )
         }
-        (Some(may_fail), _) => Finding::good(CHECK, format!("all are healthy, and {may_fail} may fail")),
+        (Some(may_fail), _) => {
+            Finding::good(CHECK, format!("all are healthy, and {may_fail} may fail"))
+        }
     }
 }
 
@@ -91,14 +107,16 @@ fn initial_voters(state: &AgentState) -> Finding {
     });
     match (told, state.setting("voters")) {
         (Some(told), _) => Finding::wrong(CHECK, told),
-        (None, Some(voters)) => {
-            Finding::wrong(CHECK, format!("none yet: {voters} must all run at once, with the same --voters"))
-        }
+        (None, Some(voters)) => Finding::wrong(
+            CHECK,
+            format!("none yet: {voters} must all run at once, with the same --voters"),
+        ),
         (None, None) if state.store.is_some() => Finding::wrong(CHECK, "none yet: see the store"),
         (None, None) => Finding::note(
             CHECK,
-            "none. Membership and pools need none, but only voters grant leases and declare members dead: for that, start 1, 3 or 5 \
-             members with --data and the same --voters, or give all members a --store",
+            "none. Membership and pools need none, but only voters grant leases and declare \
+             members dead: for that, start 1, 3 or 5 members with --data and the same --voters, \
+             or give all members a --store",
         ),
     }
 }
@@ -107,7 +125,8 @@ fn initial_voters(state: &AgentState) -> Finding {
 fn list_of_initial_voters(state: &AgentState) -> Option<Finding> {
     state.view.as_ref()?;
     state.setting("voters")?;
-    let advice = "the bootstrap is over: take --voters out of the start scripts. With it, voters that lose all their disks start a second cluster";
+    let advice = "the bootstrap is over: take --voters out of the start scripts. With it, voters \
+                  that lose all their disks start a second cluster";
     Some(Finding::note("settings", advice))
 }
 
@@ -118,11 +137,15 @@ fn leases(state: &AgentState) -> Option<Finding> {
     let lost = state.counters.leases_lost;
     Some(if length < 5.0 * interval {
         let message = format!(
-            "they last {length} s, too short for heartbeats every {interval} s: `gossipd lease length` changes that"
+            "they last {length} s, too short for heartbeats every {interval} s: `gossipd lease \
+             length` changes that"
         );
         Finding::wrong(CHECK, message)
     } else if lost > 0 {
-        Finding::note(CHECK, format!("{lost} were lost here since the agent was started: the log says when"))
+        Finding::note(
+            CHECK,
+            format!("{lost} were lost here since the agent was started: the log says when"),
+        )
     } else {
         Finding::good(CHECK, format!("they last {length} s, and none was lost here"))
     })
@@ -130,16 +153,21 @@ fn leases(state: &AgentState) -> Option<Finding> {
 
 fn clock(state: &AgentState) -> Finding {
     const CHECK: &str = "clock";
-    let limit = state.setting("clock-offset-max").and_then(|text| crate::args::value::duration(text).ok());
+    let limit =
+        state.setting("clock-offset-max").and_then(|text| crate::args::value::duration(text).ok());
     let limit = limit.map_or(0.25, |limit| limit.as_secs_f64());
     match state.own.clock_ahead {
         Some([least, most]) if least > limit || most < -limit => Finding::wrong(
             CHECK,
-            format!("this host's is {least:+.3} to {most:+.3} s off the voters' median: see its time daemon"),
+            format!(
+                "this host's is {least:+.3} to {most:+.3} s off the voters' median: see its time \
+                 daemon"
+            ),
         ),
-        Some([least, most]) => {
-            Finding::good(CHECK, format!("this host's is {least:+.3} to {most:+.3} s off the voters' median"))
-        }
+        Some([least, most]) => Finding::good(
+            CHECK,
+            format!("this host's is {least:+.3} to {most:+.3} s off the voters' median"),
+        ),
         None if state.view.is_none() => {
             Finding::note(CHECK, "not checked: the cluster's time is that of its voters")
         }
@@ -159,10 +187,13 @@ fn keys(state: &AgentState) -> Finding {
             Finding::note(CHECK, message)
         }
         Some(_) => Finding::good(CHECK, "only members can join, read or send"),
-        None if state.own.addr.ip().is_loopback() => Finding::good(CHECK, "none are needed on loopback"),
+        None if state.own.addr.ip().is_loopback() => {
+            Finding::good(CHECK, "none are needed on loopback")
+        }
         None => Finding::note(
             CHECK,
-            "none, so any host that reaches the port can join and forge datagrams: `gossipd keys new` makes one for --keys",
+            "none, so any host that reaches the port can join and forge datagrams: `gossipd keys \
+             new` makes one for --keys",
         ),
     }
 }
@@ -176,15 +207,22 @@ fn events(state: &AgentState) -> Vec<Finding> {
     });
     let told = recent.filter_map(|event| {
         let message = match &event.line.report {
-            Report::Refused { by, reason, .. } => format!("{by} has refused this member: {}", word(reason)),
-            Report::Conflict { node, .. } => format!("two processes are called {node}: rename or stop one"),
+            Report::Refused { by, reason, .. } => {
+                format!("{by} has refused this member: {}", word(reason))
+            }
+            Report::Conflict { node, .. } => {
+                format!("two processes are called {node}: rename or stop one")
+            }
             Report::SeedOfOtherCluster { addr, .. } => {
                 format!("the seed at {addr} is of a cluster with another name")
             }
             Report::KeyUnknown { from, message, .. } => format!("{from}: {message}"),
             Report::Outdated { node, message, .. } => format!("{node}: {message}"),
             Report::VotersAwaited { names, message, .. } => {
-                format!("{}: {message}", names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "))
+                format!(
+                    "{}: {message}",
+                    names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+                )
             }
             Report::ClocksDisagree { message, .. } | Report::DuplicateCluster { message, .. } => {
                 message.clone()
@@ -231,7 +269,8 @@ mod tests {
 
     #[test]
     fn trouble_is_over_only_when_its_own_remedy_follows() {
-        let refused = |reason| json!({"event": "refused", "by": "127.0.0.1:7003", "reason": reason});
+        let refused =
+            |reason| json!({"event": "refused", "by": "127.0.0.1:7003", "reason": reason});
         let view = |next: Value| {
             json!({"event": "view", "epoch": 2, "genesis": "00000000000000aa", "voters": ["n1"], "next": next,
                    "lease": 1.0, "suspended": [], "dead": [], "left": [], "leases": []})
@@ -249,7 +288,8 @@ mod tests {
             (&disagree, &json!({"event": "clocks_agree"}), true),
             (&disagree, &ready, false),
         ] {
-            let report = |line: &Value| serde_json::from_str::<Report>(&line.to_string()).expect("a report");
+            let report =
+                |line: &Value| serde_json::from_str::<Report>(&line.to_string()).expect("a report");
             assert_eq!(settles(&report(later), &report(trouble)), over, "{trouble}, then {later}");
         }
     }

@@ -30,11 +30,14 @@ fn cpu(state: &AgentState) -> Finding {
     match throttled(state.own.pid) {
         Some(times) if times > 0 => Finding::wrong(
             CHECK,
-            format!("a limit has stopped the agent {times} times: remove the CPU limit of its cgroup"),
+            format!(
+                "a limit has stopped the agent {times} times: remove the CPU limit of its cgroup"
+            ),
         ),
         _ if share > PAUSED_MAX => {
             let message = format!(
-                "the agent was stalled for {paused:.1} s in all: the host is too busy, give it priority (Nice=-10)"
+                "the agent was stalled for {paused:.1} s in all: the host is too busy, give it \
+                 priority (Nice=-10)"
             );
             Finding::wrong(CHECK, message)
         }
@@ -54,29 +57,37 @@ fn disk(state: &AgentState) -> Option<Finding> {
     const CHECK: &str = "disk";
     let dir = state.setting("data")?;
     let unknown = |error: io::Error| {
-        Finding::note(CHECK, format!("{dir} cannot be tried: {error}: run this as the agent's user"))
+        Finding::note(
+            CHECK,
+            format!("{dir} cannot be tried: {error}: run this as the agent's user"),
+        )
     };
     // Without voters, the directory holds nothing that safety depends on.
     let kind = kind(dir).filter(|_| state.view.is_some() || state.setting("voters").is_some());
     Some(match (kind, free_bytes(Path::new(dir)), sync_time(Path::new(dir))) {
         (Some(kind), ..) if REMOTE.contains(&&*kind) => {
             let message = format!(
-                "{dir} is on a network file system ({kind}), where promises may get lost: use a local disk"
+                "{dir} is on a network file system ({kind}), where promises may get lost: use a \
+                 local disk"
             );
             Finding::wrong(CHECK, message)
         }
         (Some(kind), ..) if kind == "tmpfs" => Finding::wrong(
             CHECK,
-            format!("{dir} is in memory, and a voter must not lose its state: use persistent storage"),
+            format!(
+                "{dir} is in memory, and a voter must not lose its state: use persistent storage"
+            ),
         ),
-        (_, Ok(free_bytes), _) if free_bytes < FREE_BYTES_MIN => {
-            Finding::wrong(CHECK, format!("{dir} has {} MB left: free some space", free_bytes >> 20))
-        }
+        (_, Ok(free_bytes), _) if free_bytes < FREE_BYTES_MIN => Finding::wrong(
+            CHECK,
+            format!("{dir} has {} MB left: free some space", free_bytes >> 20),
+        ),
         (_, Err(error), _) | (_, _, Err(error)) => unknown(error),
         (_, _, Ok(time)) if time > Duration::from_millis(200) => Finding::note(
             CHECK,
             format!(
-                "a write to {dir} takes {time:.1?}: decisions wait for it, so use a faster disk for voters"
+                "a write to {dir} takes {time:.1?}: decisions wait for it, so use a faster disk \
+                 for voters"
             ),
         ),
         (_, Ok(free_bytes), Ok(time)) => Finding::good(
@@ -86,7 +97,8 @@ fn disk(state: &AgentState) -> Option<Finding> {
     })
 }
 
-const REMOTE: [&str; 8] = ["nfs", "nfs4", "cifs", "smb3", "9p", "ceph", "fuse.sshfs", "fuse.glusterfs"];
+const REMOTE: [&str; 8] =
+    ["nfs", "nfs4", "cifs", "smb3", "9p", "ceph", "fuse.sshfs", "fuse.glusterfs"];
 
 /// The kind of the file system that a directory is on.
 fn kind(dir: &str) -> Option<String> {
@@ -132,7 +144,8 @@ fn datagrams(state: &AgentState) -> Option<Finding> {
     let buffer = state.setting("socket-buffer").unwrap_or("4194304");
     Some(if lost > 0 {
         let message = format!(
-            "{lost} were lost as the socket's buffer was full: `sysctl net.core.rmem_max={buffer}`, and restart the agent"
+            "{lost} were lost as the socket's buffer was full: `sysctl \
+             net.core.rmem_max={buffer}`, and restart the agent"
         );
         Finding::wrong(CHECK, message)
     } else {
@@ -156,8 +169,9 @@ mod tests {
 
     #[test]
     fn the_kernel_is_read_as_it_writes() {
-        let table = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode ref pointer drops\n  \
-                     127: 0100007F:1B59 00000000:0000 07 00000000:00000000 00:00000000 00000000     0        0 81 2 0000000000000000 12\n";
+        let table = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  \
+             timeout inode ref pointer drops\n  127: 0100007F:1B59 00000000:0000 07 \
+             00000000:00000000 00:00000000 00000000     0        0 81 2 0000000000000000 12\n";
         assert_eq!(lost(table, 7001), Some(12));
         assert_eq!(lost(table, 7002), None);
         let dir = tempfile::tempdir().expect("a directory");

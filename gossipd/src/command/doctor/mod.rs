@@ -25,12 +25,16 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     findings.push(sends::check(&state));
     findings.extend(cluster::check(&state));
     if let Some(store) = &state.store {
-        findings.extend(store::check(store, state.members, state.view.as_ref().map(|view| view.lease)));
+        findings.extend(store::check(
+            store,
+            state.members,
+            state.view.as_ref().map(|view| view.lease),
+        ));
     }
     findings.sort_by_key(|finding| finding.state);
     if shell.json {
-        let json =
-            serde_json::to_vec(&findings).map_err(Failure::system("the findings cannot be written"))?;
+        let json = serde_json::to_vec(&findings)
+            .map_err(Failure::system("the findings cannot be written"))?;
         print::line(json)?;
     } else {
         for Finding { state, check, message } in &findings {

@@ -1,4 +1,5 @@
-//! Probes each seed with a heartbeat from an unknown incarnation. A member answers with its shortest datagram, and stores nothing.
+//! Probes each seed with a heartbeat from an unknown incarnation. A member answers with its
+//! shortest datagram, and stores nothing.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -10,8 +11,8 @@ use gossip::core::DATAGRAM_MAX;
 use gossip::crypto::{Keys, Sealer};
 use gossip::member::StorageId;
 use gossip::wire::{
-    self, Count, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More, QuorumStatus,
-    Reject, Tag,
+    self, Count, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More,
+    QuorumStatus, Reject, Tag,
 };
 use gossip::{Config, Identity, Incarnation, NodeId};
 use tokio::net::{UdpSocket, lookup_host};
@@ -28,7 +29,8 @@ const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 
 pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
     let seeds = state.setting("seeds").unwrap_or_default();
-    let seeds: Vec<&str> = seeds.split(',').map(str::trim).filter(|seed| !seed.is_empty()).collect();
+    let seeds: Vec<&str> =
+        seeds.split(',').map(str::trim).filter(|seed| !seed.is_empty()).collect();
     // The record in a store has the voters' addresses.
     if seeds.is_empty() && state.store.is_none() {
         return vec![Finding::note(
@@ -71,7 +73,10 @@ impl Prober {
             None => None,
             Some(path) => {
                 let refuse = |error: &dyn std::fmt::Display| {
-                    format!("not called, as {path} cannot be read: {error}: run this as the agent's user")
+                    format!(
+                        "not called, as {path} cannot be read: {error}: run this as the agent's \
+                         user"
+                    )
                 };
                 let bytes = fs::read(path).map_err(|error| refuse(&error))?;
                 Some(Keys::parse(&bytes, &state.own.cluster).map_err(|error| refuse(&error))?)
@@ -103,22 +108,28 @@ impl Prober {
             return None;
         }
         let message = match self.ask(addr, false).await {
-            Err(error) => return Some(Finding::note(CHECK, format!("{seed} cannot be called: {error}"))),
+            Err(error) => {
+                return Some(Finding::note(CHECK, format!("{seed} cannot be called: {error}")));
+            }
             Ok(Answer::Member) => return Some(self.try_large(addr, seed).await),
             Ok(Answer::PortClosed) => {
                 format!("nobody listens at {seed}: start that member, or correct the address")
             }
             Ok(Answer::Timeout) if self.keys.is_some() => {
                 format!(
-                    "{seed} does not answer: see whether it runs and UDP passes, and whether it has the same --keys and --cluster"
+                    "{seed} does not answer: see whether it runs and UDP passes, and whether it \
+                     has the same --keys and --cluster"
                 )
             }
             Ok(Answer::Timeout) => {
                 format!(
-                    "{seed} does not answer: see whether it runs without --keys, and whether UDP passes in both directions"
+                    "{seed} does not answer: see whether it runs without --keys, and whether UDP \
+                     passes in both directions"
                 )
             }
-            Ok(Answer::Other(Reject::Cluster)) => format!("{seed} belongs to a cluster with another name"),
+            Ok(Answer::Other(Reject::Cluster)) => {
+                format!("{seed} belongs to a cluster with another name")
+            }
             Ok(Answer::Other(Reject::Version | Reject::Newer)) => {
                 format!("{seed} runs another version: upgrade the older one")
             }
@@ -134,12 +145,14 @@ impl Prober {
 
     async fn try_large(&self, addr: SocketAddr, seed: &str) -> Finding {
         match self.ask(addr, true).await {
-            Ok(Answer::Member) => {
-                Finding::good(CHECK, format!("{seed} answers, also to datagrams of {DATAGRAM_MAX} bytes"))
-            }
+            Ok(Answer::Member) => Finding::good(
+                CHECK,
+                format!("{seed} answers, also to datagrams of {DATAGRAM_MAX} bytes"),
+            ),
             _ => {
                 let message = format!(
-                    "{seed} answers, but not to datagrams of {DATAGRAM_MAX} bytes: the path must carry them (MTU)"
+                    "{seed} answers, but not to datagrams of {DATAGRAM_MAX} bytes: the path must \
+                     carry them (MTU)"
                 );
                 Finding::wrong(CHECK, message)
             }
@@ -152,7 +165,8 @@ impl Prober {
         socket.connect(addr).await.map_err(explain)?;
         let mut answer = Answer::Timeout;
         for _ in 0..ATTEMPTS {
-            // A member answers an incarnation once in an interval, so each probe has a new identity.
+            // A member answers an incarnation once in an interval, so each probe has a new
+            // identity.
             let (mut sealer, datagrams) = self.write(large)?;
             for datagram in &datagrams {
                 if let Err(error) = socket.send(datagram).await {
@@ -206,7 +220,8 @@ impl Prober {
         }
         let len = encoder.finish();
         let Some(keys) = &self.keys else { return Ok((None, vec![plain[..len].to_vec()])) };
-        let (mut sealer, mut sealed) = (Sealer::new(&self.config, keys.clone(), &identity), Vec::new());
+        let (mut sealer, mut sealed) =
+            (Sealer::new(&self.config, keys.clone(), &identity), Vec::new());
         sealer.seal(&plain[..len], |datagram| sealed.push(datagram.to_vec()));
         Ok((Some(sealer), sealed))
     }

@@ -48,7 +48,9 @@ impl AgentState {
 }
 
 /// The answer, unless there is nothing to tell yet.
-fn if_any<T: serde::de::DeserializeOwned>(answer: Result<Answer, Failure>) -> Result<Option<T>, Failure> {
+fn if_any<T: serde::de::DeserializeOwned>(
+    answer: Result<Answer, Failure>,
+) -> Result<Option<T>, Failure> {
     match answer {
         Ok(answer) => answer.parse().map(Some),
         Err(Failure::Refused(problem)) if problem.is_not_found() => Ok(None),

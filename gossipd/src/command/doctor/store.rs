@@ -10,18 +10,22 @@ const GRACE_FOR_ONE_VOTER: f64 = 15.0;
 /// The grace period must be ten lease lengths.
 const LEASE_FOR_ONE_VOTER: f64 = GRACE_FOR_ONE_VOTER / 10.0;
 
-/// `members` is their number, including this one. `lease` is the lease length in seconds, if there is a view.
+/// `members` is their number, including this one. `lease` is the lease length in seconds, if there
+/// is a view.
 pub(super) fn check(store: &Store, members: usize, lease: Option<f64>) -> Vec<Finding> {
     let mut findings = vec![requests(store)];
     if store.voters_unheard {
-        let message = "this member hears no majority of the voters in the store: unless they have crashed, a firewall or a NetworkPolicy \
-                       blocks UDP between them and this member";
+        let message = "this member hears no majority of the voters in the store: unless they have \
+                       crashed, a firewall or a NetworkPolicy blocks UDP between them and this \
+                       member";
         findings.push(Finding::wrong(CHECK, message));
     }
-    findings.extend(store.takeover.as_ref().map(|takeover| Finding::wrong(CHECK, takeover.describe())));
+    findings
+        .extend(store.takeover.as_ref().map(|takeover| Finding::wrong(CHECK, takeover.describe())));
     if store.claims_removed > 0 {
         let message = format!(
-            "this voter has cancelled {} takeovers: if that number grows, a member reaches the store but not the voters' UDP port",
+            "this voter has cancelled {} takeovers: if that number grows, a member reaches the \
+             store but not the voters' UDP port",
             store.claims_removed
         );
         findings.push(Finding::note(CHECK, message));
@@ -35,7 +39,8 @@ pub(super) fn check(store: &Store, members: usize, lease: Option<f64>) -> Vec<Fi
             ""
         };
         let message = format!(
-            "the loss of the only voter stops all leases for the grace period: with fewer than three members, use --store-grace 15s{shorter}"
+            "the loss of the only voter stops all leases for the grace period: with fewer than \
+             three members, use --store-grace 15s{shorter}"
         );
         findings.push(Finding::note(CHECK, message));
     }
@@ -44,9 +49,10 @@ pub(super) fn check(store: &Store, members: usize, lease: Option<f64>) -> Vec<Fi
 
 fn requests(store: &Store) -> Finding {
     match (&store.error, store.vouches_for, store.last_success) {
-        (Some(error), Some(left), _) if left > 0.0 => {
-            Finding::wrong(CHECK, format!("{error}. This voter stops renewing leases in {left:.0} s"))
-        }
+        (Some(error), Some(left), _) if left > 0.0 => Finding::wrong(
+            CHECK,
+            format!("{error}. This voter stops renewing leases in {left:.0} s"),
+        ),
         (Some(error), ..) => Finding::wrong(CHECK, error.clone()),
         (None, _, None) => {
             Finding::note(CHECK, format!("{} has not answered the first request yet", store.store))
@@ -65,15 +71,22 @@ mod tests {
 
     #[test]
     fn each_risk_has_its_finding() {
-        let healthy = Store { last_success: Some(1.0), grace: Some(60.0), voter: true, ..Store::default() };
-        let failing = Store { error: Some("refused".to_owned()), vouches_for: Some(41.7), ..healthy.clone() };
+        let healthy =
+            Store { last_success: Some(1.0), grace: Some(60.0), voter: true, ..Store::default() };
+        let failing =
+            Store { error: Some("refused".to_owned()), vouches_for: Some(41.7), ..healthy.clone() };
         for (store, members, state, part) in [
             (&healthy, 3, Severity::Good, "answered 1 s ago"),
             (&healthy, 1, Severity::Note, "--store-grace 15s"),
             (&healthy, 2, Severity::Note, "--store-grace 15s"),
             (&Store { voters_unheard: true, ..healthy.clone() }, 3, Severity::Wrong, "blocks UDP"),
             (&Store { grace: Some(15.0), ..healthy.clone() }, 1, Severity::Good, "answered"),
-            (&Store { claims_removed: 2, ..healthy.clone() }, 3, Severity::Note, "cancelled 2 takeovers"),
+            (
+                &Store { claims_removed: 2, ..healthy.clone() },
+                3,
+                Severity::Note,
+                "cancelled 2 takeovers",
+            ),
             (&failing, 3, Severity::Wrong, "refused. This voter stops renewing leases in 42 s"),
         ] {
             let findings = check(store, members, Some(1.0));

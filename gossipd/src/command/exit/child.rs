@@ -1,4 +1,5 @@
-//! Runs the program of `gossipd wrap`, and stands in for it: signals go to the program, and its exit status comes back.
+//! Runs the program of `gossipd wrap`, and stands in for it: signals go to the program, and its
+//! exit status comes back.
 
 use std::ffi::OsString;
 use std::io::{self, ErrorKind};
@@ -13,15 +14,21 @@ use tokio::signal::unix::{self, SignalKind};
 
 use crate::failure::Failure;
 
-/// Returns the status that a shell would report, as an error if the program cannot be started. This process must have no other threads.
-pub(super) fn run(command: &[OsString], (variable, dir): (&str, &Path)) -> Result<Result<u8, u8>, Failure> {
+/// Returns the status that a shell would report, as an error if the program cannot be started. This
+/// process must have no other threads.
+pub(super) fn run(
+    command: &[OsString],
+    (variable, dir): (&str, &Path),
+) -> Result<Result<u8, u8>, Failure> {
     let Some((program, args)) = command.split_first() else { return Ok(Err(1)) };
-    // If the parent has left SIGCHLD ignored, the kernel would reap the program and send no signal. A handler prevents that.
-    let _handler = unix::signal(SignalKind::child()).map_err(Failure::system("cannot listen for signals"))?;
+    // If the parent has left SIGCHLD ignored, the kernel would reap the program and send no signal.
+    // A handler prevents that.
+    let _handler =
+        unix::signal(SignalKind::child()).map_err(Failure::system("cannot listen for signals"))?;
     match Command::new(program).args(args).env(variable, dir).spawn() {
-        Ok(child) => {
-            wait(Pid::from_child(&child)).map(Ok).map_err(Failure::system("cannot wait for the program"))
-        }
+        Ok(child) => wait(Pid::from_child(&child))
+            .map(Ok)
+            .map_err(Failure::system("cannot wait for the program")),
         Err(error) => {
             let status = if error.kind() == ErrorKind::NotFound { 127 } else { 126 };
             Failure::system(format!("cannot start {}", program.display()))(error).tell();
@@ -43,7 +50,8 @@ fn wait(child: Pid) -> io::Result<u8> {
                 {
                     return Ok(code as u8);
                 }
-                // The shell must see that its job has stopped. A SIGSTOP to the program alone is not job control.
+                // The shell must see that its job has stopped. A SIGSTOP to the program alone is
+                // not job control.
                 if status.stopping_signal() != Some(Signal::STOP.as_raw()) {
                     kill_process(getpid(), Signal::STOP)?;
                 }
@@ -61,7 +69,8 @@ fn wait(child: Pid) -> io::Result<u8> {
     }
 }
 
-/// What a terminal sends has reached the whole process group, except for a hang-up, which goes to the leader of the session.
+/// What a terminal sends has reached the whole process group, except for a hang-up, which goes to
+/// the leader of the session.
 fn is_forwarded(signal: Signal, from_kernel: bool) -> bool {
     match signal {
         Signal::CHILD => false,

@@ -49,10 +49,15 @@ pub(super) async fn ask_leases(shell: &Shell, deadline: Deadline) -> Result<Answ
 async fn change(shell: &Shell, length: Duration, deadline: Deadline) -> Result<(), Failure> {
     let mut events = shell.agent().await?.until(deadline).outcomes().await?;
     let wanted = answer::Length { length: format!("{}ms", length.as_secs_f64() * 1e3) };
-    shell.agent().await?.until(deadline).call(Method::PUT, "/v1/lease-length", Some(&wanted)).await?;
+    shell
+        .agent()
+        .await?
+        .until(deadline)
+        .call(Method::PUT, "/v1/lease-length", Some(&wanted))
+        .await?;
     let late = || {
-        let why =
-            "no voter has made leases that long yet: they do so if it suits their own heartbeat intervals";
+        let why = "no voter has made leases that long yet: they do so if it suits their own \
+                   heartbeat intervals";
         Failure::Late(why.to_owned())
     };
     while let Some(event) = deadline.run(events.event()).await.ok_or_else(late)?? {

@@ -49,13 +49,16 @@ fn list(value: &Value) -> impl Iterator<Item = &Value> {
 
 /// The pods of the `StatefulSet` or `Deployment` in a manifest of Kubernetes.
 pub(crate) fn kubernetes(manifest: &str) -> Pods {
-    let documents = Deserializer::from_str(manifest).map(|document| Value::deserialize(document).unwrap());
-    let is_pods = |document: &Value| matches!(document["kind"].as_str(), Some("StatefulSet" | "Deployment"));
+    let documents =
+        Deserializer::from_str(manifest).map(|document| Value::deserialize(document).unwrap());
+    let is_pods =
+        |document: &Value| matches!(document["kind"].as_str(), Some("StatefulSet" | "Deployment"));
     let document = documents.into_iter().find(is_pods).expect("the manifest has pods");
     let (name, spec) = (text(&document["metadata"]["name"]), &document["spec"]);
     let pod = &spec["template"]["spec"];
     let mut containers = list(&pod["initContainers"]).chain(list(&pod["containers"]));
-    let container = containers.find(|container| container["name"] == "gossipd").expect("gossipd is in it");
+    let container =
+        containers.find(|container| container["name"] == "gossipd").expect("gossipd is in it");
     let env = list(&container["env"]).map(|variable| {
         let source = match &variable["valueFrom"]["fieldRef"]["fieldPath"] {
             Value::Null => Source::Text(text(&variable["value"])),
@@ -63,7 +66,8 @@ pub(crate) fn kubernetes(manifest: &str) -> Pods {
         };
         (text(&variable["name"]), source)
     });
-    let probe = ["readinessProbe", "startupProbe"].map(|probe| container[probe]["httpGet"]["path"].as_str());
+    let probe = ["readinessProbe", "startupProbe"]
+        .map(|probe| container[probe]["httpGet"]["path"].as_str());
     Pods {
         names: (0..spec["replicas"].as_u64().unwrap()).map(|at| format!("{name}-{at}")).collect(),
         service: spec["serviceName"].as_str().unwrap_or_default().to_owned(),
@@ -71,7 +75,9 @@ pub(crate) fn kubernetes(manifest: &str) -> Pods {
         container: Container {
             args: list(&container["args"]).map(text).collect(),
             env: env.collect(),
-            mounts: list(&container["volumeMounts"]).map(|mount| text(&mount["mountPath"])).collect(),
+            mounts: list(&container["volumeMounts"])
+                .map(|mount| text(&mount["mountPath"]))
+                .collect(),
             probe: probe.into_iter().flatten().next().map(str::to_owned),
             check: Vec::new(),
         },
@@ -85,8 +91,8 @@ pub(crate) fn compose(file: &str) -> Vec<(String, Container)> {
     let services = file["services"].as_mapping().unwrap().iter();
     let service = |(name, service): (&Value, &Value)| {
         let env = service["environment"].as_mapping().unwrap().iter();
-        let volumes =
-            list(&service["volumes"]).map(|volume| text(volume).split_once(':').unwrap().1.to_owned());
+        let volumes = list(&service["volumes"])
+            .map(|volume| text(volume).split_once(':').unwrap().1.to_owned());
         let container = Container {
             args: list(&service["command"]).map(text).collect(),
             env: env.map(|(name, value)| (text(name), Source::Text(text(value)))).collect(),

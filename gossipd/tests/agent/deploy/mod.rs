@@ -1,12 +1,15 @@
-//! The deployment files at work: what they say is read from them, and each container runs as a process of its own.
+//! The deployment files at work: what they say is read from them, and each container runs as a
+//! process of its own.
 //!
-//! The short form puts them on loopback. The long one gives each pod a network namespace, where it finds the others by their names, and
-//! replaces all voters while a lease is held. It needs root, iproute2 and bash:
+//! The short form puts them on loopback. The long one gives each pod a network namespace, where it
+//! finds the others by their names, and replaces all voters while a lease is held. It needs root,
+//! iproute2 and bash:
 //!
 //!     cargo test -p gossipd --test agent deploy:: -- --ignored
 //!
-//! What only a real engine shows is not tested: images, the order of containers in a pod, volumes that arrive late.
-//! `.ci/manifests` applies the files to a Kubernetes control plane, and `benches/pods` runs the pods of kubernetes.yaml.
+//! What only a real engine shows is not tested: images, the order of containers in a pod, volumes
+//! that arrive late. `.ci/manifests` applies the files to a Kubernetes control plane, and
+//! `benches/pods` runs the pods of kubernetes.yaml.
 
 mod manifest;
 mod net;
@@ -94,7 +97,8 @@ impl Drop for Worker {
     }
 }
 
-/// Starts the voters in any order, and a member beside a service. Then all of them are killed and restart with another address.
+/// Starts the voters in any order, and a member beside a service. Then all of them are killed and
+/// restart with another address.
 fn found_and_move(net: &mut Net, dir: &Path, ring: &Path) -> (Vec<Pod>, Vec<Pod>) {
     let (voters, sidecar) = (manifest::kubernetes(VOTERS), manifest::kubernetes(SIDECAR));
     let (mut voters, mut web) = (pods(&voters, dir, ring), pods(&sidecar, dir, ring));
@@ -144,13 +148,15 @@ fn services_of_the_compose_file_form_a_cluster() {
     pods[0].ask(&["wait", "quorum", "--timeout", "20s"]);
 }
 
-/// An engine pulls an image without a tag on every start, and one without a registry from a public registry.
+/// An engine pulls an image without a tag on every start, and one without a registry from a public
+/// registry.
 #[test]
 fn images_are_local_and_tagged_with_this_version() {
     let own = concat!("localhost/gossipd:", env!("CARGO_PKG_VERSION"));
     assert!(DOCKERFILE.contains(&format!("--tag {own} ")), "the Dockerfile does not name {own}");
     for file in [VOTERS, SIDECAR, KUBERNETES, COMPOSE] {
-        let images: Vec<_> = file.lines().filter_map(|line| line.trim().strip_prefix("image: ")).collect();
+        let images: Vec<_> =
+            file.lines().filter_map(|line| line.trim().strip_prefix("image: ")).collect();
         assert!(images.contains(&own), "{images:?} lacks {own}");
         assert!(
             images.iter().all(|image| image.starts_with("localhost/") && image.contains(':')),
@@ -163,16 +169,24 @@ fn images_are_local_and_tagged_with_this_version() {
 fn the_key_file_stays_out_of_commits_and_images() {
     let file = COMPOSE.split_once("{file: ./").unwrap().1.split_once('}').unwrap().0;
     let path = format!("gossipd/deploy/{file}");
-    for rules in [include_str!("../../../../.gitignore"), include_str!("../../../../.dockerignore")] {
-        assert!(rules.lines().any(|rule| rule.trim_start_matches('/') == path), "{path} is not in:\n{rules}");
+    for rules in [include_str!("../../../../.gitignore"), include_str!("../../../../.dockerignore")]
+    {
+        assert!(
+            rules.lines().any(|rule| rule.trim_start_matches('/') == path),
+            "{path} is not in:\n{rules}"
+        );
     }
 }
 
-/// `gossipd doctor` reports a disk with less than 16 MiB free, and a file system takes a part of its volume.
+/// `gossipd doctor` reports a disk with less than 16 MiB free, and a file system takes a part of
+/// its volume.
 #[test]
 fn the_volume_of_a_voter_is_large_enough_for_the_doctor() {
     let size = VOTERS.split_once("{storage: ").unwrap().1.split_once('}').unwrap().0;
-    assert!(size.strip_suffix("Gi").is_some_and(|count| count.parse::<u32>().unwrap() >= 1), "{size}");
+    assert!(
+        size.strip_suffix("Gi").is_some_and(|count| count.parse::<u32>().unwrap() >= 1),
+        "{size}"
+    );
 }
 
 #[test]
@@ -185,7 +199,8 @@ fn systemd_finds_nothing_wrong_with_the_unit() {
     for check in [&["verify"][..], &["security", "--offline=true", "--threshold=20"]] {
         let Ok(output) = Command::new("systemd-analyze").args(check).arg(&unit).output() else {
             // Not with a macro, whose output tests capture.
-            _ = std::io::stderr().write_all(b"\nSKIPPED: the unit was not checked. Install systemd.\n");
+            _ = std::io::stderr()
+                .write_all(b"\nSKIPPED: the unit was not checked. Install systemd.\n");
             return;
         };
         assert!(output.status.success() && output.stderr.is_empty(), "{check:?}: {output:?}");
@@ -197,7 +212,8 @@ fn each_variable_of_the_unit_is_a_setting() {
     let lines = SETTINGS.lines().filter(|line| !line.starts_with('#'));
     let variables: Vec<(&str, &str)> = lines.map(|line| line.split_once('=').unwrap()).collect();
     let mut command = Command::new(PROGRAM);
-    let output = command.args(["settings", "--json"]).env_clear().envs(variables.clone()).output().unwrap();
+    let output =
+        command.args(["settings", "--json"]).env_clear().envs(variables.clone()).output().unwrap();
     assert!(output.status.success(), "{output:?}");
     let told = String::from_utf8(output.stdout).unwrap();
     for (name, value) in variables {

@@ -1,5 +1,5 @@
-//! Where the pods are: on loopback, which needs no privileges, or in network namespaces of their own, where names are resolved as in a
-//! real cluster.
+//! Where the pods are: on loopback, which needs no privileges, or in network namespaces of their
+//! own, where names are resolved as in a real cluster.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -58,7 +58,9 @@ impl Net {
                 (format!("{prefix}-{pod}"), format!("{prefix}-sw"), format!("h{}", self.last));
             if old.is_none() {
                 ip(&format!("netns add {space}"));
-                ip(&format!("-n {space} link add name eth0 type veth peer name {port} netns {switch}"));
+                ip(&format!(
+                    "-n {space} link add name eth0 type veth peer name {port} netns {switch}"
+                ));
                 ip(&format!("-n {switch} link set {port} master br0 up"));
                 ip(&format!("-n {space} link set lo up"));
             }
@@ -70,7 +72,8 @@ impl Net {
         addr
     }
 
-    /// `ip netns exec` puts these files in the place of /etc/hosts. They are written in place, so that running programs see them.
+    /// `ip netns exec` puts these files in the place of /etc/hosts. They are written in place, so
+    /// that running programs see them.
     fn publish_names(&self) {
         let line = |(name, addrs): (&String, &Vec<IpAddr>)| -> String {
             addrs.iter().map(|addr| format!("{addr} {name}\n")).collect()

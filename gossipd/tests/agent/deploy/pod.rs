@@ -89,7 +89,9 @@ impl Pod {
                 // On loopback all pods share the host's ports.
                 value = value.replace("0.0.0.0", &self.addr.expect("it has a place").to_string());
             }
-            if let Some(mount) = self.container.mounts.iter().find(|mount| value.starts_with(*mount)) {
+            if let Some(mount) =
+                self.container.mounts.iter().find(|mount| value.starts_with(*mount))
+            {
                 value = match &**mount {
                     "/keys" | "/run/secrets" => self.ring.display().to_string(),
                     _ => self.dir.join(&value[1..]).display().to_string(),
@@ -123,11 +125,17 @@ impl Pod {
         String::from_utf8(output.stdout).unwrap()
     }
 
-    /// Waits until its engine would take it for ready: Kubernetes by its probe, Docker by its check.
+    /// Waits until its engine would take it for ready: Kubernetes by its probe, Docker by its
+    /// check.
     pub(crate) fn await_ready(&self, net: &Net) {
         let until = Instant::now() + TIMEOUT;
         while !self.is_ready(net) {
-            assert!(Instant::now() < until, "{} is not ready within {TIMEOUT:?}:\n{}", self.name, self.log());
+            assert!(
+                Instant::now() < until,
+                "{} is not ready within {TIMEOUT:?}:\n{}",
+                self.name,
+                self.log()
+            );
             sleep(Duration::from_millis(50));
         }
     }
@@ -144,8 +152,8 @@ impl Pod {
     pub(crate) fn get(&self, net: &Net, path: &str) -> String {
         let addr = self.addr.expect("it has a place");
         let script = format!(
-            "exec 3<>/dev/tcp/{addr}/7002 && printf 'GET {path} HTTP/1.1\\r\\nHost: {addr}\\r\\nConnection: close\\r\\n\\r\\n' >&3 && \
-             cat <&3"
+            "exec 3<>/dev/tcp/{addr}/7002 && printf 'GET {path} HTTP/1.1\\r\\nHost: \
+             {addr}\\r\\nConnection: close\\r\\n\\r\\n' >&3 && cat <&3"
         );
         let output = net.command(&self.name, "bash").args(["-c", &script]).output().unwrap();
         String::from_utf8(output.stdout).unwrap()

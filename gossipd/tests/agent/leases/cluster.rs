@@ -77,8 +77,19 @@ impl Agent {
     async fn launch(program: &Path, dir: &TempDir, socket: &Path, lease_length: &str) -> Process {
         let mut run = Command::new(program);
         run.arg("--socket").arg(socket);
-        run.args(["run", "--cluster", "alone", "--name", "n1", "--voters", "n1", "--bind", "127.0.0.1:0"]);
-        run.args(["--lease-length", lease_length, "--log", "error", "--data"]).arg(dir.path().join("n1"));
+        run.args([
+            "run",
+            "--cluster",
+            "alone",
+            "--name",
+            "n1",
+            "--voters",
+            "n1",
+            "--bind",
+            "127.0.0.1:0",
+        ]);
+        run.args(["--lease-length", lease_length, "--log", "error", "--data"])
+            .arg(dir.path().join("n1"));
         let process = Process::start(&mut run);
         founded(socket).await;
         process
@@ -105,15 +116,16 @@ impl Agent {
     }
 }
 
-/// Addresses that no other test uses, even while an agent restarts: a loopback address made of the process id, and ports below those
-/// that the system assigns.
+/// Addresses that no other test uses, even while an agent restarts: a loopback address made of the
+/// process id, and ports below those that the system assigns.
 fn own_addrs() -> [SocketAddr; 3] {
     static NEXT_PORT: AtomicU16 = AtomicU16::new(10_000);
     let ip = Ipv4Addr::from(0x7f80_0000 | std::process::id());
     NAMES.map(|_| SocketAddr::from((ip, NEXT_PORT.fetch_add(1, Ordering::Relaxed))))
 }
 
-/// Three voters: an agent, whose host holds the lease, and two nodes in this process, which can be cut off from it.
+/// Three voters: an agent, whose host holds the lease, and two nodes in this process, which can be
+/// cut off from it.
 pub(crate) struct Cluster {
     pub(crate) dir: TempDir,
     pub(crate) agent: Process,
@@ -160,7 +172,8 @@ impl Cluster {
                 .seeds(&seeds)
                 .voters(NAMES)
                 .lease(Duration::from_secs(lease_seconds));
-            let node = node.data_dir(dir.path().join(name)).faults(faults.clone()).start_on_thread().await;
+            let node =
+                node.data_dir(dir.path().join(name)).faults(faults.clone()).start_on_thread().await;
             others.push(node.expect("it starts"));
         }
         founded(&socket).await;

@@ -32,7 +32,10 @@ async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
     let said = text(&output.stdout);
     let words: Vec<_> = said.split(' ').collect();
     let [lease, token, genesis, socket] = words[..] else { panic!("{said}") };
-    assert_eq!((lease, socket, status(&output)), ("orders/leader", agent.socket.to_str().expect("text"), 7));
+    assert_eq!(
+        (lease, socket, status(&output)),
+        ("orders/leader", agent.socket.to_str().expect("text"), 7)
+    );
     assert!(token.parse::<u64>().is_ok() && u64::from_str_radix(genesis, 16).is_ok(), "{said}");
     assert!(!text(&output.stderr).contains("gossipd"), "nothing to say: {}", text(&output.stderr));
 
@@ -105,7 +108,10 @@ async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
 async fn a_command_that_waits_for_a_lease_survives_a_restart_of_the_agent() {
     let mut agent = Agent::start().await;
     let holder = Process::start(&mut agent.lease(&["hold", "a", "--", "sleep", "60"]));
-    soon("the grant", async || (status(&run(&mut agent.lease(&["check", "a"]))) == 0).then_some(())).await;
+    soon("the grant", async || {
+        (status(&run(&mut agent.lease(&["check", "a"]))) == 0).then_some(())
+    })
+    .await;
     // One socket listens, and each `lease hold` has a connection.
     let socket = agent.socket.to_str().expect("text");
     let sockets = || {
@@ -138,7 +144,8 @@ async fn leases_get_another_length() {
 #[tokio::test]
 async fn what_a_command_leaves_behind_ends_with_it() {
     let agent = Agent::start().await;
-    let script = "setsid sh -c 'trap \"\" TERM; echo $$; exec >&- 2>&-; while :; do sleep 0.05; done' & sleep 0.2; exit 3";
+    let script = "setsid sh -c 'trap \"\" TERM; echo $$; exec >&- 2>&-; while :; do sleep 0.05; \
+                  done' & sleep 0.2; exit 3";
     let output = run(&mut agent.lease(&["hold", "a", "--", "sh", "-c", script]));
     assert_eq!(status(&output), 3);
     let daemon = text(&output.stdout).parse().ok().and_then(Pid::from_raw).expect("a process");
@@ -152,7 +159,9 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
     let script = r#"trap 'echo reload >> "$0"' HUP; trap 'echo bye >> "$0"; exit 5' TERM; echo up > "$0"; while :; do sleep 0.05; done"#;
     // The tests themselves may run under nohup.
     let mut listening = Command::new("env");
-    listening.args(["--default-signal=HUP", env!("CARGO_BIN_EXE_gossipd"), "--socket"]).arg(&agent.socket);
+    listening
+        .args(["--default-signal=HUP", env!("CARGO_BIN_EXE_gossipd"), "--socket"])
+        .arg(&agent.socket);
     let mut hold =
         Process::start(listening.args(["lease", "hold", "a", "--", "sh", "-c", script]).arg(&file));
     said(&file).await;
@@ -194,10 +203,12 @@ async fn with_again_a_command_returns_after_a_loss_but_not_after_its_own_end_or_
 
     let file = agent.dir.path().join("tokens");
     let script = r#"trap "" TERM; echo "$GOSSIP_TOKEN" >> "$0"; exec sleep 600"#;
-    let mut hold =
-        Process::start(agent.lease(&["hold", "db", "--again", "--", "sh", "-c", script]).arg(&file));
+    let mut hold = Process::start(
+        agent.lease(&["hold", "db", "--again", "--", "sh", "-c", script]).arg(&file),
+    );
     let runs = async |count| {
-        soon("the next run", async || (said(&file).await.lines().count() == count).then_some(())).await;
+        soon("the next run", async || (said(&file).await.lines().count() == count).then_some(()))
+            .await;
     };
     runs(1).await;
     agent.restart().await;

@@ -8,7 +8,8 @@ use crate::leases::cluster::{Agent, Cluster, gossipd, soon};
 use crate::leases::commands::{status, text};
 use crate::leases::process::{Process, run, signal};
 
-/// Much more than the commands take, and much less than the leases here or the timeout of a request without `--wait`.
+/// Much more than the commands take, and much less than the leases here or the timeout of a request
+/// without `--wait`.
 const SOON: Duration = Duration::from_secs(8);
 const WAITING: [&[&str]; 3] = [
     &["hold", "a", "--wait", "100ms", "--", "true"],
@@ -25,7 +26,11 @@ async fn a_stopped_or_missing_agent_is_status_69_at_the_deadline() {
         for mut command in WAITING.map(|args| Process::start(&mut agent.lease(args))) {
             assert_eq!(command.end().await, Some(69), "{fault:?}");
         }
-        assert!((Duration::from_millis(100)..SOON).contains(&begun.elapsed()), "{:?}", begun.elapsed());
+        assert!(
+            (Duration::from_millis(100)..SOON).contains(&begun.elapsed()),
+            "{:?}",
+            begun.elapsed()
+        );
     }
     agent.process.end().await;
     assert_eq!(status(&run(&mut agent.lease(&["check", "a"]))), 69);
@@ -50,8 +55,10 @@ async fn a_time_limit_covers_an_agent_that_starts_later() {
     agent.process.end().await;
     let log = agent.dir.path().join("log");
     let mut hold = agent.lease(&["hold", "a", "--wait", "50s", "--", "true"]);
-    let mut hold =
-        hold.stderr(std::fs::File::create(&log).expect("writable")).spawn().expect("it can be started");
+    let mut hold = hold
+        .stderr(std::fs::File::create(&log).expect("writable"))
+        .spawn()
+        .expect("it can be started");
     assert!(crate::leases::commands::said(&log).await.contains("waiting for it"));
     agent.start_again().await;
     assert!(soon("its end", async || hold.try_wait().expect("a child")).await.success());

@@ -1,4 +1,5 @@
-//! Exit notices, and leases that end with a control group. All leases here last longer than any test waits.
+//! Exit notices, and leases that end with a control group. All leases here last longer than any
+//! test waits.
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -24,15 +25,20 @@ fn builder(dir: &Path, name: &str) -> Builder {
     Node::builder("exits", name).key_file(dir.join("keys")).data_dir(dir.join(name)).lease(LEASE)
 }
 
-/// Not a test by itself: the other tests run it as a program that links the library, and holds a lease until it is killed.
+/// Not a test by itself: the other tests run it as a program that links the library, and holds a
+/// lease until it is killed.
 #[tokio::test]
 #[ignore = "a helper process of the tests in this file"]
 async fn holder() {
     let Some(dir) = env::var_os(HOLDER_DIR).map(PathBuf::from) else { return };
     rustix::process::set_parent_process_death_signal(Some(Signal::KILL)).expect("allowed");
     let seed = fs::read_to_string(dir.join("seed")).expect("it was written");
-    let node =
-        builder(&dir, "holder").seed(seed).release_on_exit(true).start_on_thread().await.expect("it starts");
+    let node = builder(&dir, "holder")
+        .seed(seed)
+        .release_on_exit(true)
+        .start_on_thread()
+        .await
+        .expect("it starts");
     let lease = node.acquire("db").await.expect("granted");
     fs::write(dir.join("token"), format!("{}\n", lease.token())).expect("writable");
     std::future::pending::<()>().await;
@@ -43,7 +49,11 @@ async fn with_holder(dir: &Path, mut command: Command) -> (Node, Process) {
     fs::write(dir.join("keys"), KEY).expect("writable");
     let voter = builder(dir, "voter").voters(["voter"]).start_on_thread().await.expect("it starts");
     fs::write(dir.join("seed"), voter.addr().to_string()).expect("writable");
-    command.arg(env::current_exe().expect("a path")).args(["--exact", "leases::exits::holder", "--ignored"]);
+    command.arg(env::current_exe().expect("a path")).args([
+        "--exact",
+        "leases::exits::holder",
+        "--ignored",
+    ]);
     let process = Process::start(command.env(HOLDER_DIR, dir));
     said(&dir.join("token")).await;
     (voter, process)
@@ -56,9 +66,10 @@ async fn is_granted(node: &Node) {
 
 /// What `gossipd notify-exit` says about the only file in a directory, and its exit status.
 fn notify(dir: &Path) -> (String, i32) {
-    let output = run(Command::new(env!("CARGO_BIN_EXE_gossipd")).args(["--json", "notify-exit"]).arg(dir));
-    let answer: Value =
-        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", text(&output.stderr)));
+    let output =
+        run(Command::new(env!("CARGO_BIN_EXE_gossipd")).args(["--json", "notify-exit"]).arg(dir));
+    let answer: Value = serde_json::from_slice(&output.stdout)
+        .unwrap_or_else(|_| panic!("{}", text(&output.stderr)));
     (answer["outcome"].as_str().expect("a word").to_owned(), status(&output))
 }
 
@@ -69,7 +80,8 @@ fn wrap() -> Command {
 }
 
 #[tokio::test]
-async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is_stopped_does_not() {
+async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is_stopped_does_not()
+{
     let dir = tempfile::tempdir().expect("a directory");
     let (voter, mut wrapper) = with_holder(dir.path(), wrap()).await;
     let holder = child_of(wrapper.pid()).expect("it runs");
@@ -96,13 +108,19 @@ async fn a_restart_frees_the_lease_of_the_previous_process() {
 
 #[test]
 fn the_wrapper_passes_on_signals_and_the_exit_status() {
-    // The program waits until the wrapper reads its signals. The mask does not show that, because `posix_spawn` blocks them for a moment.
-    let script = "trap 'exit 7' $0; until ls -l /proc/$PPID/fd | grep -q signalfd; do :; done; kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
+    // The program waits until the wrapper reads its signals. The mask does not show that, because
+    // `posix_spawn` blocks them for a moment.
+    let script = "trap 'exit 7' $0; until ls -l /proc/$PPID/fd | grep -q signalfd; do :; done; \
+                  kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
     // SIGTERM, and two real-time signals.
     for signal in ["15", "40", "64"] {
         let output = run(wrap().args(["sh", "-c", script, signal]));
         assert_eq!(status(&output), 7, "signal {signal}");
-        assert!(text(&output.stderr).contains("no node has left an exit file"), "{}", text(&output.stderr));
+        assert!(
+            text(&output.stderr).contains("no node has left an exit file"),
+            "{}",
+            text(&output.stderr)
+        );
     }
     // A real-time signal ends the program, and the wrapper's parent ignores SIGCHLD.
     let mut ignoring = Command::new("env");
@@ -121,7 +139,8 @@ async fn the_exit_of_an_agent_frees_no_lease_that_it_has_promised() {
     agent.process.end().await;
     assert_eq!(notify(&data), ("suspected".to_owned(), 0));
 
-    // Once this lease has been granted and released, the agent would have released the other one too.
+    // Once this lease has been granted and released, the agent would have released the other one
+    // too.
     agent.start_again().await;
     assert_eq!(status(&run(&mut agent.lease(&["hold", "other", "--", "true"]))), 0);
     assert_eq!(read(&agent.socket, "GET /v1/leases/db").1["token"], token);
@@ -142,17 +161,22 @@ async fn a_handover_is_no_exit_and_its_successor_frees_no_lease() {
     assert_eq!(notify(&data), ("suspected".to_owned(), 0));
 }
 
-/// A new control group below that of this process. `None`, with a note, if this system does not allow one.
+/// A new control group below that of this process. `None`, with a note, if this system does not
+/// allow one.
 fn cgroup() -> Option<PathBuf> {
     let groups = fs::read_to_string("/proc/self/cgroup").ok()?;
     let own = groups.lines().find_map(|line| line.strip_prefix("0::/")).unwrap_or_default();
-    let parents = ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"].map(|root| Path::new(root).join(own));
+    let parents =
+        ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"].map(|root| Path::new(root).join(own));
     let parent = parents.into_iter().find(|parent| parent.join("cgroup.controllers").exists());
     let dir = parent.map(|parent| parent.join(format!("gossipd-test-{}", std::process::id())));
     let dir = dir.filter(|dir| fs::create_dir(dir).is_ok());
     if dir.is_none() {
         // The test harness would hide `eprintln!`.
-        _ = writeln!(std::io::stderr(), "\nSKIPPED: this user cannot create a cgroup of version 2 here.");
+        _ = writeln!(
+            std::io::stderr(),
+            "\nSKIPPED: this user cannot create a cgroup of version 2 here."
+        );
     }
     dir
 }
@@ -168,8 +192,11 @@ async fn a_lease_is_released_once_the_cgroup_of_its_holder_is_empty_and_no_soone
     hold.arg(env!("CARGO_BIN_EXE_gossipd")).arg("--socket").arg(&agent.socket);
     hold.args(["lease", "hold", "db", "--", "sh", "-c", "sleep 60 & echo $! > daemon; wait"]);
     let relay = Process::start(&mut hold);
-    let daemon =
-        said(&agent.dir.path().join("daemon")).await.parse().ok().and_then(rustix::process::Pid::from_raw);
+    let daemon = said(&agent.dir.path().join("daemon"))
+        .await
+        .parse()
+        .ok()
+        .and_then(rustix::process::Pid::from_raw);
 
     // The relay and both guards die before any of them can kill the daemon. Their connection ends.
     let outer = child_of(relay.pid()).expect("it runs");
@@ -179,7 +206,10 @@ async fn a_lease_is_released_once_the_cgroup_of_its_holder_is_empty_and_no_soone
         soon("the stop", async || crate::leases::process::is_stopped(guard).then_some(())).await;
     }
     guards.into_iter().rev().for_each(|guard| signal(guard, Signal::KILL));
-    assert_eq!(status(&run(&mut agent.lease(&["hold", "db", "--wait", "300ms", "--", "true"]))), 75);
+    assert_eq!(
+        status(&run(&mut agent.lease(&["hold", "db", "--wait", "300ms", "--", "true"]))),
+        75
+    );
 
     signal(daemon.expect("a process id"), Signal::KILL);
     assert_eq!(status(&run(&mut agent.lease(&["hold", "db", "--", "true"]))), 0);

@@ -50,7 +50,8 @@ impl Storage {
         storage
     }
 
-    /// Each line is a write: `GENESIS TOKEN`. It is answered, so that nothing waits here when its writer is dead.
+    /// Each line is a write: `GENESIS TOKEN`. It is answered, so that nothing waits here when its
+    /// writer is dead.
     fn serve(&self, writer: &UnixStream) {
         for line in BufReader::new(writer).lines().map_while(Result::ok) {
             let (genesis, token) = line.split_once(' ').expect("two words");

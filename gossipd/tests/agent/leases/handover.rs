@@ -57,7 +57,8 @@ async fn a_client_resumes_with_its_id_and_is_promised_nothing_new_until_then() {
     assert!(!agent.socket.with_added_extension("handover").exists(), "it is used once");
 
     // The agent is renewed ten times a second. What it promises to the absent client only runs out.
-    let good_for = || read(&agent.socket, "GET /v1/leases/db").1["good_for"].as_f64().expect("held here");
+    let good_for =
+        || read(&agent.socket, "GET /v1/leases/db").1["good_for"].as_f64().expect("held here");
     let first = good_for();
     soon("less time", async || (good_for() < first - 0.5).then_some(())).await;
     assert_eq!(read(&agent.socket, "PUT /v1/leases/db").0, 400);

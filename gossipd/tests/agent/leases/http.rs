@@ -26,8 +26,11 @@ pub(crate) fn ask(socket: &Path, request: &str) -> (u16, BufReader<UnixStream>) 
 /// Sends a request, and returns the status and the JSON of the answer.
 pub(crate) fn read(socket: &Path, request: &str) -> (u16, Value) {
     let (status, answer) = ask(socket, request);
-    let json =
-        serde_json::Deserializer::from_reader(answer).into_iter().next().expect("a body").expect("JSON");
+    let json = serde_json::Deserializer::from_reader(answer)
+        .into_iter()
+        .next()
+        .expect("a body")
+        .expect("JSON");
     (status, json)
 }
 
@@ -56,7 +59,10 @@ async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
 
     let (_, lease) = read(socket, "GET /v1/leases/orders/leader");
     assert_eq!((&lease["token"], &lease["held_here"]), (&grant["token"], &true.into()), "{lease}");
-    assert!(lease["good_for"].as_f64().is_some_and(|good_for| good_for > 0.0 && good_for <= 1.0), "{lease}");
+    assert!(
+        lease["good_for"].as_f64().is_some_and(|good_for| good_for > 0.0 && good_for <= 1.0),
+        "{lease}"
+    );
     assert_eq!(read(socket, "POST /v1/leases/orders/leader?wait=0").1["error"], "late");
 
     // An id that another client has guessed releases nothing.
@@ -69,7 +75,9 @@ async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
     // Without a word, the program may still be at work.
     let closed = Instant::now();
     drop(held);
-    let gone = async || (read(socket, "GET /v1/leases/orders/leader").1["held_here"] == false).then_some(());
+    let gone = async || {
+        (read(socket, "GET /v1/leases/orders/leader").1["held_here"] == false).then_some(())
+    };
     soon("the end of the connection", gone).await;
     let (_, mut next) = ask(socket, "POST /v1/leases/orders/leader?id=next");
     assert!(closed.elapsed() >= Duration::from_secs(2), "{:?}", closed.elapsed());

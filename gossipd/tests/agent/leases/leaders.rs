@@ -29,7 +29,8 @@ fn program(language: &str, dir: &Path) -> PathBuf {
 }
 
 fn is_there(program: &str) -> bool {
-    let found = Command::new("which").arg(program).stdout(Stdio::null()).stderr(Stdio::null()).status();
+    let found =
+        Command::new("which").arg(program).stdout(Stdio::null()).stderr(Stdio::null()).status();
     let found = found.expect("`which` is there").success();
     if !found {
         // The test harness would hide `eprintln!`.
@@ -50,7 +51,8 @@ fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
         .stderr(Stdio::piped());
     for asked in [true, false] {
         let mut leader = Leader(command.spawn().expect("it can be started"));
-        let mut output = BufReader::new(leader.0.stdout.take().expect("piped")).lines().map_while(Result::ok);
+        let mut output =
+            BufReader::new(leader.0.stdout.take().expect("piped")).lines().map_while(Result::ok);
         let said = output.next().expect("it says something");
         assert!(said.starts_with("leading with token "), "{said}");
         if asked {
@@ -80,14 +82,20 @@ async fn in_the_shell() {
     let script = program("sh", agent.dir.path());
     let bin = Path::new(env!("CARGO_BIN_EXE_gossipd")).parent().expect("a directory");
     let path = format!("{}:{}", bin.display(), std::env::var("PATH").expect("there is one"));
-    leads_and_steps_down(&agent, agent.lease(&["hold", "leader", "--", "sh"]).arg(script).env("PATH", path));
+    leads_and_steps_down(
+        &agent,
+        agent.lease(&["hold", "leader", "--", "sh"]).arg(script).env("PATH", path),
+    );
 }
 
 #[tokio::test]
 async fn in_python() {
     if is_there("python3") {
         let agent = Agent::start().await;
-        leads_and_steps_down(&agent, Command::new("python3").arg(program("python", agent.dir.path())));
+        leads_and_steps_down(
+            &agent,
+            Command::new("python3").arg(program("python", agent.dir.path())),
+        );
     }
 }
 

@@ -50,12 +50,12 @@ pub(crate) fn run(command: &mut Command) -> Output {
     let child = child.expect("it can be started");
     let (pid, (tell, told)) = (Pid::from_child(&child), channel());
     thread::spawn(move || tell.send(child.wait_with_output()));
-    told.recv_timeout(Duration::from_secs(30)).map(|output| output.expect("it has an output")).unwrap_or_else(
-        |_| {
+    told.recv_timeout(Duration::from_secs(30))
+        .map(|output| output.expect("it has an output"))
+        .unwrap_or_else(|_| {
             signal(pid, Signal::KILL);
             panic!("{shown} takes more than 30 s")
-        },
-    )
+        })
 }
 
 /// Sends a signal to a process, which may have ended.
@@ -65,10 +65,12 @@ pub(crate) fn signal(pid: Pid, signal: Signal) {
 
 /// Whether a process is stopped.
 pub(crate) fn is_stopped(pid: Pid) -> bool {
-    fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero())).is_ok_and(|stat| stat.contains(") T "))
+    fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero()))
+        .is_ok_and(|stat| stat.contains(") T "))
 }
 
-/// `unshare` as root of a new user namespace. `None`, with a note, if this system does not allow that.
+/// `unshare` as root of a new user namespace. `None`, with a note, if this system does not allow
+/// that.
 pub(crate) fn unshare(options: &[&str]) -> Option<Command> {
     let command = || {
         let mut command = Command::new("unshare");

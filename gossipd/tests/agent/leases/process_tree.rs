@@ -42,7 +42,8 @@ async fn a_signal_arrives_once_whether_it_goes_to_the_process_or_to_its_group() 
     for prefix in [&[][..], &["setsid"]] {
         let agent = Agent::with_leases_of("30s").await;
         let log = agent.dir.path().join("log");
-        let traps = "trap 'echo group >> log' USR1; trap 'echo process >> log; exit' ALRM; echo $$ > pid; while :; do sleep 0.05; done";
+        let traps = "trap 'echo group >> log' USR1; trap 'echo process >> log; exit' ALRM; echo \
+                     $$ > pid; while :; do sleep 0.05; done";
         let mut hold = agent.lease(&["hold", "a", "--"]);
         let mut hold = Process::start(script(hold.args(prefix), &agent, traps).process_group(0));
         said(&agent.dir.path().join("pid")).await;
@@ -70,7 +71,10 @@ async fn the_process_is_stopped_while_the_command_is() {
         signal(command, Signal::STOP);
         soon("the stop", async || is_stopped(relay).then_some(())).await;
         signal(continued, Signal::CONT);
-        soon("both to continue", async || (!is_stopped(relay) && !is_stopped(command)).then_some(())).await;
+        soon("both to continue", async || {
+            (!is_stopped(relay) && !is_stopped(command)).then_some(())
+        })
+        .await;
     }
     signal(command, Signal::STOP);
     soon("the stop", async || is_stopped(relay).then_some(())).await;
@@ -81,7 +85,9 @@ async fn the_process_is_stopped_while_the_command_is() {
 
 #[tokio::test]
 async fn a_daemon_that_proc_hides_ends_with_the_command() {
-    let Some(mut namespace) = unshare(&["--pid", "--fork", "--kill-child", "--mount-proc"]) else { return };
+    let Some(mut namespace) = unshare(&["--pid", "--fork", "--kill-child", "--mount-proc"]) else {
+        return;
+    };
     let agent = Agent::with_leases_of("30s").await;
     // A process is hidden from its own user if that user may not read its program.
     let hidden = r#"set -e

@@ -1,4 +1,5 @@
-//! A round: a command writes under a lease, a guard or the agent fails, and another node is granted the lease.
+//! A round: a command writes under a lease, a guard or the agent fails, and another node is granted
+//! the lease.
 
 use std::os::unix::process::CommandExt as _;
 use std::time::{Duration, Instant};
@@ -87,8 +88,8 @@ impl Failure {
     }
 }
 
-/// Plays a round, and returns how long the old holder had been silent when the next one was granted the lease. `None` if it was not
-/// silent, because no process was left that could end it.
+/// Plays a round, and returns how long the old holder had been silent when the next one was granted
+/// the lease. `None` if it was not silent, because no process was left that could end it.
 #[tokio::main(flavor = "current_thread")]
 pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let mut cluster = Cluster::start(1).await;
@@ -96,7 +97,8 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     let genesis = next.cluster_id().await.expect("it runs").0;
     let storage = Storage::open(cluster.dir.path(), genesis);
 
-    // If both guards are killed in the same moment, the kernel ends the command, but not the processes that it has started.
+    // If both guards are killed in the same moment, the kernel ends the command, but not the
+    // processes that it has started.
     let alone = failure == Failure::BothGuardsKilled;
     let hold = || {
         let mut guard = gossipd(&socket);

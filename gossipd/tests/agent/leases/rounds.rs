@@ -1,5 +1,5 @@
-//! `gossipd lease hold` against its promise: whatever is killed, stopped or cut off, no command of the old holder writes after the next
-//! grant. A gate in front of the storage sees all writes.
+//! `gossipd lease hold` against its promise: whatever is killed, stopped or cut off, no command of
+//! the old holder writes after the next grant. A gate in front of the storage sees all writes.
 
 use std::env;
 use std::thread;
@@ -20,8 +20,10 @@ fn no_command_writes_after_the_next_grant() {
     while next.peek().is_some() {
         let play = |failure| (failure, thread::spawn(move || round::play(failure)));
         let playing: Vec<_> = next.by_ref().take(AT_ONCE).map(play).collect();
-        // All come to their end before one that has failed ends the test. So no process is left behind.
-        let played: Vec<_> = playing.into_iter().map(|(failure, round)| (failure, round.join())).collect();
+        // All come to their end before one that has failed ends the test. So no process is left
+        // behind.
+        let played: Vec<_> =
+            playing.into_iter().map(|(failure, round)| (failure, round.join())).collect();
         for (failure, gap) in played {
             gaps.extend(gap.unwrap_or_else(|_| panic!("{failure:?}")).map(|gap| (gap, failure)));
         }

@@ -23,13 +23,15 @@ fn an_agent_that_waits_for_dns_feeds_the_watchdog_once_it_has_reported_its_start
         "--seeds",
         "seed.invalid:7001",
     ]);
-    let _agent =
-        Process::start(run.env("NOTIFY_SOCKET", dir.path().join("notify")).env("WATCHDOG_USEC", "100000"));
+    let _agent = Process::start(
+        run.env("NOTIFY_SOCKET", dir.path().join("notify")).env("WATCHDOG_USEC", "100000"),
+    );
     let next = |_| {
         let mut message = [0; 256];
         let len = systemd.recv(&mut message).expect("a notification");
         String::from_utf8_lossy(&message[..len]).into_owned()
     };
-    let expected = ["STATUS=waits until a seed can be resolved", "READY=1", "WATCHDOG=1", "WATCHDOG=1"];
+    let expected =
+        ["STATUS=waits until a seed can be resolved", "READY=1", "WATCHDOG=1", "WATCHDOG=1"];
     assert_eq!(expected.map(next), expected);
 }

@@ -20,7 +20,8 @@ fn on_terminal(mut command: Command) -> (File, Child) {
     grantpt(&keyboard).and_then(|()| unlockpt(&keyboard)).expect("it is ours");
     let name = ptsname(&keyboard, Vec::new()).expect("it has a name");
     let terminal = || {
-        open(&name, OFlags::RDWR | OFlags::NOCTTY | OFlags::CLOEXEC, Mode::empty()).expect("it can be opened")
+        open(&name, OFlags::RDWR | OFlags::NOCTTY | OFlags::CLOEXEC, Mode::empty())
+            .expect("it can be opened")
     };
     let child = command.stdin(terminal()).stdout(terminal()).stderr(terminal()).spawn();
     (keyboard.into(), child.expect("it can be started"))
@@ -42,7 +43,8 @@ async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
     let script = r#"trap 'echo interrupted; on=1' INT; read -r line; echo "read $line"; until [ "$on" ] || [ $((n += 1)) = 600 ]; do sleep 0.1; done; sleep 0.5; echo ended; exit 4"#;
     command.arg(&agent.socket).args(["lease", "hold", "a", "--", "sh", "-c", script]);
     let (mut keyboard, mut hold) = on_terminal(command);
-    let mut screen = BufReader::new(keyboard.try_clone().expect("a copy")).lines().map_while(Result::ok);
+    let mut screen =
+        BufReader::new(keyboard.try_clone().expect("a copy")).lines().map_while(Result::ok);
     keyboard.write_all(b"this\n").expect("a key");
     assert!(screen.any(|line| line == "read this"));
     keyboard.write_all(b"\x03").expect("a key");
@@ -51,7 +53,8 @@ async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
     assert_eq!(hold.wait().expect("a child").code(), Some(4));
 }
 
-/// An interactive bash with job control, in the agent's directory. It finds `gossipd lease hold a --` in `$HOLD`.
+/// An interactive bash with job control, in the agent's directory. It finds
+/// `gossipd lease hold a --` in `$HOLD`.
 struct Shell {
     keyboard: File,
     process: Child,
@@ -116,7 +119,9 @@ impl Drop for Shell {
 #[tokio::test]
 async fn a_command_with_piped_input_can_prompt_at_the_terminal() {
     let mut shell = Shell::start().await;
-    shell.press("echo data | $HOLD sh -c 'echo $$ > pid; read x < /dev/tty; echo $x $(cat) > answer'\n");
+    shell.press(
+        "echo data | $HOLD sh -c 'echo $$ > pid; read x < /dev/tty; echo $x $(cat) > answer'\n",
+    );
     shell.pid("pid").await;
     shell.press("secret\n");
     assert_eq!(shell.file("answer").await, "secret data");
@@ -131,7 +136,8 @@ async fn sigint_ends_the_command_and_ctrl_c_also_the_loop_around_it() {
     assert_eq!(shell.status().await, "130");
 
     shell.press(
-        "bash -c 'for file in second third; do $HOLD sh -c \"echo \\$\\$ > $file; exec sleep 60\"; done'\n",
+        "bash -c 'for file in second third; do $HOLD sh -c \"echo \\$\\$ > $file; exec sleep \
+         60\"; done'\n",
     );
     shell.pid("second").await;
     shell.press("\x03");
@@ -150,7 +156,10 @@ async fn ctrl_z_and_fg_work_while_the_lease_is_waited_for_and_while_it_is_held()
     shell.press("\x1a");
     shell.status().await;
     read(&socket, "DELETE /v1/leases/a?id=first");
-    assert_eq!(status(&run(&mut shell.agent.lease(&["hold", "a", "--wait", "20s", "--", "true"]))), 0);
+    assert_eq!(
+        status(&run(&mut shell.agent.lease(&["hold", "a", "--wait", "20s", "--", "true"]))),
+        0
+    );
     assert!(!shell.agent.dir.path().join("pid").exists(), "a stopped job takes no lease");
 
     shell.press("fg\n");

@@ -1,4 +1,5 @@
-//! The agent of a release hands a lease over to today's. `.ci/upgrade` builds the releases' programs and runs this.
+//! The agent of a release hands a lease over to today's. `.ci/upgrade` builds the releases'
+//! programs and runs this.
 
 use std::path::PathBuf;
 use std::{env, fs};
@@ -12,8 +13,10 @@ use super::process::signal;
 #[tokio::test]
 #[ignore = "needs the programs of the releases: run .ci/upgrade"]
 async fn a_client_keeps_its_lease_when_the_agent_of_a_release_hands_over() {
-    let programs = env::var_os("RELEASED_PROGRAMS").expect("run .ci/upgrade, which sets this variable");
-    let releases = fs::read_dir(programs).expect("a folder").map(|entry| entry.expect("an entry").path());
+    let programs =
+        env::var_os("RELEASED_PROGRAMS").expect("run .ci/upgrade, which sets this variable");
+    let releases =
+        fs::read_dir(programs).expect("a folder").map(|entry| entry.expect("an entry").path());
     let agents: Vec<PathBuf> =
         releases.map(|folder| folder.join("gossipd")).filter(|it| it.exists()).collect();
     assert!(!agents.is_empty(), "no release has an agent");
@@ -25,6 +28,10 @@ async fn a_client_keeps_its_lease_when_the_agent_of_a_release_hands_over() {
         agent.start_again().await;
         let (_, mut held) = ask(&agent.socket, "PUT /v1/leases/db?id=me");
         let resumed = line(&mut held);
-        assert_eq!((&resumed["token"], &resumed["state"]), (&grant["token"], &"held".into()), "{released:?}");
+        assert_eq!(
+            (&resumed["token"], &resumed["state"]),
+            (&grant["token"], &"held".into()),
+            "{released:?}"
+        );
     }
 }

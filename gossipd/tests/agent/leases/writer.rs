@@ -17,24 +17,29 @@ const STORAGE: &str = "HOLD_TEST_STORAGE";
 #[ignore = "the other tests start it"]
 async fn writes_under_a_lease() {
     let storage = env::var(STORAGE).expect("started by a test");
-    let ignored =
-        [SignalKind::terminate(), SignalKind::hangup(), SignalKind::interrupt(), SignalKind::quit()];
+    let ignored = [
+        SignalKind::terminate(),
+        SignalKind::hangup(),
+        SignalKind::interrupt(),
+        SignalKind::quit(),
+    ];
     let _ignored = ignored.map(|kind| signal(kind).expect("a signal that can be ignored"));
-    let line =
-        ["GOSSIP_GENESIS", "GOSSIP_TOKEN"].map(|name| env::var(name).expect("set by the guard")).join(" ")
-            + "\n";
+    let line = ["GOSSIP_GENESIS", "GOSSIP_TOKEN"]
+        .map(|name| env::var(name).expect("set by the guard"))
+        .join(" ")
+        + "\n";
     let mut storage = UnixStream::connect(storage).expect("the storage listens");
     while storage.write_all(line.as_bytes()).is_ok() && storage.read_exact(&mut [0]).is_ok() {
         sleep(Duration::from_millis(2));
     }
 }
 
-/// Appends the command to that of its guard. Unless it is `alone`, it starts all that a guard may fail to find or to end: a daemon in a
-/// session of its own, and programs that fill the output.
+/// Appends the command to that of its guard. Unless it is `alone`, it starts all that a guard may
+/// fail to find or to end: a daemon in a session of its own, and programs that fill the output.
 pub(crate) fn append(guard: &mut Command, storage: &Path, alone: bool) {
-    // On a busy host SIGTERM may come before a writer has its handlers, and the round would wait for that writer for ever.
-    let script =
-        r#"trap "" TERM; yes & yes >&2 & setsid "$0" "$@" >/dev/null 2>&1 & exec "$0" "$@" >/dev/null 2>&1"#;
+    // On a busy host SIGTERM may come before a writer has its handlers, and the round would wait
+    // for that writer for ever.
+    let script = r#"trap "" TERM; yes & yes >&2 & setsid "$0" "$@" >/dev/null 2>&1 & exec "$0" "$@" >/dev/null 2>&1"#;
     if !alone {
         guard.args(["sh", "-c", script]);
     }

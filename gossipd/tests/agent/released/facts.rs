@@ -1,10 +1,12 @@
-//! Reduces an answer to what a program can rely on: which fields exist, their types, and values that are single words.
+//! Reduces an answer to what a program can rely on: which fields exist, their types, and values
+//! that are single words.
 
 use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-/// Lines such as `.members[n1].addr exists`, `.members[n1].addr is string` and `.members[n1].verdict = "alive"`.
+/// Lines such as `.members[n1].addr exists`, `.members[n1].addr is string` and
+/// `.members[n1].verdict = "alive"`.
 pub(super) type Facts = BTreeSet<String>;
 
 /// Fields that tell the elements of a list apart.
@@ -12,7 +14,8 @@ const KEYS: [&str; 5] = ["event", "name", "node", "lease", "target"];
 /// Fields whose value changes with every release.
 const VERSIONS: [&str; 2] = ["release", "version"];
 
-/// Events that the session causes however fast the machine is. Others, such as `paused`, may not occur.
+/// Events that the session causes however fast the machine is. Others, such as `paused`, may not
+/// occur.
 const CERTAIN_EVENTS: [&str; 13] = [
     "started",
     "ready",
@@ -32,13 +35,18 @@ const CERTAIN_EVENTS: [&str; 13] = [
 /// The facts in JSON lines, server-sent events or Prometheus metrics. Text for people has none.
 pub(super) fn of_output(output: &str, facts: &mut Facts) {
     for line in output.lines() {
-        if let Ok(value) = serde_json::from_str::<Value>(line.strip_prefix("data: ").unwrap_or(line)) {
+        if let Ok(value) =
+            serde_json::from_str::<Value>(line.strip_prefix("data: ").unwrap_or(line))
+        {
             let event = value["event"].as_str().map(|event| format!("[{event}]"));
             of_value(&event.unwrap_or_default(), &value, facts);
-        } else if let Some((name, kind)) = line.strip_prefix("# TYPE ").and_then(|rest| rest.split_once(' '))
+        } else if let Some((name, kind)) =
+            line.strip_prefix("# TYPE ").and_then(|rest| rest.split_once(' '))
         {
             facts.insert(format!("{name} is {kind}"));
-        } else if let Some((name, rest)) = line.split_once('{').filter(|_| line.starts_with("gossip_")) {
+        } else if let Some((name, rest)) =
+            line.split_once('{').filter(|_| line.starts_with("gossip_"))
+        {
             let labels = rest.rsplit_once('}').map_or(rest, |(labels, _)| labels);
             for (label, value) in labels.split(',').filter_map(|label| label.split_once('=')) {
                 of_value(&format!("{name}.{label}"), &value.trim_matches('"').into(), facts);
@@ -70,7 +78,9 @@ fn of_value(path: &str, value: &Value, facts: &mut Facts) {
             "array"
         }
         Value::Object(fields) => {
-            fields.iter().for_each(|(name, field)| of_value(&format!("{path}.{name}"), field, facts));
+            fields
+                .iter()
+                .for_each(|(name, field)| of_value(&format!("{path}.{name}"), field, facts));
             "object"
         }
     };

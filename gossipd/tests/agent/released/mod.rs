@@ -1,6 +1,8 @@
-//! The commands, options, variables, routes, JSON fields, metrics and files of each release still work.
+//! The commands, options, variables, routes, JSON fields, metrics and files of each release still
+//! work.
 //!
-//! `testing/released/VERSION/gossipd.txt` is a session with that release. Its first lines explain the steps.
+//! `testing/released/VERSION/gossipd.txt` is a session with that release. Its first lines explain
+//! the steps.
 
 mod facts;
 mod session;
@@ -29,8 +31,10 @@ fn is_step(line: &str) -> bool {
 
 /// The paths of this file or folder in all releases that have it.
 fn in_releases(name: &str) -> Vec<PathBuf> {
-    let folders = fs::read_dir(releases()).expect("a folder").map(|entry| entry.expect("an entry").path());
-    let paths = folders.filter(|folder| !folder.ends_with("freeze")).map(|folder| folder.join(name));
+    let folders =
+        fs::read_dir(releases()).expect("a folder").map(|entry| entry.expect("an entry").path());
+    let paths =
+        folders.filter(|folder| !folder.ends_with("freeze")).map(|folder| folder.join(name));
     let paths: Vec<_> = paths.filter(|path| path.exists()).collect();
     assert!(!paths.is_empty(), "no release has {name}");
     paths
@@ -78,15 +82,18 @@ fn replay(file: &Path) {
 fn metadata_that_a_release_has_stored_is_in_effect() {
     for folder in in_releases("agent") {
         let values: Value =
-            serde_json::from_slice(&fs::read(folder.join("metadata.json")).expect("a file")).expect("JSON");
+            serde_json::from_slice(&fs::read(folder.join("metadata.json")).expect("a file"))
+                .expect("JSON");
         let mut agent = Agent::start("n1", None, &[]);
-        fs::copy(folder.join("metadata"), agent.dir().join("data/metadata.json")).expect("it can be copied");
+        fs::copy(folder.join("metadata"), agent.dir().join("data/metadata.json"))
+            .expect("it can be copied");
         agent.restart("n1", &["--meta", values["option"].as_str().expect("a text")]);
         assert_eq!(agent.get("/v1/members/n1")["metadata"], values["metadata"], "{folder:?}");
     }
 }
 
-/// The leases have run out long ago, so the node refuses the handover. The agent must still have read all of the file.
+/// The leases have run out long ago, so the node refuses the handover. The agent must still have
+/// read all of the file.
 #[test]
 fn a_handover_that_a_release_has_written_is_read() {
     for folder in in_releases("agent") {
@@ -96,25 +103,32 @@ fn a_handover_that_a_release_has_written_is_read() {
         fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).expect("it is ours");
         let mut run = Agent::command_to_run(dir.path(), "n1", None, &[]);
         let mut agent = run.stderr(Stdio::piped()).spawn().expect("gossipd can be started");
-        let mut log = BufReader::new(agent.stderr.take().expect("it is piped")).lines().map_while(Result::ok);
+        let mut log =
+            BufReader::new(agent.stderr.take().expect("it is piped")).lines().map_while(Result::ok);
         let warning = log.find(|line| line.contains("WARN"));
         agent.kill().and_then(|()| agent.wait()).expect("it can be killed");
-        assert!(warning.as_ref().is_some_and(|line| line.contains("gossip.handover_unused")), "{warning:?}");
+        assert!(
+            warning.as_ref().is_some_and(|line| line.contains("gossip.handover_unused")),
+            "{warning:?}"
+        );
     }
 }
 
 #[test]
 #[ignore = "a step of testing/released/freeze"]
 fn record() {
-    let variable = |name| PathBuf::from(env::var_os(name).unwrap_or_else(|| panic!("{name} is not set")));
+    let variable =
+        |name| PathBuf::from(env::var_os(name).unwrap_or_else(|| panic!("{name} is not set")));
     let (program, out) = (variable("FREEZE_GOSSIPD"), variable("FREEZE_OUT"));
     for name in ["gossipd.txt", "gossipd-etcd.txt"] {
         let script = fs::read_to_string(releases().join("freeze").join(name)).expect("a session");
-        fs::write(out.join(name), with_answers(&program, &script)).expect("the session can be written");
+        fs::write(out.join(name), with_answers(&program, &script))
+            .expect("the session can be written");
     }
 }
 
-/// Plays the session several times, and keeps what all runs have in common. That leaves out ports, ids and other chance values.
+/// Plays the session several times, and keeps what all runs have in common. That leaves out ports,
+/// ids and other chance values.
 fn with_answers(program: &Path, script: &str) -> String {
     let play = || {
         let (mut session, mut settled) = (Session::new(program, script), true);
@@ -128,16 +142,19 @@ fn with_answers(program: &Path, script: &str) -> String {
         };
         script.lines().filter(|line| is_step(line)).map(perform).collect::<Vec<_>>()
     };
-    let runs =
-        thread::scope(|scope| [(); 3].map(|()| scope.spawn(play)).map(|run| run.join().expect("a run")));
+    let runs = thread::scope(|scope| {
+        [(); 3].map(|()| scope.spawn(play)).map(|run| run.join().expect("a run"))
+    });
     let (mut text, mut step) = (String::new(), 0);
     for line in script.lines() {
         text += &format!("{line}\n");
         if is_step(line) {
             let answers = runs.each_ref().map(|run| &run[step]);
-            let common =
-                answers.iter().fold(answers[0].facts.clone(), |common, answer| &common & &answer.facts);
-            let agree = answers[0].facts.is_empty() || common.iter().any(|fact| fact.starts_with("status "));
+            let common = answers
+                .iter()
+                .fold(answers[0].facts.clone(), |common, answer| &common & &answer.facts);
+            let agree = answers[0].facts.is_empty()
+                || common.iter().any(|fact| fact.starts_with("status "));
             assert!(
                 agree,
                 "the status differs between runs: {line}: {:#?}",

@@ -46,8 +46,9 @@ impl Session {
         let programs = gossipd.parent().expect("a folder").display();
         let path = format!("{programs}:{}", std::env::var("PATH").unwrap_or_default());
         let dir = tempfile::tempdir().expect("a directory");
-        let etcd =
-            script.contains("$ETCD").then(|| EtcdCluster::start(loopback(), 1, None).expect("etcd starts"));
+        let etcd = script
+            .contains("$ETCD")
+            .then(|| EtcdCluster::start(loopback(), 1, None).expect("etcd starts"));
         let mut variables = vec![("PATH".into(), path)];
         variables.extend(etcd.iter().map(|etcd| ("ETCD".into(), etcd.endpoints().join(","))));
         Self { dir, agents: BTreeMap::new(), variables, open: Vec::new(), _etcd: etcd }
@@ -57,7 +58,11 @@ impl Session {
         match parts(step) {
             [agent, "start", command] => self.start(agent, command),
             [agent, "kill", _] => {
-                self.agents.get_mut(agent).expect("it was started").kill().expect("it can be killed");
+                self.agents
+                    .get_mut(agent)
+                    .expect("it was started")
+                    .kill()
+                    .expect("it can be killed");
                 Answer::default()
             }
             [agent, "run" | "poll", command] => self.run(agent, command),
@@ -80,16 +85,19 @@ impl Session {
     fn start(&mut self, agent: &str, command: &str) -> Answer {
         let process = self.shell(agent, &format!("exec env {command} 2> {agent}.log")).spawn();
         self.agents.insert(agent.to_owned(), process.expect("sh can be started"));
-        let ready = self.run(agent, &format!("gossipd wait ready --timeout 60s || ! cat {agent}.log"));
+        let ready =
+            self.run(agent, &format!("gossipd wait ready --timeout 60s || ! cat {agent}.log"));
         assert!(ready.facts.contains("status 0"), "{command}: {}", ready.text);
         let own = crate::agents::body(&self.request(agent, "GET", "/v1/self", false).text);
-        self.variables.push((format!("{agent}_addr"), own["addr"].as_str().expect("an address").to_owned()));
+        self.variables
+            .push((format!("{agent}_addr"), own["addr"].as_str().expect("an address").to_owned()));
         ready
     }
 
     fn run(&self, agent: &str, command: &str) -> Answer {
         let output = self.shell(agent, command).output().expect("sh can be started");
-        let mut facts = Facts::from([format!("status {}", output.status.code().expect("no signal"))]);
+        let mut facts =
+            Facts::from([format!("status {}", output.status.code().expect("no signal"))]);
         facts::of_output(&String::from_utf8_lossy(&output.stdout), &mut facts);
         Answer { facts, text: format!("{output:?}") }
     }
@@ -107,13 +115,19 @@ impl Session {
         // With HTTP/1.0 the answer is not chunked.
         let length = body.len();
         let request = format!(
-            "{method} {path} HTTP/1.0\r\nHost: localhost\r\n{header}\r\nContent-Length: {length}\r\n\r\n{body}"
+            "{method} {path} HTTP/1.0\r\nHost: localhost\r\n{header}\r\nContent-Length: \
+             {length}\r\n\r\n{body}"
         );
         stream.write_all(request.as_bytes()).expect("the agent reads");
 
-        let (mut stream, mut head, mut body) = (BufReader::new(stream), String::new(), String::new());
+        let (mut stream, mut head, mut body) =
+            (BufReader::new(stream), String::new(), String::new());
         while !head.ends_with("\r\n\r\n") {
-            assert_ne!(stream.read_line(&mut head).expect("an answer"), 0, "{method} {path}: {head}");
+            assert_ne!(
+                stream.read_line(&mut head).expect("an answer"),
+                0,
+                "{method} {path}: {head}"
+            );
         }
         if keep {
             stream.read_line(&mut body).expect("a line");
@@ -121,8 +135,11 @@ impl Session {
         } else {
             stream.read_to_string(&mut body).expect("a body");
         }
-        let mut facts = Facts::from([format!("status {}", head.split(' ').nth(1).expect("a status"))]);
-        facts.extend(head.lines().filter(|line| line.starts_with("content-type: ")).map(str::to_owned));
+        let mut facts =
+            Facts::from([format!("status {}", head.split(' ').nth(1).expect("a status"))]);
+        facts.extend(
+            head.lines().filter(|line| line.starts_with("content-type: ")).map(str::to_owned),
+        );
         facts::of_output(&body, &mut facts);
         Answer { facts, text: head + &body }
     }

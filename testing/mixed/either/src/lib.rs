@@ -1,4 +1,5 @@
-//! `gossip` as the simulator sees it, in which a [`core::Node`] is one of today or one of a release.
+//! `gossip` as the simulator sees it, in which a [`core::Node`] is one of today or one of a
+//! release.
 
 pub mod mix;
 mod node;

@@ -16,7 +16,8 @@ pub enum Version {
 /// The simulator starts nodes on threads of its own and has no argument for this.
 static VERSIONS: RwLock<&[Version]> = RwLock::new(&[Version::Today]);
 
-/// Runs `simulate` while each process that starts runs one of these versions, all equally often. Concurrent calls take turns.
+/// Runs `simulate` while each process that starts runs one of these versions, all equally often.
+/// Concurrent calls take turns.
 pub fn with<T>(versions: &'static [Version], simulate: impl FnOnce() -> T) -> T {
     static TURN: Mutex<()> = Mutex::new(());
     let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);

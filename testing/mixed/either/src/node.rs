@@ -60,13 +60,17 @@ macro_rules! either {
 /// The same for a command, whose error has another type in each version.
 macro_rules! command {
     ($node:expr, $method:ident $arguments:tt) => {
-        split!($node, node => node.$method $arguments.map_err(|error| error.to_string()), node.$method $arguments)
+        split!(
+            $node,
+            node => node.$method $arguments.map_err(|error| error.to_string()),
+            node.$method $arguments
+        )
     };
 }
 
 impl Node {
-    /// The boot id chooses the version, as it stays the same for as long as a process runs. A release does not start from a disk
-    /// that follows views of a level that it does not know.
+    /// The boot id chooses the version, as it stays the same for as long as a process runs. A
+    /// release does not start from a disk that follows views of a level that it does not know.
     pub fn new(now: Now, mut setup: Setup) -> Self {
         let random = mix::random_part(setup.identity.boot);
         match mix::choose(random) {
@@ -86,15 +90,20 @@ impl Node {
         }
     }
 
-    /// A new incarnation runs the version of its process. Releases without the store engine are replaced by today's version.
+    /// A new incarnation runs the version of its process. Releases without the store engine are
+    /// replaced by today's version.
     pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
-        let today =
-            |setup, previous| Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)));
-        let v0_3 = |setup, previous| Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, previous)));
+        let today = |setup, previous| {
+            Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)))
+        };
+        let v0_3 =
+            |setup, previous| Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, previous)));
         match previous {
             Some(Self::Today(previous)) => today(setup, Some(&**previous)),
             Some(Self::V0_3(previous)) => v0_3(setup, Some(&**previous)),
-            _ if mix::choose(mix::random_part(setup.identity.boot)) == Version::V0_3 => v0_3(setup, None),
+            _ if mix::choose(mix::random_part(setup.identity.boot)) == Version::V0_3 => {
+                v0_3(setup, None)
+            }
             _ => today(setup, None),
         }
     }
@@ -206,7 +215,8 @@ impl Node {
         Counters { rejected }
     }
 
-    /// Version 0.1.0 has no cluster time, and that of later releases cannot be converted to today's type.
+    /// Version 0.1.0 has no cluster time, and that of later releases cannot be converted to today's
+    /// type.
     pub fn clock(&self) -> today::core::Clock {
         split!(self, node => node.clock(), today::core::Clock::UNKNOWN)
     }
@@ -256,11 +266,16 @@ impl Node {
     }
 
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), String> {
-        since_0_3!(self, node => node.forget(now, id).map_err(|error| error.to_string()), Err("unknown command".into()))
+        since_0_3!(
+            self,
+            node => node.forget(now, id).map_err(|error| error.to_string()),
+            Err("unknown command".into())
+        )
     }
 
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
-        let recipients: Vec<_> = since_0_3!(self, node => node.exit_recipients().collect(), Vec::new());
+        let recipients: Vec<_> =
+            since_0_3!(self, node => node.exit_recipients().collect(), Vec::new());
         recipients.into_iter()
     }
 
@@ -270,7 +285,9 @@ impl Node {
 
     pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, String> {
         match self {
-            Self::Today(node) => node.write_state(now, &batch.into()).map_err(|error| error.to_string()),
+            Self::Today(node) => {
+                node.write_state(now, &batch.into()).map_err(|error| error.to_string())
+            }
             Self::V0_3(node) => node.write_state(now, batch),
             Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
         }
@@ -330,7 +347,11 @@ impl<'a> Quorum<'a> {
     }
 
     pub fn leases(self) -> impl Iterator<Item = (&'a LeaseName, Wanted)> {
-        let leases: Vec<_> = split!(self.0, node => node.quorum().leases().collect(), node.leases().iter().map(|(lease, wanted)| (lease, *wanted)).collect());
+        let leases: Vec<_> = split!(
+            self.0,
+            node => node.quorum().leases().collect(),
+            node.leases().iter().map(|(lease, wanted)| (lease, *wanted)).collect()
+        );
         leases.into_iter()
     }
 

@@ -1,4 +1,5 @@
-//! A node of a release, with today's types. This file is compiled once for each release, whose module adds what differs.
+//! A node of a release, with today's types. This file is compiled once for each release, whose
+//! module adds what differs.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -32,7 +33,8 @@ impl Old {
     pub(super) fn of(node: Node) -> Self {
         let identity = to::today(node.identity());
         let record = (node.record().clone(), to::today(node.record()));
-        let mut old = Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
+        let mut old =
+            Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
         old.look();
         old
     }
@@ -41,7 +43,10 @@ impl Old {
     pub fn reads(durable: &Durable) -> bool {
         let level = durable.view.as_ref().map_or(0, |view| view.level().get());
         level <= super::LEVEL_MAX
-            && released::wire::unpack::<released::core::quorum::Durable>(&today::wire::pack(durable)).is_ok()
+            && released::wire::unpack::<released::core::quorum::Durable>(&today::wire::pack(
+                durable,
+            ))
+            .is_ok()
     }
 
     /// Changes the node, and notes what it shows from then on.
@@ -57,12 +62,14 @@ impl Old {
             self.record = (record.clone(), to::today(record));
         }
         let view = self.node.quorum().view();
-        let same = |view: &&Arc<_>| self.view.as_ref().is_some_and(|(known, _)| Arc::ptr_eq(known, view));
+        let same =
+            |view: &&Arc<_>| self.view.as_ref().is_some_and(|(known, _)| Arc::ptr_eq(known, view));
         if view.filter(same).is_none() {
             self.view = view.map(|view| (view.clone(), to::today(view)));
         }
         let leases = self.node.quorum().leases();
-        self.leases = leases.map(|(lease, wanted)| (to::today(lease), to::wanted(wanted))).collect();
+        self.leases =
+            leases.map(|(lease, wanted)| (to::today(lease), to::wanted(wanted))).collect();
     }
 
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {

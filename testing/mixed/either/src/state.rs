@@ -1,4 +1,5 @@
-//! Key/value state as the simulator uses it, for a node of any version. The real types cannot be converted into each other.
+//! Key/value state as the simulator uses it, for a node of any version. The real types cannot be
+//! converted into each other.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -59,14 +60,18 @@ impl Batch {
 pub(crate) fn interned(name: &str) -> &'static NodeId {
     static NAMES: Mutex<BTreeMap<String, &'static NodeId>> = Mutex::new(BTreeMap::new());
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    names.entry(name.to_owned()).or_insert_with(|| Box::leak(Box::new(NodeId::new(name).expect("a name"))))
+    names
+        .entry(name.to_owned())
+        .or_insert_with(|| Box::leak(Box::new(NodeId::new(name).expect("a name"))))
 }
 
 /// Connects the types of this file to those of one version of the library.
 macro_rules! implement_for_release {
     ($gossip:ident) => {
         const _: () = {
-            use $crate::state::{AnyMemberState, AnySnapshot, Batch, Change, MemberState, Status, interned};
+            use $crate::state::{
+                AnyMemberState, AnySnapshot, Batch, Change, MemberState, Status, interned,
+            };
             use $gossip::state as real;
 
             impl AnySnapshot for real::Snapshot {
@@ -75,7 +80,10 @@ macro_rules! implement_for_release {
                 }
 
                 fn iter(&self) -> Box<dyn Iterator<Item = (&today::NodeId, &MemberState)> + '_> {
-                    Box::new(self.iter().map(|(id, state)| (interned(id.as_str()), state as &MemberState)))
+                    Box::new(
+                        self.iter()
+                            .map(|(id, state)| (interned(id.as_str()), state as &MemberState)),
+                    )
                 }
             }
 
@@ -101,7 +109,9 @@ macro_rules! implement_for_release {
                 fn from(batch: &Batch) -> Self {
                     batch.0.iter().fold(Self::new(), |batch, change| match change {
                         Change::Set(key, value) => batch.set(key, value.clone()),
-                        Change::SetWithTtl(key, value, ttl) => batch.set_with_ttl(key, value.clone(), *ttl),
+                        Change::SetWithTtl(key, value, ttl) => {
+                            batch.set_with_ttl(key, value.clone(), *ttl)
+                        }
                         Change::Remove(key) => batch.remove(key),
                     })
                 }

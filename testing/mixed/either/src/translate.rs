@@ -1,6 +1,8 @@
-//! From the types of a release to those of today, and back. This file is compiled once for each release.
+//! From the types of a release to those of today, and back. This file is compiled once for each
+//! release.
 //!
-//! What has a form on the wire or on the disk passes through it. That is a test as well: both must read what the other writes.
+//! What has a form on the wire or on the disk passes through it. That is a test as well: both must
+//! read what the other writes.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -12,12 +14,14 @@ use super::released;
 
 /// Something of the release, as today's code reads it.
 pub(crate) fn today<T: DeserializeOwned>(of: &impl Serialize) -> T {
-    today::wire::unpack(&released::wire::pack(of)).expect("today's code reads what the release has packed")
+    today::wire::unpack(&released::wire::pack(of))
+        .expect("today's code reads what the release has packed")
 }
 
 /// Something of today, as the release reads it.
 pub(crate) fn released<T: DeserializeOwned>(of: &impl Serialize) -> T {
-    released::wire::unpack(&today::wire::pack(of)).expect("the release reads what today's code has packed")
+    released::wire::unpack(&today::wire::pack(of))
+        .expect("the release reads what today's code has packed")
 }
 
 pub(crate) fn now(Now { boot, raw, wall }: Now) -> released::Now {
@@ -94,7 +98,9 @@ pub(crate) fn event(of: &released::Event) -> Option<Event> {
         },
         Of::SeedsSilent { rounds } => Event::SeedsSilent { rounds: *rounds },
         Of::Refused { by, reason } => Event::Refused { by: *by, reason: today(reason) },
-        Of::LeaveDone { acknowledged, told } => Event::LeaveDone { acknowledged: *acknowledged, told: *told },
+        Of::LeaveDone { acknowledged, told } => {
+            Event::LeaveDone { acknowledged: *acknowledged, told: *told }
+        }
         Of::Verdict { id, incarnation, verdict: of } => {
             Event::Verdict { id: today(id), incarnation: today(incarnation), verdict: verdict(*of) }
         }

@@ -42,9 +42,10 @@ impl Old {
 
     /// It does not say why an incarnation has ended.
     pub fn must_rejoin(&self) -> Option<Rejoin> {
-        self.node
-            .over()
-            .map(|over| Rejoin { highest: translate::today(&over.highest), why: RejoinReason::TooLow })
+        self.node.over().map(|over| Rejoin {
+            highest: translate::today(&over.highest),
+            why: RejoinReason::TooLow,
+        })
     }
 
     /// It resolves names only while no seed answers.

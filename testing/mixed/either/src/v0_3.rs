@@ -25,16 +25,21 @@ implement_for_release!(released);
 impl Old {
     pub fn with_store(now: Now, setup: &Setup, previous: Option<&Self>) -> Self {
         let previous = previous.map(|old| &old.node);
-        Self::of(released::core::Node::with_store(translate::now(now), translate::setup(setup), previous))
+        Self::of(released::core::Node::with_store(
+            translate::now(now),
+            translate::setup(setup),
+            previous,
+        ))
     }
 
     pub fn poll_store(&mut self) -> Option<StoreRequest> {
         use released::store::StoreRequest as Of;
         Some(match self.node.poll_store()? {
             Of::Read => StoreRequest::Read,
-            Of::Swap { expected, record } => {
-                StoreRequest::Swap { expected: expected.map(|it| Version::new(it.as_str())), record }
-            }
+            Of::Swap { expected, record } => StoreRequest::Swap {
+                expected: expected.map(|it| Version::new(it.as_str())),
+                record,
+            },
             other => panic!("this release has no {other:?}"),
         })
     }
@@ -60,8 +65,10 @@ impl Old {
     }
 
     pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
-        let notice =
-            released::wire::ExitNotice::new(translate::released(&notice.process), notice.frees_leases);
+        let notice = released::wire::ExitNotice::new(
+            translate::released(&notice.process),
+            notice.frees_leases,
+        );
         self.act(|node| node.handle_exit(translate::now(now), &notice));
     }
 

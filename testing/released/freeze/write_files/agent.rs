@@ -19,7 +19,10 @@ pub(crate) fn write(out: &Path, gossipd: &Path) -> Result<()> {
     let dir = tempfile::tempdir()?;
     let command = |agent: &str, arguments: &str| {
         let mut command = Command::new(gossipd);
-        command.current_dir(&dir).args(["--socket", &format!("{agent}.sock")]).args(arguments.split(' '));
+        command
+            .current_dir(&dir)
+            .args(["--socket", &format!("{agent}.sock")])
+            .args(arguments.split(' '));
         command
     };
     let ask = |agent: &str, arguments: &str| -> Result<Vec<u8>> {
@@ -28,7 +31,9 @@ pub(crate) fn write(out: &Path, gossipd: &Path) -> Result<()> {
         Ok(output.stdout)
     };
     let start = |agent: &str, options: &str| -> Result<Child> {
-        let run = format!("run --cluster released --name {agent} --voters n1 --lease-length 30s {options}");
+        let run = format!(
+            "run --cluster released --name {agent} --voters n1 --lease-length 30s {options}"
+        );
         let process = command(agent, &run).spawn()?;
         ask(agent, "wait quorum --timeout 60s")?;
         Ok(process)
@@ -50,13 +55,16 @@ pub(crate) fn write(out: &Path, gossipd: &Path) -> Result<()> {
     let exit = gossip::exit::files(dir.path().join("n1"))?.pop().context("no exit file")?;
     fs::copy(&exit, out.join("exit"))?;
     let name = exit.file_name().context("no name")?.to_string_lossy();
-    let values = json!({ "file": name, "cluster": "released", "name": "n1", "recipient": SECOND_ADDR });
+    let values =
+        json!({ "file": name, "cluster": "released", "name": "n1", "recipient": SECOND_ADDR });
     write_json(&out.join("exit.json"), &values)?;
 
     let mut holder = UnixStream::connect(dir.path().join("n1.sock"))?;
     holder.write_all(b"POST /v1/leases/job?id=secret HTTP/1.0\r\nHost: localhost\r\n\r\n")?;
     let mut lines = BufReader::new(holder).lines();
-    lines.find(|line| line.as_ref().is_ok_and(|line| line.contains("\"held\""))).context("no grant")??;
+    lines
+        .find(|line| line.as_ref().is_ok_and(|line| line.contains("\"held\"")))
+        .context("no grant")??;
     ask("n1", "handover")?;
     first.wait()?;
     fs::copy(dir.path().join("n1.sock.handover"), out.join("handover"))?;

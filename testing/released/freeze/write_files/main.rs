@@ -1,4 +1,5 @@
-//! Writes every kind of file that the libraries store. `freeze` builds it as an example in the source of a release.
+//! Writes every kind of file that the libraries store. `freeze` builds it as an example in the
+//! source of a release.
 //!
 //!     write_files FOLDER GOSSIPD
 
@@ -33,7 +34,11 @@ async fn main() -> Result<()> {
     gates(&out.join("gates"))?;
     keys(&out.join("keys"), gossipd)?;
     learnt(&out.join("learnt"))?;
-    let config = Config::builder("released").economy().founders(["n1", "n2", "n3"]).threshold(6.5).build()?;
+    let config = Config::builder("released")
+        .economy()
+        .founders(["n1", "n2", "n3"])
+        .threshold(6.5)
+        .build()?;
     write_json(&out.join("config.json"), &serde_json::to_value(config)?)?;
     agent::write(&out.join("agent"), gossipd)?;
     tokio::time::timeout(Duration::from_secs(300), records::write(&out.join("records"))).await??;
@@ -70,7 +75,10 @@ fn keys(out: &Path, gossipd: &Path) -> Result<()> {
         ("with_plain", new()? + "plain\n"),
         (
             "edited",
-            format!("\u{feff}# From an editor on Windows.\r\n\r\n  {} # the newest\r\n", new()?.trim()),
+            format!(
+                "\u{feff}# From an editor on Windows.\r\n\r\n  {} # the newest\r\n",
+                new()?.trim()
+            ),
         ),
     ];
     let config = Config::builder("released").sealed(true).build()?;
@@ -90,7 +98,8 @@ fn keys(out: &Path, gossipd: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What a detector has learnt after 1, 50 and 20,000 heartbeats, of which every seventh is lost and made up for by a probe.
+/// What a detector has learnt after 1, 50 and 20,000 heartbeats, of which every seventh is lost and
+/// made up for by a probe.
 fn learnt(out: &Path) -> Result<()> {
     for (name, heartbeats) in [("new", 1), ("short", 50), ("long", 20_000_u32)] {
         let mut detector = AskingDetector::new(phi_detector::Config::new(100 * MS), 10 * MS)?;
@@ -104,8 +113,9 @@ fn learnt(out: &Path) -> Result<()> {
             }
         }
         let (learnt, answers) = (detector.heartbeats().learnt(), detector.learnt_answers());
-        let exceeded =
-            |of: phi_detector::Calibration| (0..).map_while(|level| of.exceeded(level)).collect::<Vec<_>>();
+        let exceeded = |of: phi_detector::Calibration| {
+            (0..).map_while(|level| of.exceeded(level)).collect::<Vec<_>>()
+        };
         fs::write(out.join(format!("{name}.json")), serde_json::to_string(&learnt)?)?;
         fs::write(out.join(format!("{name}.answers.json")), serde_json::to_string(&answers)?)?;
         let values = json!({
@@ -150,8 +160,10 @@ async fn states(out: &Path) -> Result<()> {
         nodes[5 + 2 * round].shutdown().await;
         await_view(first, |view| view.gone.len() >= gone + 2).await?;
         first.change_voters(voters).await?;
-        await_view(first, |view| view.electorate.voters.iter().any(|(_, name)| name.as_str() == voters[2]))
-            .await?;
+        await_view(first, |view| {
+            view.electorate.voters.iter().any(|(_, name)| name.as_str() == voters[2])
+        })
+        .await?;
         if round == 0 {
             first.raise_level().await?;
             await_view(first, |view| view.level().get() > 0).await?;
@@ -159,9 +171,16 @@ async fn states(out: &Path) -> Result<()> {
     }
     drop(running);
     let states = collector.join().ok().context("the collector has panicked")??;
-    for kind in
-        ["2-fresh", "2-founder", "2-accepted", "2-sealed", "2-full", "3-accepted", "3-sealed", "3-full"]
-    {
+    for kind in [
+        "2-fresh",
+        "2-founder",
+        "2-accepted",
+        "2-sealed",
+        "2-full",
+        "3-accepted",
+        "3-sealed",
+        "3-full",
+    ] {
         ensure!(states.contains_key(kind), "no state file was seen as {kind}: run this again");
     }
     for (kind, (file, values)) in states {
@@ -181,7 +200,10 @@ async fn await_view(node: &Node, wanted: impl Fn(&View) -> bool) -> Result<std::
 }
 
 /// Reads the state files over and over, and keeps the last one of each format and kind.
-fn collect_states(dir: &Path, stopped: &Receiver<()>) -> Result<BTreeMap<String, (Vec<u8>, Value)>> {
+fn collect_states(
+    dir: &Path,
+    stopped: &Receiver<()>,
+) -> Result<BTreeMap<String, (Vec<u8>, Value)>> {
     let (mut states, mut seen) = (BTreeMap::new(), std::collections::BTreeSet::new());
     while stopped.try_recv() == Err(TryRecvError::Empty) {
         for entry in fs::read_dir(dir)? {
@@ -196,7 +218,8 @@ fn collect_states(dir: &Path, stopped: &Receiver<()>) -> Result<BTreeMap<String,
     Ok(states)
 }
 
-/// The format and the kind of a state file, and its content. The layout is in `driver/storage/format.rs`.
+/// The format and the kind of a state file, and its content. The layout is in
+/// `driver/storage/format.rs`.
 fn describe(file: &[u8]) -> Result<(String, Value)> {
     let text = |at: usize| std::str::from_utf8(&file[at + 1..][..usize::from(file[at])]);
     let cluster = text(14)?;
@@ -214,6 +237,12 @@ fn describe(file: &[u8]) -> Result<(String, Value)> {
         Some(view) if !view.gone.is_empty() && !view.leases.is_empty() => "full",
         Some(_) => "view",
     };
-    let values = json!({ "cluster": cluster, "name": name, "storage": storage, "incarnation": incarnation, "durable": durable });
+    let values = json!({
+        "cluster": cluster,
+        "name": name,
+        "storage": storage,
+        "incarnation": incarnation,
+        "durable": durable
+    });
     Ok((format!("{}-{kind}", u16::from_le_bytes([file[8], file[9]])), values))
 }

@@ -62,7 +62,11 @@ impl Store for Memory {
         Ok(content.version().zip(content.record.clone()))
     }
 
-    async fn swap(&mut self, expected: Option<&Version>, record: &[u8]) -> Result<Option<Version>, StoreError> {
+    async fn swap(
+        &mut self,
+        expected: Option<&Version>,
+        record: &[u8],
+    ) -> Result<Option<Version>, StoreError> {
         let mut content = self.lock();
         if expected != content.version().as_ref() {
             return Ok(None);
@@ -78,8 +82,10 @@ pub(crate) async fn write(out: &Path) -> Result<()> {
     store.lock().put(INITIAL_RECORD.as_bytes())?;
     let mut nodes = Vec::new();
     for name in ["n1", "n2", "n3"] {
-        let builder = Node::builder("released", name).bind(([127, 0, 0, 1], 0).into()).store(store.clone());
-        let node = builder.configure(|config| config.store_grace(10_000 * MS)).start_on_thread().await?;
+        let builder =
+            Node::builder("released", name).bind(([127, 0, 0, 1], 0).into()).store(store.clone());
+        let node =
+            builder.configure(|config| config.store_grace(10_000 * MS)).start_on_thread().await?;
         node.ready().await?;
         nodes.push(node);
     }
@@ -97,7 +103,10 @@ pub(crate) async fn write(out: &Path) -> Result<()> {
 
     for (kind, bytes) in &store.lock().kinds {
         fs::write(out.join(kind), bytes)?;
-        write_json(&out.join(format!("{kind}.json")), &serde_json::to_value(Record::decode(bytes)?)?)?;
+        write_json(
+            &out.join(format!("{kind}.json")),
+            &serde_json::to_value(Record::decode(bytes)?)?,
+        )?;
     }
     Ok(())
 }

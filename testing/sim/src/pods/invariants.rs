@@ -11,12 +11,14 @@ use crate::world::World;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Invariants {
-    /// The cluster ids that the right store has had. A misconfigured node that meets no other founds its own, which does not count.
+    /// The cluster ids that the right store has had. A misconfigured node that meets no other
+    /// founds its own, which does not count.
     cluster_ids: BTreeSet<ClusterId>,
     views: BTreeMap<(ClusterId, Epoch), u64>,
     /// The highest token that a fencing gate has admitted for each lease.
     tokens: BTreeMap<LeaseName, Epoch>,
-    /// The hosts with a command that has outlived its agent, and until when it works by that host's clocks.
+    /// The hosts with a command that has outlived its agent, and until when it works by that host's
+    /// clocks.
     commands: Vec<(usize, Moment)>,
 }
 
@@ -35,10 +37,16 @@ impl Invariants {
     }
 
     /// S1 and S5. A handle becomes valid only with a grant, so two holders can only arise then.
-    pub(super) fn on_event(&mut self, world: &World, host: usize, event: &Event) -> Result<(), String> {
+    pub(super) fn on_event(
+        &mut self,
+        world: &World,
+        host: usize,
+        event: &Event,
+    ) -> Result<(), String> {
         match event {
             Event::View { view }
-                if *self.views.entry((view.genesis, view.epoch)).or_insert(view.hash()) != view.hash() =>
+                if *self.views.entry((view.genesis, view.epoch)).or_insert(view.hash())
+                    != view.hash() =>
             {
                 Err(format!("two views have epoch {}", view.epoch))
             }
@@ -48,7 +56,9 @@ impl Invariants {
                 self.no_command_works(world, "a grant")?;
                 match (self.holders(world, lease), self.tokens.insert(lease.clone(), *token)) {
                     (holders, _) if holders.len() > 1 => Err(format!("two holders: {holders:?}")),
-                    (_, Some(before)) if before >= *token => Err(format!("token {token} follows {before}")),
+                    (_, Some(before)) if before >= *token => {
+                        Err(format!("token {token} follows {before}"))
+                    }
                     _ => Ok(()),
                 }
             }
@@ -56,10 +66,13 @@ impl Invariants {
         }
     }
 
-    /// K4: a takeover frees all leases, so no node may be in quorum when the store accepts it, and no command may work.
+    /// K4: a takeover frees all leases, so no node may be in quorum when the store accepts it, and
+    /// no command may work.
     pub(super) fn on_takeover(&mut self, world: &World, record: &Record) -> Result<(), String> {
         self.cluster_ids.extend(record.view.as_ref().map(|view| view.genesis));
-        match (0..world.hosts.len()).find(|&host| is_in_quorum(world, host) && self.counts(world, host)) {
+        match (0..world.hosts.len())
+            .find(|&host| is_in_quorum(world, host) && self.counts(world, host))
+        {
             Some(host) => Err(format!("n{host} is in quorum at a takeover")),
             None => self.no_command_works(world, "a takeover"),
         }
@@ -90,5 +103,7 @@ impl Invariants {
 fn is_in_quorum(world: &World, host: usize) -> bool {
     let host = &world.hosts[host];
     let node = host.node.as_ref().filter(|node| !node.is_stopped());
-    node.is_some_and(|node| !node.quorum().lease_until().passed_on_either(host.now(world.now).into()))
+    node.is_some_and(|node| {
+        !node.quorum().lease_until().passed_on_either(host.now(world.now).into())
+    })
 }

@@ -1,6 +1,7 @@
 //! A cluster of processes without disks or seeds, whose views are decided in a simulated store.
 //!
-//! Each pod runs an application that wants one lease for as long as it runs. The invariants are checked after every step.
+//! Each pod runs an application that wants one lease for as long as it runs. The invariants are
+//! checked after every step.
 
 mod invariants;
 pub mod store;
@@ -33,8 +34,8 @@ pub struct Pods {
     /// Another store, or another key, and the hosts that use it by mistake.
     pub wrong_store: Content,
     pub misconfigured: BTreeSet<usize>,
-    /// A mutant: the wrong store answers a first read with the right store's record. The process then believes that it has seen its
-    /// cluster there, as if it had no rule K8.
+    /// A mutant: the wrong store answers a first read with the right store's record. The process
+    /// then believes that it has seen its cluster there, as if it had no rule K8.
     pub wrong_store_shows_cluster: bool,
     /// The hosts whose access differs from the store's.
     pub access: BTreeMap<usize, Access>,
@@ -45,7 +46,8 @@ pub struct Pods {
     pub lease: LeaseName,
     /// The hosts whose application does not want the lease.
     pub idle: Vec<usize>,
-    /// How often the lease was granted, how often it expired or was lost, and how often a node took over.
+    /// How often the lease was granted, how often it expired or was lost, and how often a node took
+    /// over.
     pub grants: u64,
     pub losses: u64,
     pub takeovers: u64,
@@ -115,11 +117,14 @@ impl Pods {
         self.drain(host);
     }
 
-    /// Kills a pod's agent. A command goes on under its lease for as long as it was promised. Returns what the exit file proves.
+    /// Kills a pod's agent. A command goes on under its lease for as long as it was promised.
+    /// Returns what the exit file proves.
     pub fn kill_agent(&mut self, host: usize) -> Option<ExitNotice> {
         let node = self.world.hosts[host].node.as_ref().filter(|node| !node.is_stopped())?;
         let holds = node.quorum().holds(&self.lease).is_some();
-        if holds && node.quorum().view().is_some_and(|view| self.invariants.is_own_cluster(view.genesis)) {
+        if holds
+            && node.quorum().view().is_some_and(|view| self.invariants.is_own_cluster(view.genesis))
+        {
             self.invariants.note_command(host, node.quorum().lease_until());
         }
         let notice = ExitNotice::new(node.identity().clone(), !holds);
@@ -161,7 +166,9 @@ impl Pods {
     /// The running hosts that are voters in the store's view. Empty in a joint configuration.
     pub fn voters(&self) -> Vec<usize> {
         let view = self.store.content.record().and_then(|record| record.view);
-        let Some(view) = view.filter(|view| view.electorate.next.is_none()) else { return Vec::new() };
+        let Some(view) = view.filter(|view| view.electorate.next.is_none()) else {
+            return Vec::new();
+        };
         let votes = |host: &usize| {
             self.world.hosts[*host].is_up() && view.electorate.votes(&self.world.hosts[*host].disk)
         };
@@ -179,7 +186,8 @@ impl Pods {
         }
     }
 
-    /// Runs until `done` holds, which is checked every 10 ms, and returns how long that took. `None` after `limit`.
+    /// Runs until `done` holds, which is checked every 10 ms, and returns how long that took.
+    /// `None` after `limit`.
     pub fn run_until(&mut self, limit: Nanos, done: impl Fn(&Self) -> bool) -> Option<Nanos> {
         let begun = self.world.now;
         while !done(self) {
@@ -235,7 +243,8 @@ impl Pods {
                 let late = self.world.rng.chance(self.store.serves_late);
                 let lost = late || self.world.rng.chance(self.store.loses_replies);
                 let answered = Some(self.delay()).filter(|back| !lost && delay + back < timeout);
-                let delay = if late { timeout + self.world.rng.between(0, 20 * SECOND) } else { delay };
+                let delay =
+                    if late { timeout + self.world.rng.between(0, 20 * SECOND) } else { delay };
                 self.schedule(delay, Transit::Request(host, boot, request, answered));
                 if answered.is_none() {
                     self.schedule(timeout, Transit::Reply(host, boot, failure()));
@@ -280,7 +289,8 @@ impl Pods {
         if request == StoreRequest::Read {
             self.store.reads += 1;
             let mut reply = self.store.content.apply(request);
-            if let (StoreReply::Read(Some((_, bytes))), Some((of, tamper))) = (&mut reply, self.tampers_reads)
+            if let (StoreReply::Read(Some((_, bytes))), Some((of, tamper))) =
+                (&mut reply, self.tampers_reads)
                 && of == host
             {
                 let mut record = Record::decode(bytes).expect("nodes write valid records");
@@ -292,8 +302,11 @@ impl Pods {
         self.store.writes += 1;
         let before = self.store.content.record().map(|record| record.last_takeover);
         let reply = self.store.content.apply(request);
-        if let (StoreReply::Swapped(Some(_)), Some(record)) = (&reply, self.store.content.record()) {
-            self.world.say(|| format!("n{host} writes {:?}, {:?}", record.decisions.last(), record.claim));
+        if let (StoreReply::Swapped(Some(_)), Some(record)) = (&reply, self.store.content.record())
+        {
+            self.world.say(|| {
+                format!("n{host} writes {:?}, {:?}", record.decisions.last(), record.claim)
+            });
             if record.claim.is_none() && Some(record.last_takeover) != before {
                 self.takeovers += 1;
                 let checked = self.invariants.on_takeover(&self.world, &record);

@@ -19,7 +19,8 @@ pub enum Access {
     Scripted,
 }
 
-/// The record and its version. A clone is a backup, and assigning it is a restore: revisions then repeat, as in etcd.
+/// The record and its version. A clone is a backup, and assigning it is a restore: revisions then
+/// repeat, as in etcd.
 #[derive(Debug, Clone, Default)]
 pub struct Content {
     revision: u64,
@@ -37,7 +38,9 @@ impl Content {
     }
 
     pub fn record(&self) -> Option<Record> {
-        self.record.as_ref().map(|(_, bytes)| Record::decode(bytes).expect("nodes write valid records"))
+        self.record
+            .as_ref()
+            .map(|(_, bytes)| Record::decode(bytes).expect("nodes write valid records"))
     }
 
     pub fn apply(&mut self, request: StoreRequest) -> StoreReply {

@@ -23,12 +23,14 @@ pub struct Bootstrap {
 }
 
 impl Bootstrap {
-    /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in all.
+    /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in
+    /// all.
     pub fn takes(nodes: usize) -> Nanos {
         INTRODUCTION * nodes as Nanos + 3 * SECOND
     }
 
-    /// Starts this many nodes at once, each with the same three seeds. Fails if some node never knows all others.
+    /// Starts this many nodes at once, each with the same three seeds. Fails if some node never
+    /// knows all others.
     pub fn measure(nodes: usize, seed: u64, watch: Watch<'_>) -> Result<Self, String> {
         let config = config(INTERVAL / MS).members_max(2 * nodes.max(8_192));
         let config = config.voters((0..5).map(|n| format!("n{n}")));
@@ -43,7 +45,8 @@ impl Bootstrap {
         while complete.is_none() || founded.is_none() {
             if world.now >= LIMIT {
                 return Err(format!(
-                    "{nodes} strangers: after a minute n{knowing} does not know all, or n{following} has no view"
+                    "{nodes} strangers: after a minute n{knowing} does not know all, or \
+                     n{following} has no view"
                 ));
             }
             run(&mut world, INTERVAL, "strangers meet", watch);
@@ -54,13 +57,19 @@ impl Bootstrap {
             founded = founded.or((following == nodes).then_some(world.now));
         }
         let bytes = world.network.stats.bytes as f64 / nodes as f64;
-        Ok(Self { nodes, complete: complete.unwrap_or(LIMIT), founded: founded.unwrap_or(LIMIT), bytes })
+        Ok(Self {
+            nodes,
+            complete: complete.unwrap_or(LIMIT),
+            founded: founded.unwrap_or(LIMIT),
+            bytes,
+        })
     }
 
     /// Checks the bounds that must hold at every cluster size.
     pub fn check(&self) -> Result<(), String> {
         let kept = self.complete.max(self.founded) <= 20 * SECOND;
-        kept.then_some(()).ok_or_else(|| format!("strangers took more than 20 s to be one cluster: {self:?}"))
+        kept.then_some(())
+            .ok_or_else(|| format!("strangers took more than 20 s to be one cluster: {self:?}"))
     }
 }
 

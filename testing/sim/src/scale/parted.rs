@@ -24,14 +24,16 @@ pub struct Parted {
     pub nodes: usize,
     /// How many of the nodes were cut off from the voters.
     pub cut_off: usize,
-    /// From healing until all nodes know each other, with their newest records, and have the same view. Virtual time.
+    /// From healing until all nodes know each other, with their newest records, and have the same
+    /// view. Virtual time.
     pub one_again: Nanos,
     /// How many tombstones there were when the partition healed.
     pub dead: usize,
 }
 
 impl Parted {
-    /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in all.
+    /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in
+    /// all.
     pub fn takes(nodes: usize) -> Nanos {
         INTRODUCTION * nodes as Nanos + BEFORE + 2 * APART + 4 * SECOND
     }
@@ -59,7 +61,9 @@ impl Parted {
         let mut asking = Asking::default();
         while let Err(what) = asking.all_are_one(&world) {
             if world.now - healed >= LIMIT {
-                return Err(format!("{cut_off} of {nodes} cut off: not one again within a minute: {what}"));
+                return Err(format!(
+                    "{cut_off} of {nodes} cut off: not one again within a minute: {what}"
+                ));
             }
             run(&mut world, INTERVAL, "healed, becoming one again", watch);
         }
@@ -75,8 +79,8 @@ impl Parted {
     }
 }
 
-/// Changes both parts alike: in each, as many nodes change their metadata, one for every ten that are cut off. One node
-/// restarts.
+/// Changes both parts alike: in each, as many nodes change their metadata, one for every ten that
+/// are cut off. One node restarts.
 fn change(world: &mut World, nodes: usize, cut_off: usize) {
     for index in (0..nodes - cut_off).take(cut_off).chain(nodes - cut_off..nodes).step_by(10) {
         let now = world.hosts[index].now(world.now);

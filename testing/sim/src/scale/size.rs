@@ -23,14 +23,16 @@ const LIMIT_NEWCOMER: Nanos = 120 * SECOND;
 #[derive(Debug, Clone)]
 pub struct Size {
     pub nodes: usize,
-    /// What a node sends per second while nothing happens, in bytes of UDP payload and in datagrams.
+    /// What a node sends per second while nothing happens, in bytes of UDP payload and in
+    /// datagrams.
     pub bytes: f64,
     pub datagrams: f64,
     /// The longest datagram of the whole run, in bytes.
     pub longest: usize,
     /// From the common start until every node had the first view.
     pub founded: Nanos,
-    /// From the start of a newcomer until every node knew of it, and until it knew every node, if that was awaited.
+    /// From the start of a newcomer until every node knew of it, and until it knew every node, if
+    /// that was awaited.
     pub joined: Nanos,
     pub newcomer: Option<Nanos>,
     /// From a crash until every node knew that an observer suspects the victim, and the part of
@@ -42,7 +44,8 @@ pub struct Size {
 }
 
 impl Size {
-    /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in all.
+    /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in
+    /// all.
     pub fn takes(nodes: usize) -> Nanos {
         let (settle, idle) = pace(nodes);
         INTRODUCTION * nodes as Nanos + settle + idle + 3 * SECOND
@@ -61,7 +64,8 @@ impl Size {
         all_read_as_alive(&world)?;
         let per_node = |sent: u64| sent as f64 / (idle / SECOND) as f64 / nodes as f64;
         let joined = join(&mut world, nodes, watch)?;
-        let newcomer = if nodes < MANY { Some(learn_of_all(&mut world, nodes, watch)?) } else { None };
+        let newcomer =
+            if nodes < MANY { Some(learn_of_all(&mut world, nodes, watch)?) } else { None };
         let [(first, suspected), (_, dead)] = crash(&mut world, nodes, watch)?;
         Ok(Self {
             nodes,
@@ -90,10 +94,15 @@ impl Size {
             (self.founded <= 10 * SECOND, "the first view takes more than 10 s"),
             (self.dead <= 3 * SECOND, "a verdict takes more than 3 s"),
             (self.joined <= rounds, "disseminating a join takes more than 2 log2(n) intervals"),
-            (self.spread <= rounds, "disseminating a suspicion takes more than 2 log2(n) intervals"),
+            (
+                self.spread <= rounds,
+                "disseminating a suspicion takes more than 2 log2(n) intervals",
+            ),
         ];
         match promises.iter().find(|(kept, _)| !kept) {
-            Some((_, broken)) => Err(format!("{} nodes: {broken}: {self:?}, {smaller:?}", self.nodes)),
+            Some((_, broken)) => {
+                Err(format!("{} nodes: {broken}: {self:?}, {smaller:?}", self.nodes))
+            }
             None => Ok(()),
         }
     }
@@ -107,11 +116,14 @@ fn pace(nodes: usize) -> (Nanos, Nanos) {
 /// How many members each node is asked about, at most.
 const ASKED: usize = 1_000;
 
-/// E3: every node reads healthy members as alive, even if it hears no voter itself. In a large cluster each node is asked
-/// about a sample; together the samples cover all members.
+/// E3: every node reads healthy members as alive, even if it hears no voter itself. In a large
+/// cluster each node is asked about a sample; together the samples cover all members.
 fn all_read_as_alive(world: &World) -> Result<(), String> {
-    let up: Vec<_> =
-        world.hosts.iter().filter_map(|host| host.node.as_ref().map(|node| (&host.id, node))).collect();
+    let up: Vec<_> = world
+        .hosts
+        .iter()
+        .filter_map(|host| host.node.as_ref().map(|node| (&host.id, node)))
+        .collect();
     let step = up.len().div_ceil(ASKED);
     for (index, (reader, node)) in up.iter().enumerate() {
         let mut asked = up.iter().skip(index % step).step_by(step);
@@ -134,7 +146,8 @@ fn join(world: &mut World, nodes: usize, watch: Watch<'_>) -> Result<Nanos, Stri
 
 /// How long it takes the last host, from its start, to know all others.
 fn learn_of_all(world: &mut World, nodes: usize, watch: Watch<'_>) -> Result<Nanos, String> {
-    let known = |world: &World| world.hosts[nodes].node.as_ref().map_or(0, |node| node.members().count());
+    let known =
+        |world: &World| world.hosts[nodes].node.as_ref().map_or(0, |node| node.members().count());
     let started = world.hosts[nodes].started;
     while known(world) <= nodes {
         if world.now - started >= LIMIT_NEWCOMER {
@@ -153,14 +166,21 @@ fn crash(world: &mut World, nodes: usize, watch: Watch<'_>) -> Result<[(Nanos, N
     // A decision may arrive before the opinions that led to it.
     let suspected = |event: &Event| match event {
         Event::Opinion { target, opinion, .. } => *target == victim && *opinion == Opinion::Suspect,
-        Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => *id == victim,
+        Event::Verdict {
+            id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, ..
+        } => *id == victim,
         _ => false,
     };
-    let dead = |event: &Event| matches!(event, Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if *id == victim);
+    let dead = |event: &Event| {
+        matches!(
+            event, Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if *id == victim
+        )
+    };
     spread(world, nodes, [&suspected, &dead], "a node crashes", watch)
 }
 
-/// Runs until each condition in `done` has held on `tell` nodes. Returns when it held on the first and on the last of them.
+/// Runs until each condition in `done` has held on `tell` nodes. Returns when it held on the first
+/// and on the last of them.
 fn spread<const N: usize>(
     world: &mut World,
     tell: usize,
@@ -175,7 +195,9 @@ fn spread<const N: usize>(
     while told.iter().any(|told| told.len() < tell) {
         let Some(step) = world.step(until) else {
             let told = told.map(|told| told.len());
-            return Err(format!("{doing}: only {told:?} of {tell} nodes were told within a minute"));
+            return Err(format!(
+                "{doing}: only {told:?} of {tell} nodes were told within a minute"
+            ));
         };
         if world.now >= shown {
             watch(doing, watch::done(world));

@@ -12,8 +12,8 @@ pub const INTERVAL: Nanos = 100 * MS;
 /// time.
 pub type Watch<'a> = &'a mut dyn FnMut(&'static str, Nanos);
 
-/// How much progress introducing one node counts as. It takes no virtual time, but real time: introducing one node to
-/// another takes about as long as running it for a millisecond.
+/// How much progress introducing one node counts as. It takes no virtual time, but real time:
+/// introducing one node to another takes about as long as running it for a millisecond.
 pub const INTRODUCTION: Nanos = MS;
 
 /// The progress of a world whose nodes have been introduced.

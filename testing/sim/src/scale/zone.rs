@@ -15,7 +15,8 @@ use super::super::world::{Step, World, config};
 use super::super::{MS, Nanos, SECOND};
 use super::acquainted::{INTERVAL, introduced};
 
-/// A node without storage takes its incarnation from the wall clock, so it needs nine bytes on the wire.
+/// A node without storage takes its incarnation from the wall clock, so it needs nine bytes on the
+/// wire.
 const INCARNATION: u64 = 1_700_000_000_000;
 /// How many survivors hold a lease, if there are voters.
 const HOLDERS: usize = 3;
@@ -45,7 +46,8 @@ pub struct Zone {
 /// Traffic is the mean over the survivors, with IP and UDP headers. Times count from the failure.
 #[derive(Debug, Clone, Default)]
 pub struct Outcome {
-    /// Until the first node, and until every survivor, has all victims as dead or, without voters, as unreachable.
+    /// Until the first node, and until every survivor, has all victims as dead or, without voters,
+    /// as unreachable.
     pub first: Nanos,
     pub all: Nanos,
     /// Datagrams and bytes a second before the failure.
@@ -118,15 +120,20 @@ impl Zone {
         let mut done = 0;
         while done < survivors || world.now < began + outcome.all + AFTERMATH {
             if world.now > began + LIMIT {
-                return Err(format!("after 20 s, {done} of {survivors} survivors have removed all victims"));
+                return Err(format!(
+                    "after 20 s, {done} of {survivors} survivors have removed all victims"
+                ));
             }
             let until = world.now + INTERVAL;
             while let Some(step) = world.step(until) {
                 let Step::Host(host, events) = step else { continue };
-                for id in events.iter().filter_map(|event| self.removes(event, &world.hosts[host].id)) {
+                for id in
+                    events.iter().filter_map(|event| self.removes(event, &world.hosts[host].id))
+                {
                     if !victims.contains(id) {
                         outcome.harmed.insert(id.clone());
-                    } else if removed[host].insert(id.key()) && removed[host].len() == self.victims {
+                    } else if removed[host].insert(id.key()) && removed[host].len() == self.victims
+                    {
                         (done, outcome.all) = (done + 1, world.now - began);
                         outcome.first = if done == 1 { outcome.all } else { outcome.first };
                     }
@@ -144,7 +151,8 @@ impl Zone {
         outcome.views = epoch(&world) - first_epoch;
         outcome.dropped = world.cpu.as_ref().map_or(0, |cpu| cpu.dropped);
         let kinds = world.traffic.iter().flat_map(|traffic| &traffic.0);
-        outcome.kinds = kinds.map(|(kind, sent)| (*kind, mean(sent.datagrams), mean(sent.bytes))).collect();
+        outcome.kinds =
+            kinds.map(|(kind, sent)| (*kind, mean(sent.datagrams), mean(sent.bytes))).collect();
         Ok(outcome)
     }
 
@@ -160,7 +168,8 @@ impl Zone {
         let mut world = introduced(world, self.nodes, INCARNATION, &mut |_, _| ());
         world.run_for(Duration::from_secs(2));
         for host in (self.voters..self.voters + HOLDERS).filter(|_| self.voters > 0) {
-            let (now, lease) = (world.hosts[host].now(world.now), LeaseName::new(format!("lease{host}")));
+            let (now, lease) =
+                (world.hosts[host].now(world.now), LeaseName::new(format!("lease{host}")));
             let node = world.hosts[host].node.as_mut().expect("it runs");
             node.acquire(now, &lease.expect("a name")).expect("it runs");
             if self.raised && host == self.voters {
@@ -170,13 +179,15 @@ impl Zone {
         }
         world.run_for(Duration::from_secs(3));
         assert_eq!(world.view(0).map_or(HOLDERS, |view| view.leases.len()), HOLDERS);
-        world.cpu = (self.cores > 0).then(|| Cpu::new(self.nodes, self.nodes, self.cores, self.costs));
+        world.cpu =
+            (self.cores > 0).then(|| Cpu::new(self.nodes, self.nodes, self.cores, self.costs));
         world
     }
 
     /// Crashes random nodes that neither vote nor hold a lease, and returns their names.
     fn fail(&self, world: &mut World) -> BTreeSet<NodeId> {
-        let (mut rng, mut victims, spared) = (Rng::new(self.seed), BTreeSet::new(), self.voters + HOLDERS);
+        let (mut rng, mut victims, spared) =
+            (Rng::new(self.seed), BTreeSet::new(), self.voters + HOLDERS);
         assert!(spared + self.victims <= self.nodes, "too many victims");
         while victims.len() < self.victims {
             let host = spared + rng.index(self.nodes - spared);
@@ -213,12 +224,16 @@ impl fmt::Display for Outcome {
         let [first, all] = [self.first, self.all].map(|time| time as f64 / 1e9);
         writeln!(
             f,
-            "  removed after {first:.2} s, everywhere after {all:.2} s, in {views} views; {} survivors harmed",
+            "  removed after {first:.2} s, everywhere after {all:.2} s, in {views} views; {} \
+             survivors harmed",
             harmed.len()
         )?;
         writeln!(f, "  idle: {:.0} datagrams and {:.1} kB a second", idle.0, idle.1 / 1e3)?;
         let (times, kb) = (self.times_idle(), self.bytes / 1e3);
-        writeln!(f, "  busiest second: {peak:.0} datagrams, {times:.1} times idle; whole event: {kb:.1} kB")?;
+        writeln!(
+            f,
+            "  busiest second: {peak:.0} datagrams, {times:.1} times idle; whole event: {kb:.1} kB"
+        )?;
         if busy.0 > 0.0 {
             writeln!(
                 f,

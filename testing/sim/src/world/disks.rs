@@ -19,7 +19,8 @@ impl World {
         }
     }
 
-    /// A write has reached the disk. A paused process learns of it later; a process that has died never does.
+    /// A write has reached the disk. A paused process learns of it later; a process that has died
+    /// never does.
     pub(super) fn written(&mut self, index: usize, starts: u64) -> Step {
         let host = &mut self.hosts[index];
         if host.starts != starts || host.node.is_none() {
@@ -68,7 +69,9 @@ impl World {
     /// Begins the write that the core requests, if any.
     pub(super) fn begin_write(&mut self, index: usize) {
         let host = &mut self.hosts[index];
-        let Some(durable) = host.node.as_mut().and_then(|node| node.poll_write().cloned()) else { return };
+        let Some(durable) = host.node.as_mut().and_then(|node| node.poll_write().cloned()) else {
+            return;
+        };
         if let Some(fingerprint) = &mut self.fingerprint {
             fingerprint.current.wrote(self.now, index, &durable);
         }

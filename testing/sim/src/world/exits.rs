@@ -9,12 +9,18 @@ use crate::exits::Command;
 use crate::frame::encoded;
 
 impl World {
-    /// Ends a host's process, and sends the notice. If it has `commands`, they go on under its leases.
+    /// Ends a host's process, and sends the notice. If it has `commands`, they go on under its
+    /// leases.
     pub(crate) fn exit(&mut self, fault: usize, host: usize, commands: bool) {
-        let Some(node) = self.hosts[host].node.as_ref().filter(|node| !node.is_stopped()) else { return };
+        let Some(node) = self.hosts[host].node.as_ref().filter(|node| !node.is_stopped()) else {
+            return;
+        };
         let quorum = node.quorum();
         if let Some(view) = quorum.view().filter(|_| commands) {
-            let held = quorum.leases().map(|(lease, _)| lease).filter(|lease| quorum.holds(lease).is_some());
+            let held = quorum
+                .leases()
+                .map(|(lease, _)| lease)
+                .filter(|lease| quorum.holds(lease).is_some());
             let (cluster, until) = (view.genesis, quorum.lease_until());
             self.exits.commands.extend(held.map(|lease| Command {
                 host,
@@ -23,7 +29,8 @@ impl World {
                 until,
             }));
         }
-        let notice = ExitNotice::new(node.identity().clone(), !commands || self.exits.ignores_commands);
+        let notice =
+            ExitNotice::new(node.identity().clone(), !commands || self.exits.ignores_commands);
         self.exits.notices.insert(fault, (notice, node.exit_recipients().collect()));
         if self.exits.reports_paused {
             self.pause(host);
@@ -35,7 +42,9 @@ impl World {
 
     /// Sends the notice of a fault, also to the host's next process if one runs.
     pub(crate) fn send_notice(&mut self, fault: usize, host: usize) {
-        let Some((mut notice, recipients)) = self.exits.notices.get(&fault).cloned() else { return };
+        let Some((mut notice, recipients)) = self.exits.notices.get(&fault).cloned() else {
+            return;
+        };
         if let Some(node) = self.hosts[host].node.as_ref().filter(|_| self.exits.names_only) {
             notice.process = node.identity().clone();
         }
@@ -44,9 +53,14 @@ impl World {
             [self.rng.word().to_le_bytes().as_slice(), &[0; 3]].concat().try_into().expect("11"),
         );
         let sender = Identity { boot, ..notice.process.clone() };
-        let frame =
-            Frame { from: sender.instance_id(), to: Tag::default(), reads: Minor::OURS, head: Head::Delta };
-        let bytes = encoded(&self.config, &frame, &[Item::More(More::Exit(Box::new(notice.clone())))]);
+        let frame = Frame {
+            from: sender.instance_id(),
+            to: Tag::default(),
+            reads: Minor::OURS,
+            head: Head::Delta,
+        };
+        let bytes =
+            encoded(&self.config, &frame, &[Item::More(More::Exit(Box::new(notice.clone())))]);
         let sealer = self.keys.clone().map(|keys| Sealer::new(&self.config, keys, &sender));
         let own = std::mem::replace(&mut self.hosts[host].sealer, sealer);
         recipients.into_iter().for_each(|to| self.send(host, to, &bytes));

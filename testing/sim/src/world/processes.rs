@@ -58,7 +58,8 @@ impl World {
         }
     }
 
-    /// Ends a process together with its host, which is silent from then on. See also [`kill`](Self::kill).
+    /// Ends a process together with its host, which is silent from then on. See also
+    /// [`kill`](Self::kill).
     pub fn crash(&mut self, index: usize) {
         self.hosts[index].refuses = false;
         // A write in progress may or may not have reached the disk.

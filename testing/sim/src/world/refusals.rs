@@ -16,8 +16,8 @@ pub struct Refusal {
     sent: Nanos,
 }
 
-/// Linux's limits on the ICMP errors of each host: six at once and then one a second to each other host, and fifty at once and then a
-/// thousand a second in all.
+/// Linux's limits on the ICMP errors of each host: six at once and then one a second to each other
+/// host, and fifty at once and then a thousand a second in all.
 #[derive(Debug, Clone, Default)]
 pub(super) struct RateLimits {
     /// When each token bucket is full again, by the refusing host and the refused one.
@@ -40,7 +40,8 @@ impl RateLimits {
 }
 
 impl World {
-    /// Ends a process on a host that stays up, and so refuses datagrams. After a [`crash`](Self::crash), the host is silent.
+    /// Ends a process on a host that stays up, and so refuses datagrams. After a
+    /// [`crash`](Self::crash), the host is silent.
     pub fn kill(&mut self, index: usize) {
         self.crash(index);
         self.hosts[index].refuses = true;
@@ -59,7 +60,8 @@ impl World {
         }
     }
 
-    /// Refuses a datagram that is being sent, if a firewall or a forger on its path does so. They have no rate limit.
+    /// Refuses a datagram that is being sent, if a firewall or a forger on its path does so. They
+    /// have no rate limit.
     pub(super) fn refuse_on_path(&mut self, sender: usize, host: usize, to: SocketAddr) {
         if self.network.refuses(sender, host, &mut self.rng) {
             let at = self.now + self.rng.between(self.network.delay.0, self.network.delay.1);
@@ -97,7 +99,10 @@ mod tests {
     fn a_host_refuses_six_datagrams_at_once_and_then_one_a_second() {
         let mut limits = RateLimits::default();
         let mut allowed = |sender, now| (0..20).filter(|_| limits.allow(0, sender, now)).count();
-        assert_eq!([allowed(1, SECOND), allowed(1, SECOND + 999 * MS), allowed(1, 2 * SECOND)], [6, 0, 1]);
+        assert_eq!(
+            [allowed(1, SECOND), allowed(1, SECOND + 999 * MS), allowed(1, 2 * SECOND)],
+            [6, 0, 1]
+        );
         assert_eq!((2..20).map(|sender| allowed(sender, 9 * SECOND)).sum::<usize>(), 50);
     }
 }

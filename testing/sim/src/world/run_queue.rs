@@ -19,7 +19,8 @@ impl World {
         full.map(|cpu| cpu.dropped += 1).is_some()
     }
 
-    /// Puts a process that has work into its run queue. Returns false if CPU time is unlimited, so that it can run at once.
+    /// Puts a process that has work into its run queue. Returns false if CPU time is unlimited, so
+    /// that it can run at once.
     pub(crate) fn waits_for_cpu(&mut self, host: usize) -> bool {
         let Some(cpu) = &mut self.cpu else { return false };
         if !std::mem::replace(&mut cpu.queued[host], true) {

@@ -48,7 +48,11 @@ where
             }
             _ => {
                 if let Some(path) = path {
-                    panic!("{name}: {} does not hold:\n{}", property.name, steps(&path.into_actions()));
+                    panic!(
+                        "{name}: {} does not hold:\n{}",
+                        property.name,
+                        steps(&path.into_actions())
+                    );
                 }
             }
         }
@@ -64,9 +68,12 @@ where
     M::Action: Clone + Debug + PartialEq + Send + Sync,
 {
     let begun = Instant::now();
-    let checker = model.checker().threads(1).finish_when(HasDiscoveries::AnyFailures).spawn_bfs().join();
+    let checker =
+        model.checker().threads(1).finish_when(HasDiscoveries::AnyFailures).spawn_bfs().join();
     report(name, &checker, begun, "mutant");
-    let Some(path) = checker.discovery(property) else { panic!("{name}: the mutant went unnoticed") };
+    let Some(path) = checker.discovery(property) else {
+        panic!("{name}: the mutant went unnoticed")
+    };
     println!("  caught: {property}\n{}", steps(&path.into_actions()));
 }
 

@@ -14,8 +14,8 @@ use std::time::Duration;
 
 use gossip::core::Now;
 use gossip::core::quorum::{
-    ClusterId, Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient, Settings,
-    Start, View,
+    ClusterId, Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient,
+    Settings, Start, View,
 };
 use gossip::core::register::Paxos;
 use gossip::member::{BootId, StorageId};
@@ -59,7 +59,8 @@ fn heard(of: &NodeId, disks: [u8; NAMES as usize]) -> Option<Identity> {
 }
 
 /// Has heard the first process of each name.
-const NO_SUSPICIONS: Sees<'static> = Sees { heard: &|of| heard(of, [0; NAMES as usize]), ..NOTHING };
+const NO_SUSPICIONS: Sees<'static> =
+    Sees { heard: &|of| heard(of, [0; NAMES as usize]), ..NOTHING };
 
 #[derive(Clone)]
 struct Host {
@@ -137,7 +138,9 @@ enum Action {
 impl fmt::Debug for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Deliver(to, packet) => write!(f, "{} > {to}: {:?}", packet.from, packet.envelope.message),
+            Self::Deliver(to, packet) => {
+                write!(f, "{} > {to}: {:?}", packet.from, packet.envelope.message)
+            }
             Self::Found(host, heard) => write!(f, "{host} has heard the disks {heard:?}"),
             Self::Written(host) => write!(f, "{host} has written"),
             Self::Restart(host, newest) => write!(f, "{host} starts again, newest: {newest}"),
@@ -182,9 +185,13 @@ impl Genesis {
                     if shown {
                         // Any host may fetch the view, too.
                         let whole = gossip::wire::pack(&*view);
-                        let (epoch, hash, len) = (view.epoch, View::hash(&view), whole.len() as u32);
+                        let (epoch, hash, len) =
+                            (view.epoch, View::hash(&view), whole.len() as u32);
                         let part = gossip::wire::Bytes::of(&whole);
-                        state.say(host, quorum.envelope(Message::Snapshot { epoch, hash, len, at: 0, part }));
+                        state.say(
+                            host,
+                            quorum.envelope(Message::Snapshot { epoch, hash, len, at: 0, part }),
+                        );
                     }
                     if let Err(at) = state.begun.binary_search(&view.genesis) {
                         state.begun.insert(at, view.genesis);
@@ -202,7 +209,8 @@ impl Model for Genesis {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        let hosts = (0..NAMES).map(|n| Host::of(Self::start(n, 0, Durable::default()), 0)).collect();
+        let hosts =
+            (0..NAMES).map(|n| Host::of(Self::start(n, 0, Durable::default()), 0)).collect();
         vec![State { hosts, net: Vec::new(), wipes: 0, begun: Vec::new() }]
     }
 
@@ -246,7 +254,9 @@ impl Model for Genesis {
                     // The sender and the receiver are two of three.
                     *complete = true;
                 }
-                self.act(s, to, |quorum| quorum.handle_message(now, &NO_SUSPICIONS, from, &envelope));
+                self.act(s, to, |quorum| {
+                    quorum.handle_message(now, &NO_SUSPICIONS, from, &envelope);
+                });
             }
             Action::Found(host, disks) => {
                 let sees = Sees { heard: &|of| heard(of, disks), ..NOTHING };
@@ -257,13 +267,18 @@ impl Model for Genesis {
             }
             Action::Restart(host, newest) => {
                 let old = &s.hosts[usize::from(host)];
-                let found = if newest { old.quorum.writing()?.clone() } else { old.quorum.stored().clone() };
+                let found = if newest {
+                    old.quorum.writing()?.clone()
+                } else {
+                    old.quorum.stored().clone()
+                };
                 let disk = old.disk;
                 s.hosts[usize::from(host)] = Host::of(Self::start(host, disk, found), disk);
             }
             Action::Wipe(host) => {
                 let disk = s.hosts[usize::from(host)].disk + 1;
-                s.hosts[usize::from(host)] = Host::of(Self::start(host, disk, Durable::default()), disk);
+                s.hosts[usize::from(host)] =
+                    Host::of(Self::start(host, disk, Durable::default()), disk);
                 s.wipes += 1;
             }
         }
@@ -273,9 +288,10 @@ impl Model for Genesis {
     fn properties(&self) -> Vec<Property<Self>> {
         // An initial voter gives up its list only if a disk was lost and it is shown another
         // cluster id.
-        let gives_up = Property::sometimes("a founder gives up its list", |model: &Self, state: &State| {
-            !model.0.shown || state.hosts.iter().any(has_given_up)
-        });
+        let gives_up =
+            Property::sometimes("a founder gives up its list", |model: &Self, state: &State| {
+                !model.0.shown || state.hosts.iter().any(has_given_up)
+            });
         vec![
             gives_up,
             Property::always(ONE, |_, state: &State| state.begun.len() <= 1),
@@ -308,7 +324,11 @@ fn genesis() {
             Genesis(Scope { restarts: true, ..shown }),
             None,
         );
-        holds("genesis, two disks lost", Genesis(Scope { wipes: 2, restarts: false, ..scope }), None);
+        holds(
+            "genesis, two disks lost",
+            Genesis(Scope { wipes: 2, restarts: false, ..scope }),
+            None,
+        );
         holds("genesis, two disks lost, restarts", Genesis(Scope { wipes: 2, ..scope }), None);
     }
 }

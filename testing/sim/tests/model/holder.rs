@@ -1,9 +1,11 @@
-//! Leases from their owners' side (S5, T1–T3): two real holders, neither of which is evicted before it is out of quorum.
+//! Leases from their owners' side (S5, T1–T3): two real holders, neither of which is evicted before
+//! it is out of quorum.
 //!
-//! `lease/` shows that last rule. Here it is assumed, and the register and the voters are assumed to work. A request that
-//! was ever sent may be decided at any time, again and again. Holders learn of views late. A majority vouches for a node
-//! that is not suspended, or does not. A holder may be paused for any time between the check of its handle and the use of
-//! the resource. The resource has a real gate.
+//! `lease/` shows that last rule. Here it is assumed, and the register and the voters are assumed
+//! to work. A request that was ever sent may be decided at any time, again and again. Holders learn
+//! of views late. A majority vouches for a node that is not suspended, or does not. A holder may be
+//! paused for any time between the check of its handle and the use of the resource. The resource
+//! has a real gate.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -60,7 +62,8 @@ struct State {
     hosts: Vec<Host>,
     requests: BTreeSet<(u8, u64, Key, Option<Epoch>)>,
     gate: FencingGate,
-    /// The highest token with which the resource was used, and whether a lower one was used after it.
+    /// The highest token with which the resource was used, and whether a lower one was used after
+    /// it.
     used: Option<Epoch>,
     overtaken: bool,
 }
@@ -220,7 +223,10 @@ impl Model for Holders {
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         actions.push(Action::Tick);
         actions.extend(
-            state.requests.iter().map(|&(host, number, _, token)| Action::Decide(host, number, token)),
+            state
+                .requests
+                .iter()
+                .map(|&(host, number, _, token)| Action::Decide(host, number, token)),
         );
         for (host, it) in (0_u8..).zip(&state.hosts) {
             actions.extend([Action::Release(host), Action::Learn(host)]);
@@ -277,13 +283,19 @@ impl Model for Holders {
                 let mut subjects = Subjects::default();
                 assert!(subjects.insert(own.id, own.incarnation));
                 let evict = matches!(action, Action::Evict(_));
-                self.decide(s, if evict { Delta::Evict(subjects) } else { Delta::Suspend(subjects) })?;
+                self.decide(
+                    s,
+                    if evict { Delta::Evict(subjects) } else { Delta::Suspend(subjects) },
+                )?;
             }
             Action::Learn(host) => {
                 let at = s.hosts[usize::from(host)].quorum.view()?.epoch.get() as usize + 1;
                 let (view, _, delta) = s.chain.get(at)?.clone();
-                let message =
-                    Message::Decided { epoch: view.epoch, before: s.chain[at - 1].1, delta: delta? };
+                let message = Message::Decided {
+                    epoch: view.epoch,
+                    before: s.chain[at - 1].1,
+                    delta: delta?,
+                };
                 let envelope = Envelope { genesis: view.genesis, from: voter(), message };
                 Self::act(s, host, |quorum, now| {
                     quorum.handle_message(now, &NOTHING, Recipient::Voter(voter()), &envelope);
@@ -311,16 +323,23 @@ impl Model for Holders {
             Property::always(S5, |model: &Self, state: &State| {
                 state.hosts.iter().filter(|host| model.held(host).is_some()).count() <= 1
             }),
-            Property::always("S5: tokens are those of grants, each given once", |_, state: &State| {
-                let held = state.hosts.iter().filter_map(|host| host.quorum.holds(&name(LEASE)));
-                let mut granted = held.map(|token| state.chain.get(token.get() as usize));
-                granted.all(|link| {
-                    link.is_some_and(|(_, _, delta)| matches!(delta, Some(Delta::Acquire { .. })))
-                })
-            }),
+            Property::always(
+                "S5: tokens are those of grants, each given once",
+                |_, state: &State| {
+                    let held =
+                        state.hosts.iter().filter_map(|host| host.quorum.holds(&name(LEASE)));
+                    let mut granted = held.map(|token| state.chain.get(token.get() as usize));
+                    granted.all(|link| {
+                        link.is_some_and(|(_, _, delta)| {
+                            matches!(delta, Some(Delta::Acquire { .. }))
+                        })
+                    })
+                },
+            ),
             Property::always(T3, |_, state: &State| !state.overtaken),
             Property::sometimes("the resource is used by a second", |_, state: &State| {
-                let later = state.chain.iter().filter(|(_, _, d)| matches!(d, Some(Delta::Acquire { .. })));
+                let later =
+                    state.chain.iter().filter(|(_, _, d)| matches!(d, Some(Delta::Acquire { .. })));
                 later.count() >= 2 && state.used == later_token(state)
             }),
         ]
@@ -328,7 +347,8 @@ impl Model for Holders {
 }
 
 fn later_token(state: &State) -> Option<Epoch> {
-    let mut grants = state.chain.iter().filter(|(_, _, d)| matches!(d, Some(Delta::Acquire { .. })));
+    let mut grants =
+        state.chain.iter().filter(|(_, _, d)| matches!(d, Some(Delta::Acquire { .. })));
     grants.next_back().map(|(view, _, _)| view.epoch)
 }
 

@@ -6,15 +6,16 @@
 //! scope (the participants, how many views, which faults) and optionally a mutant. It reports the
 //! number of states, and the shortest path to a violation.
 //!
-//! No model copies a rule. A mutant changes what one node is told, shown or allowed to remember, so that the code under
-//! test stays as it is.
+//! No model copies a rule. A mutant changes what one node is told, shown or allowed to remember, so
+//! that the code under test stays as it is.
 //!
 //! ```text
 //! cargo test -p gossip-sim --test model -- --include-ignored    # the short form: a minute
 //! GOSSIP_MODEL=full cargo test --release -p gossip-sim --test model -- --include-ignored --nocapture --test-threads 1
 //! ```
 //!
-//! `README.md` lists what is explored, within which bounds and with what result; `docs/testing.md` what covers each rule.
+//! `README.md` lists what is explored, within which bounds and with what result; `docs/testing.md`
+//! what covers each rule.
 #![allow(unreachable_pub, reason = "a program of its own, in several files")]
 #![allow(missing_docs, reason = "tests")]
 #![allow(clippy::unwrap_used, reason = "a model that cannot be set up has to stop")]

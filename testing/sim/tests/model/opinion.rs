@@ -14,8 +14,8 @@ use std::time::Duration;
 
 use gossip::core::Now;
 use gossip::core::quorum::{
-    Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient, Settings, Start,
-    Subject, Voters,
+    Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient, Settings,
+    Start, Subject, Voters,
 };
 use gossip::member::{BootId, StorageId};
 use gossip::wire::Tag;
@@ -36,7 +36,11 @@ fn name(of: &str) -> NodeId {
 /// A voter's opinion of x at one moment, or `None` where only the clock matters. The voter always
 /// has a suspicion round open for x.
 fn thinks(opinion: Option<Opinion>) -> Sees<'static> {
-    Sees { opinion, suspect: Some(Subject { id: name("x"), incarnation: Incarnation::FIRST }), ..NOTHING }
+    Sees {
+        opinion,
+        suspect: Some(Subject { id: name("x"), incarnation: Incarnation::FIRST }),
+        ..NOTHING
+    }
 }
 
 fn disk(of: u8) -> StorageId {
@@ -115,10 +119,17 @@ impl Opinions {
             deaf_after: Duration::MAX,
         };
         let (storage, incarnation) = (disk(host), Incarnation::FIRST);
-        let identity =
-            Identity { id: name(&format!("v{host}")), storage, incarnation, boot: BootId([host; 16]) };
-        let found =
-            Durable { view: Some(Arc::new(founders.view())), founders: Some(founders), ..Durable::default() };
+        let identity = Identity {
+            id: name(&format!("v{host}")),
+            storage,
+            incarnation,
+            boot: BootId([host; 16]),
+        };
+        let found = Durable {
+            view: Some(Arc::new(founders.view())),
+            founders: Some(founders),
+            ..Durable::default()
+        };
         Quorum::new(
             START.into(),
             Start { identity, settings, found, register: LastProposal::default(), rng_seed: 0 },
@@ -147,7 +158,8 @@ impl Opinions {
         }
         if !state.proposed && quorum.register().0.is_some() {
             state.proposed = true;
-            let recent = state.since.iter().filter(|since| since.is_some_and(|ago| ago <= Self::FRESH));
+            let recent =
+                state.since.iter().filter(|since| since.is_some_and(|ago| ago <= Self::FRESH));
             state.unfounded = 2 * recent.count() <= usize::from(VOTERS);
         }
         state.hosts[at] = Arc::new(quorum);
@@ -188,12 +200,15 @@ impl Model for Opinions {
         }
         for host in 0..VOTERS {
             for opinion in [Opinion::Suspect, Opinion::Trust] {
-                actions.extend(state.asked.iter().map(|&question| Action::Ask(host, question, opinion)));
+                actions.extend(
+                    state.asked.iter().map(|&question| Action::Ask(host, question, opinion)),
+                );
             }
         }
         for &(host, question, opinion) in &state.answered {
             let says = |by: &u8| self.relays || *by == host;
-            actions.extend((0..VOTERS).filter(says).map(|by| Action::Answer(by, question, opinion)));
+            actions
+                .extend((0..VOTERS).filter(says).map(|by| Action::Answer(by, question, opinion)));
         }
     }
 

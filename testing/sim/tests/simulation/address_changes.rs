@@ -37,8 +37,9 @@ fn moves(
         let on_record = |host: usize| {
             let id = &world.hosts[host].id;
             let up = world.hosts.iter().filter_map(|host| host.node.as_ref());
-            up.into_iter()
-                .all(|node| node.member(id).is_some_and(|m| m.record.addr == world.hosts[host].addr))
+            up.into_iter().all(|node| {
+                node.member(id).is_some_and(|m| m.record.addr == world.hosts[host].addr)
+            })
         };
         moved.iter().all(|&host| on_record(host)) && converged(world).is_ok()
     };
@@ -54,7 +55,10 @@ fn moves(
         }
     }
     let learnt = moved.iter().filter(|&&host| {
-        world.hosts[host].node.as_ref().is_some_and(|node| node.record().addr == world.hosts[host].addr)
+        world.hosts[host]
+            .node
+            .as_ref()
+            .is_some_and(|node| node.record().addr == world.hosts[host].addr)
     });
     let (learnt, state) = (learnt.count(), converged(&world));
     Err(format!("{learnt} of {} have learnt their address; {state:?}", moved.len()))
@@ -70,18 +74,20 @@ fn a_node_that_moves_is_found_again() {
         let mut moved: BTreeSet<usize> = (0..hosts).filter(|_| rng.chance(share)).collect();
         moved.insert(rng.index(hosts));
         let took = moves(hosts, &moved, seed, &|_| {});
-        let took = took.unwrap_or_else(|what| panic!("seed {seed}: {moved:?} of {hosts} move: {what}"));
+        let took =
+            took.unwrap_or_else(|what| panic!("seed {seed}: {moved:?} of {hosts} move: {what}"));
         slowest = slowest.max(took);
     }
     println!("{slowest:?}");
 }
 
-/// Two of three voters move together, and never hear each other at the old addresses. The third tells them where they are now.
+/// Two of three voters move together, and never hear each other at the old addresses. The third
+/// tells them where they are now.
 #[test]
 fn two_voters_that_move_together_find_each_other_through_the_third() {
     for seed in 0..10 {
-        let took =
-            moves(3, &[0, 2].into(), seed, &|_| {}).unwrap_or_else(|what| panic!("seed {seed}: {what}"));
+        let took = moves(3, &[0, 2].into(), seed, &|_| {})
+            .unwrap_or_else(|what| panic!("seed {seed}: {what}"));
         assert!(took <= Duration::from_secs(5), "seed {seed}: {took:?}");
     }
 }

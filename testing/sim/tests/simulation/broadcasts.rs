@@ -1,7 +1,7 @@
 //! Best-effort broadcasts: each member receives a message at most once, and few members miss one.
 //!
-//! `SIM_HINTS=1000 cargo test -p gossip-sim --test simulation hints -- --nocapture` sends that many in each cluster, and prints
-//! how many members missed one.
+//! `SIM_HINTS=1000 cargo test -p gossip-sim --test simulation hints -- --nocapture` sends that many
+//! in each cluster, and prints how many members missed one.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -37,7 +37,10 @@ fn with_disks_changed(change: Change<'_>) -> Result<(), String> {
         run.step().unwrap_or_else(|failure| panic!("{}", failure.what));
     }
     let newest = newest_view(&run.world);
-    assert!(newest.is_gone(&name("n4"), second_incarnation()) && newest.leases.len() == 1, "{newest:?}");
+    assert!(
+        newest.is_gone(&name("n4"), second_incarnation()) && newest.leases.len() == 1,
+        "{newest:?}"
+    );
     let changed = Arc::new(change(&newest));
     for host in 0..4 {
         run.world.crash(host);
@@ -74,8 +77,8 @@ fn granting(view: &View, lease: &LeaseName, token: Epoch) -> View {
     next
 }
 
-/// S2, S5 and S9: views that do not follow from the one before. No delta leads to such a view, so the test puts them on
-/// the disks.
+/// S2, S5 and S9: views that do not follow from the one before. No delta leads to such a view, so
+/// the test puts them on the disks.
 #[test]
 fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
     let held = |view: &View| view.leases.iter().next().expect("n3 has one").0.clone();
@@ -116,7 +119,10 @@ fn a_view_that_does_not_follow_from_the_one_before_is_caught() {
     for (rule, what, change) in broken {
         let said = with_disks_changed(change).err().unwrap_or_default();
         println!("{what}: {said:.150}");
-        assert!(said.starts_with(&format!("{rule}: ")), "{what} was not caught as {rule}: {said:?}");
+        assert!(
+            said.starts_with(&format!("{rule}: ")),
+            "{what} was not caught as {rule}: {said:?}"
+        );
     }
 }
 
@@ -127,7 +133,10 @@ fn a_view_after_a_later_one_is_caught() {
     let mut run = Run::new(&scenario, false, &|_| {});
     let mut until = |epoch: u64| {
         while run.world.view(0).is_none_or(|view| view.epoch.get() < epoch) {
-            assert!(run.step().unwrap_or_else(|failure| panic!("{}", failure.what)), "it is decided");
+            assert!(
+                run.step().unwrap_or_else(|failure| panic!("{}", failure.what)),
+                "it is decided"
+            );
         }
         run.world.clone()
     };
@@ -144,8 +153,8 @@ fn a_view_after_a_later_one_is_caught() {
 /// S5, as owners see it: each token of a lease is higher than all that were granted before.
 #[test]
 fn a_token_that_does_not_grow_is_caught() {
-    let world =
-        run(&Scenario::calm(1, 5, 100).voters(3), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
+    let world = run(&Scenario::calm(1, 5, 100).voters(3), false, &|_| {})
+        .unwrap_or_else(|f| panic!("{}", f.what));
     let granted = |(lease, token): (&str, u64)| Event::Lease {
         lease: name(lease),
         token: Some(Epoch::try_from(token).expect("small")),
@@ -153,7 +162,9 @@ fn a_token_that_does_not_grow_is_caught() {
     };
     let holds = |grants: [(usize, (&str, u64)); 2]| {
         let mut checker = NoTwoInQuorum::default();
-        grants.into_iter().try_for_each(|(host, grant)| checker.after(&world, host, &[granted(grant)]))
+        grants
+            .into_iter()
+            .try_for_each(|(host, grant)| checker.after(&world, host, &[granted(grant)]))
     };
     assert_eq!(holds([(3, ("one", 4)), (4, ("one", 5))]), Ok(()));
     assert_eq!(holds([(3, ("one", 5)), (4, ("another", 4))]), Ok(()), "each lease has its own");
@@ -195,7 +206,8 @@ fn records_that_are_undone_are_caught() {
 /// Clusters that have not recovered at the end, each because of one host.
 #[test]
 fn a_cluster_that_has_not_recovered_is_caught() {
-    let world = run(&Scenario::calm(1, 5, 100), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
+    let world =
+        run(&Scenario::calm(1, 5, 100), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
     let cases: [(&str, Mutation<'_>); 4] = [
         ("n0 does not know n1", &|world| world.start(0, 2)),
         ("n0 has a ghost: n4", &|world| world.hosts.truncate(4)),
@@ -213,7 +225,8 @@ fn a_cluster_that_has_not_recovered_is_caught() {
 
 #[test]
 fn a_suspicion_that_is_never_withdrawn_is_caught() {
-    let mut world = run(&Scenario::calm(1, 5, 100), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
+    let mut world =
+        run(&Scenario::calm(1, 5, 100), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
     let (own, target) = (world.hosts[0].id.clone(), world.hosts[1].id.clone());
     let (incarnation, opinion) = (Incarnation::FIRST, gossip::Opinion::Suspect);
     let event = Event::Opinion { observer: own.clone(), target, incarnation, opinion, phi: 9.0 };
@@ -228,12 +241,20 @@ fn one_dies() -> Scenario {
 
 /// Two of three voters do not hear n4.
 fn heard_by_one_of_three() -> Scenario {
-    Scenario::calm(3, 5, 100).voters(3).with(150, 250, Fault::Net(Rule::OneWay(vec![4], vec![0, 1])))
+    Scenario::calm(3, 5, 100).voters(3).with(
+        150,
+        250,
+        Fault::Net(Rule::OneWay(vec![4], vec![0, 1])),
+    )
 }
 
 /// A follower waits for the lease of another.
 fn waited_for() -> Scenario {
-    Scenario::calm(3, 5, 100).voters(3).with(20, 190, Fault::Lease(4, 0)).with(40, 190, Fault::Lease(3, 0))
+    Scenario::calm(3, 5, 100).voters(3).with(20, 190, Fault::Lease(4, 0)).with(
+        40,
+        190,
+        Fault::Lease(3, 0),
+    )
 }
 
 /// No node hears n11, for just long enough that it is suspended but not evicted. Beyond a full
@@ -264,7 +285,8 @@ fn wiped() -> Scenario {
         .with(30, 120, Fault::Net(Rule::Partition(vec![0])))
 }
 
-/// Each mutant breaks one rule before any other, so that no other checker can stand in for one that sees nothing.
+/// Each mutant breaks one rule before any other, so that no other checker can stand in for one that
+/// sees nothing.
 #[test]
 fn rules_that_nothing_else_breaks_are_caught() {
     let killed = Scenario::calm(3, 5, 100).voters(3).with(50, 51, Fault::Kill(4));
@@ -272,7 +294,12 @@ fn rules_that_nothing_else_breaks_are_caught() {
     let cases: [Case<'_>; 10] = [
         (&killed, &broken::never_bootstraps, &["L3"], "never bootstraps"),
         (&killed, &broken::trusts_all, &["L1"], "trusts all nodes"),
-        (&owner_forgotten(), &broken::trusts_all, &["L1"], "trusts an owner that no node remembers"),
+        (
+            &owner_forgotten(),
+            &broken::trusts_all,
+            &["L1"],
+            "trusts an owner that no node remembers",
+        ),
         (&silenced(3), &isolates, &["L2"], "isolates all nodes"),
         (&silenced_by_all(), &broken::restores_no_node, &["L2"], "restores no node"),
         (&one_dies(), &broken::keeps_decisions_from_one, &["L4"], "keeps decisions from one"),

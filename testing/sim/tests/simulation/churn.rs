@@ -1,6 +1,8 @@
-//! Clusters whose crashed members get no verdict, because there are no voters or a majority of them is down.
+//! Clusters whose crashed members get no verdict, because there are no voters or a majority of them
+//! is down.
 //!
-//! `SIM_CHURN=20000 cargo test --release -p gossip-sim --test simulation many_crashed_names -- --include-ignored --nocapture` crashes that many names.
+//! `SIM_CHURN=20000 cargo test --release -p gossip-sim --test simulation many_crashed_names --
+//! --include-ignored --nocapture` crashes that many names.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -73,7 +75,8 @@ fn forget(world: &mut World, host: usize, member: usize) -> Result<(), CommandEr
     result
 }
 
-/// Kills hosts and runs for `length`. Returns the last time, from the kill on, at which a pool had one of them.
+/// Kills hosts and runs for `length`. Returns the last time, from the kill on, at which a pool had
+/// one of them.
 fn offered_for(world: &mut World, victims: &[usize], length: Nanos, step: Nanos) -> Nanos {
     victims.iter().for_each(|&host| world.crash(host));
     let dead: BTreeSet<NodeId> = victims.iter().map(|&host| world.hosts[host].id.clone()).collect();
@@ -104,17 +107,27 @@ fn crashed_members_leave_every_pool_in_time_and_stay_out() {
     let mut longest = 0;
     for seed in 0..env("SIM_CHURN_SEEDS", 1) {
         for voters in [Voters::None, Voters::Up, Voters::MajorityDown] {
-            for nodes in
-                [3, 5, 16, 20, 100].into_iter().filter(|&nodes| nodes > 3 || voters != Voters::MajorityDown)
+            for nodes in [3, 5, 16, 20, 100]
+                .into_iter()
+                .filter(|&nodes| nodes > 3 || voters != Voters::MajorityDown)
             {
                 let world = cluster(config(100), nodes, voters, seed);
                 let up = running(&world);
-                let kills =
-                    BTreeSet::from([1, up.len() / 2, up.len() * 3 / 4, up.len() * 9 / 10, up.len() - 1]);
+                let kills = BTreeSet::from([
+                    1,
+                    up.len() / 2,
+                    up.len() * 3 / 4,
+                    up.len() * 9 / 10,
+                    up.len() - 1,
+                ]);
                 for count in kills {
                     let mut world = world.clone();
-                    let offered = offered_for(&mut world, &up[up.len() - count..], 15 * SECOND, 100 * MS);
-                    println!("seed {seed}, {voters:?}, {count} of {nodes}: offered for {} ms", offered / MS);
+                    let offered =
+                        offered_for(&mut world, &up[up.len() - count..], 15 * SECOND, 100 * MS);
+                    println!(
+                        "seed {seed}, {voters:?}, {count} of {nodes}: offered for {} ms",
+                        offered / MS
+                    );
                     longest = longest.max(offered);
                     assert_eq!(
                         pools_are_exact(&world),
@@ -156,7 +169,8 @@ fn rolling_replacements_leave_no_dead_member_on_offer() {
     }
 }
 
-/// In the economy profile, a member's accusers are themselves replaced before they have finished their checks.
+/// In the economy profile, a member's accusers are themselves replaced before they have finished
+/// their checks.
 #[test]
 fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
     let mut world = cluster(config(800).economy(), 8, Voters::None, 1);
@@ -174,10 +188,12 @@ fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
                 {
                     let seen = (host, member.record.identity.id.clone());
                     let is_dead = world.host_called(&seen.1).is_some_and(|host| !host.is_up());
-                    let since = suspected.iter().find(|(known, _)| *known == seen).map(|(_, since)| *since);
+                    let since =
+                        suspected.iter().find(|(known, _)| *known == seen).map(|(_, since)| *since);
                     // The node takes note once an interval.
                     assert!(
-                        !member.takes_work() || since.is_none_or(|since| world.now <= since + 900 * MS),
+                        !member.takes_work()
+                            || since.is_none_or(|since| world.now <= since + 900 * MS),
                         "{seen:?}"
                     );
                     if member.takes_work() {
@@ -201,8 +217,9 @@ fn many_crashed_names_cost_neither_speed_nor_traffic_nor_memory() {
     let names = env("SIM_CHURN", 600) as usize;
     let members_max = if names > 16_384 { 16_384 } else { names / 2 };
     for nodes in [6, 24] {
-        let settings =
-            Config::builder("sim").members_max(members_max).forget_after(Duration::from_secs(86_400));
+        let settings = Config::builder("sim")
+            .members_max(members_max)
+            .forget_after(Duration::from_secs(86_400));
         let mut world = cluster(settings, nodes, Voters::None, 1);
         world.run_for(Duration::from_secs(30));
         let measure = |world: &World| {
@@ -225,12 +242,18 @@ fn many_crashed_names_cost_neither_speed_nor_traffic_nor_memory() {
         let listed = node(&world, 0).members().count();
         assert_eq!((listed, node(&world, 0).counters().members_refused), (members_max, 0));
         let (oldest, newest) = (&world.hosts[nodes].id, &world.hosts[world.hosts.len() - 1].id);
-        assert!(node(&world, 0).member(oldest).is_none() && node(&world, 0).member(newest).is_some());
+        assert!(
+            node(&world, 0).member(oldest).is_none() && node(&world, 0).member(newest).is_some()
+        );
         let after = measure(&world);
         println!(
-            "{nodes} nodes, (bytes/s, ms until noticed): {fresh:?} when fresh, {after:?} after {names} crashed names"
+            "{nodes} nodes, (bytes/s, ms until noticed): {fresh:?} when fresh, {after:?} after \
+             {names} crashed names"
         );
-        assert!(2 * after.0 <= 3 * fresh.0 && 4 * after.1 <= 5 * fresh.1, "{fresh:?}, then {after:?}");
+        assert!(
+            2 * after.0 <= 3 * fresh.0 && 4 * after.1 <= 5 * fresh.1,
+            "{fresh:?}, then {after:?}"
+        );
     }
 }
 
@@ -247,7 +270,8 @@ fn a_crashed_member_is_forgotten_when_its_time_is_up_unless_there_are_voters() {
         let survivors = running(&world).len();
         assert_eq!(listing(&world), survivors);
         let said = events(&mut world, 60 * SECOND);
-        let forgotten = said.iter().filter(|(_, event)| matches!(event, Event::Forgotten { .. })).count();
+        let forgotten =
+            said.iter().filter(|(_, event)| matches!(event, Event::Forgotten { .. })).count();
         if voters == Voters::None {
             assert_eq!((listing(&world), forgotten), (0, survivors));
         } else {
@@ -257,7 +281,8 @@ fn a_crashed_member_is_forgotten_when_its_time_is_up_unless_there_are_voters() {
     }
 }
 
-/// The voters that come back have never known the members that came and crashed meanwhile. The third one restarts too.
+/// The voters that come back have never known the members that came and crashed meanwhile. The
+/// third one restarts too.
 #[test]
 fn members_that_crashed_without_a_majority_get_their_verdicts_later() {
     let mut world = cluster(config(100), 20, Voters::MajorityDown, 1);
@@ -272,7 +297,10 @@ fn members_that_crashed_without_a_majority_get_their_verdicts_later() {
     world.run_for(Duration::from_secs(30));
     let view = world.view(0).expect("founded");
     assert!(pods.iter().all(|&host| view.gone.contains(&world.hosts[host].id)), "{:?}", view.gone);
-    assert!((3..20).all(|host| world.hosts[host].starts == 1), "no running member was declared dead");
+    assert!(
+        (3..20).all(|host| world.hosts[host].starts == 1),
+        "no running member was declared dead"
+    );
     assert!((0..20).all(|host| node(&world, host).members().count() == 20));
 }
 
@@ -288,7 +316,9 @@ fn a_member_is_forgotten_on_request_and_hearsay_does_not_bring_it_back() {
     world.run_for(Duration::from_secs(3));
     let id = world.hosts[9].id.clone();
     let listing = |world: &World| {
-        Vec::from_iter(running(world).into_iter().filter(|&host| node(world, host).member(&id).is_some()))
+        Vec::from_iter(
+            running(world).into_iter().filter(|&host| node(world, host).member(&id).is_some()),
+        )
     };
     assert_eq!(listing(&world), [5]);
     world.run_for(Duration::from_secs(20));
@@ -337,7 +367,8 @@ fn a_leave_during_a_partition_reaches_the_other_side_afterwards() {
     assert!(world.hosts[1].left);
 }
 
-/// A node that hears nothing finds all others unreachable. Neither while that lasts nor afterwards do the others lose each other.
+/// A node that hears nothing finds all others unreachable. Neither while that lasts nor afterwards
+/// do the others lose each other.
 #[test]
 fn what_a_cut_off_node_concludes_takes_no_other_member_out_of_service() {
     let cuts = [
@@ -355,8 +386,10 @@ fn what_a_cut_off_node_concludes_takes_no_other_member_out_of_service() {
             }
             world.run_for(Duration::from_millis(100));
             for host in 0..20 {
-                let missing =
-                    well.difference(&pool(&world.hosts[host])).next().map(|id| node(&world, host).member(id));
+                let missing = well
+                    .difference(&pool(&world.hosts[host]))
+                    .next()
+                    .map(|id| node(&world, host).member(id));
                 assert!(missing.is_none(), "seed {seed}, step {step}: n{host} has {missing:?}");
             }
         }
@@ -371,16 +404,19 @@ fn a_member_that_few_nodes_hear_does_not_come_and_go() {
         let mut world = cluster(config(100), nodes, Voters::None, 1);
         let lonely = nodes - 1;
         let hears = |host: &usize| {
-            node(&world, *host).member(&world.hosts[lonely].id).is_some_and(|member| member.link.is_some())
+            node(&world, *host)
+                .member(&world.hosts[lonely].id)
+                .is_some_and(|member| member.link.is_some())
         };
         let listener = (0..lonely).find(hears).expect("it has an observer");
-        world
-            .network
-            .rules
-            .push((0, Rule::OneWay(vec![lonely], (0..lonely).filter(|&host| host != listener).collect())));
+        world.network.rules.push((
+            0,
+            Rule::OneWay(vec![lonely], (0..lonely).filter(|&host| host != listener).collect()),
+        ));
         world.run_for(Duration::from_secs(20));
         let said = events(&mut world, 30 * SECOND);
-        let changes = said.iter().filter(|(_, event)| matches!(event, Event::Unreachable { .. })).count();
+        let changes =
+            said.iter().filter(|(_, event)| matches!(event, Event::Unreachable { .. })).count();
         assert_eq!(changes, 0, "{nodes} nodes");
     }
 }
@@ -391,7 +427,9 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
     scenario.full_mesh_max = 8;
     let keeps_findings_to_itself = |world: &mut World| {
         let drop_reports = |_, _: &mut _, items: &mut Vec<Item>| {
-            items.retain(|item| !matches!(item, Item::Opinions(_) | Item::More(More::Reachability(_))));
+            items.retain(|item| {
+                !matches!(item, Item::Opinions(_) | Item::More(More::Reachability(_)))
+            });
         };
         world.tamper = Some(forge(&world.config.clone(), drop_reports));
     };

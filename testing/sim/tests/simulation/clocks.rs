@@ -14,7 +14,8 @@ use gossip_sim::run::{Mutation, Run, env};
 use gossip_sim::world::World;
 use gossip_sim::{MS, Nanos, SECOND, mutant_clocks as broken};
 
-/// A cluster of 3 to 12 hosts whose clocks drift, are slewed and set, on a network that is slower in one direction.
+/// A cluster of 3 to 12 hosts whose clocks drift, are slewed and set, on a network that is slower
+/// in one direction.
 fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::new(seed);
     let hosts = 3 + rng.index(10);
@@ -61,18 +62,21 @@ fn the_truth_is_inside_every_bound_after_every_step() {
     let (mut neighbours, mut times, mut width) = (0, 0, 0);
     for seed in first..first + seeds {
         let checker = check(&scenario(seed), &|_| {});
-        let checker = checker.unwrap_or_else(|what| panic!("seed {seed}: {what}\n{:#?}", scenario(seed)));
+        let checker =
+            checker.unwrap_or_else(|what| panic!("seed {seed}: {what}\n{:#?}", scenario(seed)));
         (neighbours, times) = (neighbours + checker.neighbours, times + checker.times);
         width += checker.width;
     }
     let width = width / times.max(1) / 1_000;
     println!(
-        "{neighbours} bounds on clocks and {times} on the time held in {seeds} schedules; these left {width} µs open"
+        "{neighbours} bounds on clocks and {times} on the time held in {seeds} schedules; these \
+         left {width} µs open"
     );
     assert!(neighbours > 20_000 * seeds && times > 5_000 * seeds);
 }
 
-/// In this schedule, a heartbeat lies unread while its receiver's clock is slewed, and is acknowledged afterwards.
+/// In this schedule, a heartbeat lies unread while its receiver's clock is slewed, and is
+/// acknowledged afterwards.
 #[test]
 fn the_time_in_the_socket_counts_by_the_slower_clock() {
     assert_eq!(check(&scenario(55), &|_| {}).err(), None);
@@ -157,11 +161,21 @@ fn a_wrong_clock_is_reported_by_all_nodes_until_it_is_good_again() {
     );
     let (said, all) = (said(&scenario), (0..7).collect::<BTreeSet<_>>());
     let third = |id: &NodeId| id.as_str() == "n2";
-    let off = |event: &Event| matches!(event, Event::ClockOff { id, ahead } if third(id) && ahead.at_least > 900_000);
+    let off = |event: &Event| {
+        matches!(
+            event, Event::ClockOff { id, ahead } if third(id) && ahead.at_least > 900_000
+        )
+    };
     let good = |event: &Event| matches!(event, Event::ClockGood { id } if third(id));
-    let set =
-        |event: &Event| matches!(event, Event::ClockStepped { id, by } if third(id) && by.abs() >= 990_000);
-    assert_eq!((who(&said, off), who(&said, good), who(&said, set)), (all.clone(), all.clone(), all));
+    let set = |event: &Event| {
+        matches!(
+            event, Event::ClockStepped { id, by } if third(id) && by.abs() >= 990_000
+        )
+    };
+    assert_eq!(
+        (who(&said, off), who(&said, good), who(&said, set)),
+        (all.clone(), all.clone(), all)
+    );
     assert!(said.iter().all(|(_, _, event)| off(event) || good(event) || set(event)), "{said:?}");
     assert!(
         said.iter().filter(|(_, _, event)| off(event)).all(|(at, _, _)| (100..120).contains(at)),
@@ -181,9 +195,14 @@ fn no_clock_is_reported_if_all_differ() {
     assert_eq!(who(&said, |event| *event == Event::ClocksDisagree), all);
     assert_eq!(who(&said, |event| *event == Event::ClocksAgree), all);
     // From then on two voters agree, so all others are five seconds behind.
-    let early = |(at, _, event): &(Nanos, usize, Event)| matches!(event, Event::ClockOff { .. }) && *at < 200;
+    let early = |(at, _, event): &(Nanos, usize, Event)| {
+        matches!(event, Event::ClockOff { .. }) && *at < 200
+    };
     assert!(!said.iter().any(early), "{said:?}");
-    assert_eq!(who(&said, |event| matches!(event, Event::ClockOff { id, .. } if id.as_str() == "n0")), all);
+    assert_eq!(
+        who(&said, |event| matches!(event, Event::ClockOff { id, .. } if id.as_str() == "n0")),
+        all
+    );
 }
 
 /// Without a majority there is no cluster time, and dead nodes have no clock offset.

@@ -16,8 +16,10 @@ fn cluster(config: ConfigBuilder) -> World {
 
 /// Whether all nodes have a view with the higher cluster version. They must agree.
 fn is_raised(world: &World) -> bool {
-    let raised: Vec<bool> =
-        (0..5).filter_map(|host| world.view(host)).map(|view| view.cluster_version().get() == 2).collect();
+    let raised: Vec<bool> = (0..5)
+        .filter_map(|host| world.view(host))
+        .map(|view| view.cluster_version().get() == 2)
+        .collect();
     assert!(!raised.is_empty() && raised.windows(2).all(|two| two[0] == two[1]), "{raised:?}");
     raised[0]
 }

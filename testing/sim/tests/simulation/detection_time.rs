@@ -1,7 +1,8 @@
 //! How soon all survivors know of a crash, what failure detection costs in an idle cluster, and how
 //! often it is wrong.
 //!
-//! Twenty nodes, five of them voters, on virtual time: the figures depend on the code and the seed alone.
+//! Twenty nodes, five of them voters, on virtual time: the figures depend on the code and the seed
+//! alone.
 //!
 //! - `NOTICE=100,400,economy`: these settings, by their intervals in milliseconds.
 //! - `NOTICE_KILLS=n`: how many kills, each in a cluster of its own.
@@ -38,12 +39,16 @@ struct Noticed {
 
 impl Setting {
     fn named(name: &str) -> Self {
-        let interval_ms =
-            if name == "economy" { 800 } else { name.parse().expect("an interval in milliseconds") };
+        let interval_ms = if name == "economy" {
+            800
+        } else {
+            name.parse().expect("an interval in milliseconds")
+        };
         Self { name: name.into(), interval_ms }
     }
 
-    /// A cluster whose nodes have known each other for a hundred intervals, and for twenty seconds at least.
+    /// A cluster whose nodes have known each other for a hundred intervals, and for twenty seconds
+    /// at least.
     fn cluster(&self, seed: u64) -> World {
         let voters = (0..5).map(|n| format!("n{n}"));
         let config = config(self.interval_ms).full_mesh_max(16).voters(voters);
@@ -85,14 +90,18 @@ impl Setting {
         let mut known = [None; HOSTS];
         known[target] = Some(killed);
         while known.contains(&None) {
-            let Some(step) = world.step(killed + 60 * SECOND) else { panic!("after a minute, not all know") };
+            let Some(step) = world.step(killed + 60 * SECOND) else {
+                panic!("after a minute, not all know")
+            };
             let Step::Host(host, events) = step else { continue };
             // A decision may arrive before the opinions that led to it.
             let tells = |event: &Event| match event {
                 Event::Opinion { target, opinion: Opinion::Suspect, .. } => *target == name,
-                Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => {
-                    *id == name
-                }
+                Event::Verdict {
+                    id,
+                    verdict: Verdict::Suspended { .. } | Verdict::Dead { .. },
+                    ..
+                } => *id == name,
                 _ => false,
             };
             if events.iter().any(tells) {
@@ -104,7 +113,8 @@ impl Setting {
         (times.clone().min().map_or(0.0, after), times.max().map_or(0.0, after))
     }
 
-    /// How often nodes suspect a healthy one in a minute of bad links, on average, and how many healthy nodes were declared dead.
+    /// How often nodes suspect a healthy one in a minute of bad links, on average, and how many
+    /// healthy nodes were declared dead.
     fn mistakes(&self, rule: &Rule, minutes: u64) -> (f64, usize) {
         let (mut mistakes, mut dead) = (0, 0);
         for minute in 0..minutes {
@@ -149,7 +159,8 @@ fn detection_times() {
         let middle = |times: &[f64]| times[times.len() / 2];
         let worst = noticed.all[noticed.all.len() - 1];
         println!(
-            "{:>8}: {:5.2} kB/s, {:5.1} datagrams/s; first knows after {:.3} s, all after {:.3} s, {worst:.3} s at worst",
+            "{:>8}: {:5.2} kB/s, {:5.1} datagrams/s; first knows after {:.3} s, all after {:.3} \
+             s, {worst:.3} s at worst",
             noticed.setting.name,
             noticed.bytes / 1e3,
             noticed.datagrams,
@@ -187,7 +198,10 @@ fn a_suspicion_ends_soon_after_others_reach_the_node_again() {
             let mut members = world.hosts[0].node.as_ref()?.members();
             members.find(|member| member.record.identity.id == world.hosts[1].id)?.opinion
         };
-        world.network.rules.extend([(0, Rule::OneWay(vec![1], vec![0])), (1, Rule::Partition(vec![1]))]);
+        world
+            .network
+            .rules
+            .extend([(0, Rule::OneWay(vec![1], vec![0])), (1, Rule::Partition(vec![1]))]);
         world.run_for(Duration::from_millis(1_000 + 50 * seed));
         assert_eq!(opinion(&world), Some(Opinion::Suspect), "seed {seed}");
         world.network.rules.pop();

@@ -14,7 +14,8 @@ use gossip_sim::{MS, Nanos, SECOND};
 /// The interval at which the holder ends. The voters' wait after their start (V3) is over by then.
 const EXIT: u64 = 170;
 
-/// How long after the exit the last node knew of it, the rival got the lease, and the last node had the verdict.
+/// How long after the exit the last node knew of it, the rival got the lease, and the last node had
+/// the verdict.
 #[derive(Debug, Default)]
 struct Times {
     known: Nanos,
@@ -47,13 +48,16 @@ fn measure(scenario: &Scenario, holder: usize, lease: Duration) -> Times {
     let (mut known, mut dead, mut times) = (vec![holder], vec![holder], Times::default());
     run.end = start + 20 * SECOND;
     while dead.len() <= others || times.granted == 0 {
-        let touched = run.advance().unwrap_or_else(|| panic!("seed {}: only {times:?}", scenario.seed));
+        let touched =
+            run.advance().unwrap_or_else(|| panic!("seed {}: only {times:?}", scenario.seed));
         let since = run.world.now - start;
         for (host, event) in
             touched.iter().flat_map(|(host, events)| events.iter().map(|event| (*host, event)))
         {
             let (hosts, time) = match event {
-                Event::SuspicionReason { target, reason: SuspicionReason::Exited, .. } if *target == name => {
+                Event::SuspicionReason { target, reason: SuspicionReason::Exited, .. }
+                    if *target == name =>
+                {
                     (&mut known, &mut times.known)
                 }
                 Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if *id == name => {
@@ -77,12 +81,17 @@ fn measure(scenario: &Scenario, holder: usize, lease: Duration) -> Times {
 /// Each voter is the holder once, so one of them has rank 0. Writes take up to 5 ms.
 #[test]
 fn a_lease_of_any_length_passes_on_at_once() {
-    for (hosts, holder, lease) in [(5, 0, 15), (5, 1, 15), (5, 2, 15), (5, 3, 15), (5, 3, 1), (20, 7, 15)] {
+    for (hosts, holder, lease) in
+        [(5, 0, 15), (5, 1, 15), (5, 2, 15), (5, 3, 15), (5, 3, 1), (20, 7, 15)]
+    {
         let scenario = contest(1, hosts, holder, 400, exit(holder));
         let times = measure(&scenario, holder, Duration::from_secs(lease));
         println!("n{holder} of {hosts}, {lease} s: {times:?}");
         assert!((1..15 * MS).contains(&times.known), "n{holder} of {hosts}: {times:?}");
-        assert!(times.granted < 60 * MS && times.dead < 400 * MS, "n{holder} of {hosts}: {times:?}");
+        assert!(
+            times.granted < 60 * MS && times.dead < 400 * MS,
+            "n{holder} of {hosts}: {times:?}"
+        );
     }
 }
 
@@ -105,11 +114,16 @@ fn a_notice_about_an_agent_with_commands_only_raises_suspicion() {
     assert!(times.granted > 4_900 * MS && times.dead > 4_900 * MS, "{times:?}");
 }
 
-/// A voter that has just restarted may have vouched for an earlier incarnation, so it certifies nothing (V3).
+/// A voter that has just restarted may have vouched for an earlier incarnation, so it certifies
+/// nothing (V3).
 #[test]
 fn voters_that_have_just_restarted_free_the_lease_but_do_not_evict() {
     let scenario = (0..3).fold(contest(4, 5, 3, 400, exit(3)), |scenario, host| {
-        scenario.with(100 + 10 * host as u64, 101 + 10 * host as u64, Fault::Crash { host, disk: true })
+        scenario.with(
+            100 + 10 * host as u64,
+            101 + 10 * host as u64,
+            Fault::Crash { host, disk: true },
+        )
     });
     let times = measure(&scenario, 3, Duration::from_secs(10));
     assert!(times.granted < 300 * MS && times.dead > 4 * SECOND, "{times:?}");
@@ -117,7 +131,8 @@ fn voters_that_have_just_restarted_free_the_lease_but_do_not_evict() {
 
 #[test]
 fn false_notices_are_caught() {
-    let with_commands = contest(5, 5, 3, 200, Fault::Exit { host: 3, commands: true, restart: true });
+    let with_commands =
+        contest(5, 5, 3, 200, Fault::Exit { host: 3, commands: true, restart: true });
     // The notice is sent again long after the next process has got the lease.
     let replayed = Scenario::calm(5, 5, 100).voters(3).with(40, 120, exit(3)).with(
         50,
@@ -133,12 +148,17 @@ fn false_notices_are_caught() {
             &|world| world.exits.reports_paused = true,
             "S5: n3 and n4 both hold",
         ),
-        (with_commands, &|world| world.exits.ignores_commands = true, "S5: n4 holds lease-0 while a command"),
+        (
+            with_commands,
+            &|world| world.exits.ignores_commands = true,
+            "S5: n4 holds lease-0 while a command",
+        ),
         (replayed, &|world| world.exits.names_only = true, "S5: n3 and n4 both hold"),
     ];
     for (scenario, mutation, expected) in cases {
         run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
-        // A false notice also makes observers suspect a healthy node, which another checker would report first.
+        // A false notice also makes observers suspect a healthy node, which another checker would
+        // report first.
         let mut run = Run::new(&scenario, false, mutation);
         let mut checks =
             (gossip_sim::decided::NoTwoInQuorum::default(), gossip_sim::commands::CommandsAreAlone);
@@ -146,20 +166,28 @@ fn false_notices_are_caught() {
             let touched = run.advance()?;
             Some(touched.iter().find_map(|(host, events)| {
                 use gossip_sim::check::Check as _;
-                checks.0.after(&run.world, *host, events).and(checks.1.after(&run.world, *host, events)).err()
+                checks
+                    .0
+                    .after(&run.world, *host, events)
+                    .and(checks.1.after(&run.world, *host, events))
+                    .err()
             }))
         })
         .flatten()
         .next();
-        assert!(what.as_ref().is_some_and(|what| what.starts_with(expected)), "{what:?}, not {expected}");
+        assert!(
+            what.as_ref().is_some_and(|what| what.starts_with(expected)),
+            "{what:?}, not {expected}"
+        );
     }
 }
 
 /// A quarter of the usual schedules have exits. These are small ones with voters, all with exits.
 #[test]
 fn exits_break_no_invariant_of_the_random_schedules() {
-    let scenarios =
-        (env("SIM_FIRST", 1)..).map(Scenario::random).filter(|s| s.voters > 0 && s.hosts + s.spares < 11);
+    let scenarios = (env("SIM_FIRST", 1)..)
+        .map(Scenario::random)
+        .filter(|s| s.voters > 0 && s.hosts + s.spares < 11);
     for scenario in scenarios.take(env("SIM_SEEDS", 5) as usize).map(Scenario::with_exits) {
         if let Err(failure) = run(&scenario, false, &|_| {}) {
             panic!("seed {} at {} ms: {}", scenario.seed, failure.at / MS, failure.what);

@@ -1,7 +1,8 @@
 //! Detects whether a code change alters the nodes' behaviour in any way.
 //!
-//! `SIM_FINGERPRINT=1 cargo test -p gossip-sim --test simulation fingerprint -- --nocapture` prints a fingerprint of everything
-//! that the nodes send, write and report in 300 random schedules. It stays the same as long as the nodes do exactly the same.
+//! `SIM_FINGERPRINT=1 cargo test -p gossip-sim --test simulation fingerprint -- --nocapture` prints
+//! a fingerprint of everything that the nodes send, write and report in 300 random schedules. It
+//! stays the same as long as the nodes do exactly the same.
 //!
 //! - `SIM_FINGERPRINT=seeds` also prints the fingerprint of each seed, to find one that differs.
 //! - `SIM_FINGERPRINT=` and a fingerprint: the test fails if it gets another.
@@ -18,7 +19,8 @@ fn fingerprints(first: u64, count: u64, threads: u64) -> Vec<Fingerprint> {
         seeds.map(|seed| (seed, Fingerprint::of(&Scenario::random(seed)))).collect::<Vec<_>>()
     };
     let mut all: Vec<(u64, Fingerprint)> = std::thread::scope(|scope| {
-        let running: Vec<_> = (0..threads).map(|thread| scope.spawn(move || every_nth(thread))).collect();
+        let running: Vec<_> =
+            (0..threads).map(|thread| scope.spawn(move || every_nth(thread))).collect();
         running.into_iter().flat_map(|thread| thread.join().expect("it does not panic")).collect()
     });
     all.sort_unstable_by_key(|(seed, _)| *seed);
@@ -31,7 +33,10 @@ fn a_fingerprint_replays() {
     let (once, again) = (fingerprints(1, 4, 1), fingerprints(1, 4, 3));
     assert_eq!(once, again);
     assert!((1..4).all(|n| once[n] != once[0]), "{once:?}");
-    assert_ne!(Fingerprint::joined(once.iter().copied()), Fingerprint::joined(once.into_iter().rev()));
+    assert_ne!(
+        Fingerprint::joined(once.iter().copied()),
+        Fingerprint::joined(once.into_iter().rev())
+    );
 }
 
 /// Prints the fingerprint, if asked to.

@@ -79,11 +79,16 @@ fn a_lease_is_kept_while_many_leave() {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         }
         let newest = crate::newest_view(&run.world);
-        let gone = leaving.clone().filter(|&host| newest.gone.contains(&run.world.hosts[host].id)).count();
+        let gone =
+            leaving.clone().filter(|&host| newest.gone.contains(&run.world.hosts[host].id)).count();
         let (_, grant) = newest.leases.iter().next().expect("it is still held");
         println!("seed {seed}: view {}, token {}, {gone} on record", newest.epoch, grant.token);
         assert!(newest.epoch.get() > 60, "seed {seed}: {}", newest.epoch);
-        assert_eq!(grant.token, Epoch::GENESIS.next(), "seed {seed}: it was lost, and granted again");
+        assert_eq!(
+            grant.token,
+            Epoch::GENESIS.next(),
+            "seed {seed}: it was lost, and granted again"
+        );
     }
 }
 

@@ -1,4 +1,5 @@
-//! H1: lease holders hand their incarnation over to another process, again and again, in the random schedules and under all checkers.
+//! H1: lease holders hand their incarnation over to another process, again and again, in the random
+//! schedules and under all checkers.
 
 use std::time::Duration;
 
@@ -12,7 +13,8 @@ use gossip_sim::rng::Rng;
 use gossip_sim::run::{Run, env};
 use gossip_sim::world::World;
 
-/// A handover on its way. The old node stays in its host, paused, because commands rely on its leases until they run out.
+/// A handover on its way. The old node stays in its host, paused, because commands rely on its
+/// leases until they run out.
 struct Pending {
     host: usize,
     process: u64,
@@ -22,10 +24,13 @@ struct Pending {
 }
 
 fn hand_over(world: &mut World, host: usize, away: Nanos) -> Option<Pending> {
-    let (now, lease) = (world.hosts[host].now(world.now), LeaseName::new("lease-9").expect("a name"));
+    let (now, lease) =
+        (world.hosts[host].now(world.now), LeaseName::new("lease-9").expect("a name"));
     let idle = !world.hosts[host].paused && world.hosts[host].writing.is_none();
-    let node =
-        world.hosts[host].node.as_mut().filter(|node| idle && node.quorum().holds(&lease).is_some())?;
+    let node = world.hosts[host]
+        .node
+        .as_mut()
+        .filter(|node| idle && node.quorum().holds(&lease).is_some())?;
     if node.quorum().quorum_status() != QuorumStatus::InQuorum {
         return None;
     }
@@ -41,12 +46,17 @@ fn hand_over(world: &mut World, host: usize, away: Nanos) -> Option<Pending> {
     })
 }
 
-/// Returns whether a successor has started. None does if another fault has ended or resumed the old process meanwhile.
-fn take_over(world: &mut World, Pending { host: index, process, pauses, state, .. }: Pending) -> bool {
+/// Returns whether a successor has started. None does if another fault has ended or resumed the old
+/// process meanwhile.
+fn take_over(
+    world: &mut World,
+    Pending { host: index, process, pauses, state, .. }: Pending,
+) -> bool {
     let (seeds, rng_seed) = (world.seeds(), world.rng.word());
     let host = &mut world.hosts[index];
     let stopped = host.paused && host.starts == process && world.pauses[index].len() == pauses;
-    let Some(record) = host.node.as_ref().filter(|_| stopped).map(|node| node.record().clone()) else {
+    let Some(record) = host.node.as_ref().filter(|_| stopped).map(|node| node.record().clone())
+    else {
         return false;
     };
     let setup = Setup {
@@ -82,8 +92,9 @@ fn handovers_break_no_invariant_of_the_random_schedules() {
         let (seed, rivals, interval) =
             (scenario.seed, [0, scenario.hosts - 1], scenario.interval_ms * gossip_sim::MS);
         let (calm, end) = (scenario.calm, scenario.end);
-        let scenario =
-            rivals.iter().fold(scenario, |scenario, &host| scenario.with(15, 220, Fault::Lease(host, 9)));
+        let scenario = rivals
+            .iter()
+            .fold(scenario, |scenario, &host| scenario.with(15, 220, Fault::Lease(host, 9)));
         let scenario = Scenario { calm, end, ..scenario };
         let (mut run, mut rng) = (Run::new(&scenario, false, &|_| {}), Rng::new(seed));
         let (mut pending, mut next): (Option<Pending>, Nanos) = (None, 0);

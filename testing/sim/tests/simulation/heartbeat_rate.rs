@@ -71,7 +71,10 @@ fn promises_are_renewed_every_interval_for_as_long_as_a_lease_is_wanted() {
         world.run_for(INTERVAL / 10);
         for host in [0, 10] {
             let now = world.hosts[host].now(world.now).boot;
-            assert!(node(&mut world, host).quorum().lease_until().boot > now + 7 * INTERVAL, "n{host}");
+            assert!(
+                node(&mut world, host).quorum().lease_until().boot > now + 7 * INTERVAL,
+                "n{host}"
+            );
         }
     }
     let (holding, now) = (sent(&mut world, 10), world.hosts[10].now(world.now));
@@ -79,8 +82,9 @@ fn promises_are_renewed_every_interval_for_as_long_as_a_lease_is_wanted() {
     world.drain(10);
     let until = world.now + 12 * SECOND;
     while let Some(step) = world.step(until) {
-        let isolated =
-            |event: &Event| matches!(event, Event::Standing { standing: QuorumStatus::Isolated, .. });
+        let isolated = |event: &Event| {
+            matches!(event, Event::Standing { standing: QuorumStatus::Isolated, .. })
+        };
         assert!(!matches!(step, Step::Host(_, events) if events.iter().any(isolated)));
     }
     assert!(sent(&mut world, 10) < holding * 2 / 3);
@@ -100,7 +104,10 @@ fn a_lease_that_is_wanted_again_does_not_rest_on_old_promises() {
             }
         }
         events.retain(|event| matches!(event, Event::Lease { .. }));
-        assert!(matches!(events[..], [Event::Lease { state: LeaseState::Granted, .. }]), "{events:?}");
+        assert!(
+            matches!(events[..], [Event::Lease { state: LeaseState::Granted, .. }]),
+            "{events:?}"
+        );
     };
     acquire(&mut world);
     let now = world.hosts[10].now(world.now);

@@ -21,15 +21,20 @@ fn owner_at(run: &mut Run<'_>, seed: u64, intervals: u64) -> Option<String> {
 fn a_lease_outlives_a_change_of_voters() {
     for seed in 1..21 {
         let scenario = Scenario::calm(seed, 7, 100).voters(3);
-        let scenario = scenario.with(30, 150, Fault::Lease(6, 0)).with(60, 140, Fault::Voters(vec![3, 4, 5]));
+        let scenario =
+            scenario.with(30, 150, Fault::Lease(6, 0)).with(60, 140, Fault::Voters(vec![3, 4, 5]));
         let mut run = Run::new(&scenario, false, &|_| {});
         while run.world.now < 13 * SECOND {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         }
         let view = crate::newest_view(&run.world);
-        let voters: Vec<&str> = view.electorate.voters.iter().map(|(_, name)| name.as_str()).collect();
+        let voters: Vec<&str> =
+            view.electorate.voters.iter().map(|(_, name)| name.as_str()).collect();
         assert_eq!(voters.len(), 3, "{voters:?}");
-        assert!(["n3", "n4", "n5"].iter().all(|name| voters.contains(name)), "seed {seed}: {voters:?}");
+        assert!(
+            ["n3", "n4", "n5"].iter().all(|name| voters.contains(name)),
+            "seed {seed}: {voters:?}"
+        );
         let grant = view.leases.iter().next().map(|(_, grant)| grant.token);
         assert_eq!(
             grant,
@@ -43,13 +48,15 @@ fn a_lease_outlives_a_change_of_voters() {
 /// the initial ballot timeout. The owner of the lease crashes, and the lease still passes on.
 #[test]
 fn voters_with_slow_disks_decide_too() {
-    for (seed, write) in (1..21).zip([250, 450, 900].map(|length| length * MS).into_iter().cycle()) {
+    for (seed, write) in (1..21).zip([250, 450, 900].map(|length| length * MS).into_iter().cycle())
+    {
         let scenario = Scenario::calm(seed, 5, 100)
             .voters(3)
             .with(20, 299, Fault::Lease(4, 0))
             .with(250, 900, Fault::Lease(0, 0))
             .with(300, 301, Fault::Kill(4));
-        let mut run = Run::new(&scenario, false, &|world| world.write_takes = (write, write + 20 * MS));
+        let mut run =
+            Run::new(&scenario, false, &|world| world.write_takes = (write, write + 20 * MS));
         assert_eq!(owner_at(&mut run, seed, 290).as_deref(), Some("n4"), "seed {seed}, {write} ns");
         assert_eq!(owner_at(&mut run, seed, 800).as_deref(), Some("n0"), "seed {seed}, {write} ns");
     }
@@ -135,8 +142,13 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
     for seed in 1..21 {
         let scenario = cut(seed, 300);
         let mut run = Run::new(&scenario, false, &|_| {});
-        while crate::newest_view_if_any(&run.world).is_none_or(|view| !view.suspended.contains(&name)) {
-            assert!(run.step().unwrap_or_else(|failure| panic!("{}", failure.what)), "it is suspended");
+        while crate::newest_view_if_any(&run.world)
+            .is_none_or(|view| !view.suspended.contains(&name))
+        {
+            assert!(
+                run.step().unwrap_or_else(|failure| panic!("{}", failure.what)),
+                "it is suspended"
+            );
         }
         let at = run.world.now / (100 * MS) + 1;
         let scenario = cut(seed, at);
@@ -158,11 +170,10 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
 #[test]
 fn the_lease_of_an_owner_that_restarts_while_no_node_remembers_it_passes_on() {
     for seed in 1..21 {
-        let mut scenario = Scenario::calm(seed, 6, 100).voters(3).with(20, 60, Fault::Lease(5, 0)).with(
-            70,
-            190,
-            Fault::Lease(4, 0),
-        );
+        let mut scenario = Scenario::calm(seed, 6, 100)
+            .voters(3)
+            .with(20, 60, Fault::Lease(5, 0))
+            .with(70, 190, Fault::Lease(4, 0));
         for host in 0..6 {
             scenario = scenario.with(50, 65, Fault::Crash { host, disk: host != 5 });
         }
@@ -179,16 +190,16 @@ fn the_lease_of_an_owner_that_restarts_while_no_node_remembers_it_passes_on() {
 fn a_node_that_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_meanwhile() {
     for seed in 1..11 {
         let owner = 4;
-        let scenario = Scenario::calm(seed, 5, 100).voters(3).with(20, 160, Fault::Lease(owner, 0)).with(
-            50,
-            150,
-            Fault::Announced(owner),
-        );
+        let scenario = Scenario::calm(seed, 5, 100)
+            .voters(3)
+            .with(20, 160, Fault::Lease(owner, 0))
+            .with(50, 150, Fault::Announced(owner));
         let scenario = (0..3).fold(scenario, |scenario, voter| {
             let at = 60 + 10 * voter as u64;
             scenario.with(at, at + 2, Fault::Crash { host: voter, disk: true })
         });
-        let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+        let world =
+            run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = crate::newest_view(&world);
         let name = gossip::NodeId::new("n4").expect("a name");
         assert!(!view.gone.contains(&name), "seed {seed}: {:?}", view.gone);

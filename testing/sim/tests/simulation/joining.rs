@@ -16,8 +16,8 @@ fn start(world: &mut World, host: usize, config: &Config, seeds: &[usize]) {
     world.drain(host);
 }
 
-/// Two clusters have one name: hosts 0 to 3, and hosts 4 to 6. Host 3 crashes, and host 7 of the second cluster gets its address while
-/// its own seeds are out of reach.
+/// Two clusters have one name: hosts 0 to 3, and hosts 4 to 6. Host 3 crashes, and host 7 of the
+/// second cluster gets its address while its own seeds are out of reach.
 #[test]
 fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
     for case in 0..8 {
@@ -31,7 +31,12 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
             world.hosts[..7].iter_mut().for_each(|host| host.new_disk(&mut world.rng));
         }
         (0..4).for_each(|host| {
-            start(&mut world, host, &settings(0), if was_seed { &[0, 1, 2, 3] } else { &[0, 1, 2] });
+            start(
+                &mut world,
+                host,
+                &settings(0),
+                if was_seed { &[0, 1, 2, 3] } else { &[0, 1, 2] },
+            );
         });
         (4..7).for_each(|host| start(&mut world, host, &settings(4), &[4, 5, 6]));
         world.run_for(Duration::from_secs(10));
@@ -50,14 +55,16 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
         assert_eq!(sizes(&world), [3, 3, 1], "case {case}");
         world.network.rules.clear();
         world.run_for(Duration::from_secs(60));
-        // Without voters or keys, a seed's address or a member's name and address together make the two clusters one.
+        // Without voters or keys, a seed's address or a member's name and address together make the
+        // two clusters one.
         if has_voters || !(same_name || was_seed) {
             assert_eq!(sizes(&world), [3, 4, 4], "case {case}");
         }
     }
 }
 
-/// Two clusters without voters use the same names. The second one's n4 gets the address of the first one's crashed n3.
+/// Two clusters without voters use the same names. The second one's n4 gets the address of the
+/// first one's crashed n3.
 #[test]
 fn clusters_with_the_same_member_names_do_not_disturb_each_other() {
     for (seed, pause_ms) in (0..6).zip([0, 300, 3_000].into_iter().cycle()) {
@@ -78,7 +85,10 @@ fn clusters_with_the_same_member_names_do_not_disturb_each_other() {
         start_second(&mut world, 8, 4);
         let said = events(&mut world, 60 * SECOND);
         let is_alarm = |event: &Event| {
-            matches!(event, Event::NameConflict { .. } | Event::Refused { .. } | Event::Superseded { .. })
+            matches!(
+                event,
+                Event::NameConflict { .. } | Event::Refused { .. } | Event::Superseded { .. }
+            )
         };
         assert_eq!(said.iter().find(|(_, event)| is_alarm(event)), None, "seed {seed}");
         assert_eq!(
@@ -115,7 +125,10 @@ fn a_restart_at_another_address_raises_no_alarm() {
         world.drain(victim);
         let said = events(&mut world, 5 * SECOND);
         let is_alarm = |event: &Event| {
-            matches!(event, Event::NameConflict { .. } | Event::Refused { .. } | Event::SeedsSilent { .. })
+            matches!(
+                event,
+                Event::NameConflict { .. } | Event::Refused { .. } | Event::SeedsSilent { .. }
+            )
         };
         assert_eq!(said.iter().find(|(_, event)| is_alarm(event)), None, "seed {seed}");
         assert_eq!(pools_are_exact(&world), Ok(()), "seed {seed}");

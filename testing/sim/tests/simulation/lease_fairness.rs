@@ -38,7 +38,8 @@ fn each_contender_gets_its_turn() {
                 panic!("seed {seed}: {} grants in a minute", granted.len())
             };
             let Step::Host(host, events) = step else { continue };
-            let has_it = |event: &Event| matches!(event, Event::Lease { state: LeaseState::Granted, .. });
+            let has_it =
+                |event: &Event| matches!(event, Event::Lease { state: LeaseState::Granted, .. });
             if events.iter().any(has_it) {
                 granted.push(host);
                 ask(&mut world, host, true);

@@ -7,9 +7,11 @@ use gossip_sim::world::{World, config};
 
 const HOSTS: usize = 8;
 
-/// With `crash`, a voter fails while all are waiting. Over the seeds, that is the one that gets the requests first.
+/// With `crash`, a voter fails while all are waiting. Over the seeds, that is the one that gets the
+/// requests first.
 fn check(seed: u64, crash: bool) {
-    let mut world = World::new(config(100).voters(["n0", "n1", "n2"]).build().expect("valid"), HOSTS, seed);
+    let mut world =
+        World::new(config(100).voters(["n0", "n1", "n2"]).build().expect("valid"), HOSTS, seed);
     world.give_disks();
     world.start_all();
     world.run_for(Duration::from_secs(5));

@@ -116,8 +116,11 @@ fn a_majority_of_voters_is_enough_and_less_is_not() {
     for host in 2..40 {
         for of in 0..40 {
             let verdict = reads(&world, host, of);
-            let right =
-                if of < 2 { matches!(verdict, Verdict::Dead { .. }) } else { verdict == Verdict::Alive };
+            let right = if of < 2 {
+                matches!(verdict, Verdict::Dead { .. })
+            } else {
+                verdict == Verdict::Alive
+            };
             assert!(right, "n{host} reads {verdict:?} of n{of}");
         }
     }

@@ -1,4 +1,5 @@
-//! I5: a cluster that one node bootstrapped grows to three voters. That node loses its storage and starts with its old options.
+//! I5: a cluster that one node bootstrapped grows to three voters. That node loses its storage and
+//! starts with its old options.
 
 use std::time::Duration;
 
@@ -40,8 +41,10 @@ fn grown(seed: u64) -> World {
     start_founder(&mut world);
     (1..3).for_each(|host| world.start(host, 1));
     world.run_for(Duration::from_secs(3));
-    let (now, names) =
-        (world.hosts[0].now(world.now), world.hosts.iter().map(|host| host.id.clone()).collect::<Vec<_>>());
+    let (now, names) = (
+        world.hosts[0].now(world.now),
+        world.hosts.iter().map(|host| host.id.clone()).collect::<Vec<_>>(),
+    );
     world.hosts[0].node.as_mut().expect("it runs").change_voters(now, &names).expect("it runs");
     world.drain(0);
     acquire(&mut world, 1);
@@ -55,7 +58,9 @@ fn grown(seed: u64) -> World {
 #[test]
 fn a_lone_founder_without_its_storage_joins_the_existing_cluster() {
     // Before and after its eviction, and when the others have long stopped expecting it.
-    for (seed, down_ms) in [0, 300, 700, 1_000, 1_300, 2_000, 4_000, 4_250, 30_000].into_iter().enumerate() {
+    for (seed, down_ms) in
+        [0, 300, 700, 1_000, 1_300, 2_000, 4_000, 4_250, 30_000].into_iter().enumerate()
+    {
         let mut world = grown(seed as u64);
         world.run_for(Duration::from_millis(down_ms));
         start_founder(&mut world);
@@ -74,7 +79,10 @@ fn a_second_cluster_ends_its_leases_when_it_meets_the_first() {
         start_founder(&mut world);
         acquire(&mut world, 0);
         world.run_for(Duration::from_secs(3));
-        assert!(node(&world, 0).quorum().holds(&lease()).is_some(), "seed {seed}: it hears no other cluster");
+        assert!(
+            node(&world, 0).quorum().holds(&lease()).is_some(),
+            "seed {seed}: it hears no other cluster"
+        );
         (1..3).for_each(|host| drop(world.unpause(host)));
         let (met, mut reports) = (world.now, Vec::new());
         while let Some(step) = world.step(met + 10 * SECOND) {
@@ -82,7 +90,8 @@ fn a_second_cluster_ends_its_leases_when_it_meets_the_first() {
             for event in events {
                 if let Event::DuplicateCluster { genesis } = event {
                     assert!(
-                        world.now < met + SECOND && node(&world, 0).quorum().holds(&lease()).is_none(),
+                        world.now < met + SECOND
+                            && node(&world, 0).quorum().holds(&lease()).is_none(),
                         "seed {seed}"
                     );
                     reports.push((host, Some(genesis)));

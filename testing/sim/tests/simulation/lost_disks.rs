@@ -40,7 +40,8 @@ fn all_say(world: &World, lost: &BTreeSet<usize>) -> Result<(), String> {
         let Some(votes) = host.node.as_ref().and_then(|node| node.voter_health()) else {
             return Err(format!("n{at} knows of no voters"));
         };
-        let said = votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::DiskLost);
+        let said =
+            votes.voters.iter().filter(|(_, condition)| *condition == VoterCondition::DiskLost);
         let said: BTreeSet<_> = said.map(|(id, _)| id.clone()).collect();
         if said != lost.iter().map(|&host| world.hosts[host].id.clone()).collect() {
             return Err(format!("n{at} says {votes:?}"));
@@ -75,7 +76,11 @@ fn readmitted(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     all_say(&world, &BTreeSet::new())?;
     let view = world.view(0).expect("a view");
     let votes = |&host: &usize| view.electorate.votes(&world.hosts[host].disk);
-    if (0..voters).all(|host| votes(&host)) { Ok(()) } else { Err(format!("{:?}", view.electorate)) }
+    if (0..voters).all(|host| votes(&host)) {
+        Ok(())
+    } else {
+        Err(format!("{:?}", view.electorate))
+    }
 }
 
 #[test]
@@ -95,7 +100,8 @@ fn voters_that_stay_without_a_vote_are_caught() {
                 && matches!(envelope.message, Message::Enlisted { .. })
             {
                 // A reply to a poll that was never sent.
-                envelope.message = Message::Testimony { question: 0, opinion: Opinion::Unsure, silent_ms: 0 };
+                envelope.message =
+                    Message::Testimony { question: 0, opinion: Opinion::Unsure, silent_ms: 0 };
             }
         }));
     };
@@ -118,9 +124,14 @@ fn a_stopped_voter_is_reported_as_silent_and_its_disk_as_intact() {
         for step in 0..100 {
             world.run_for(Duration::from_millis(50));
             for host in (0..hosts).filter(|host| *host != 1) {
-                let votes =
-                    world.hosts[host].node.as_ref().and_then(|node| node.voter_health()).expect("a view");
-                let said = |wanted| votes.voters.iter().filter(|(_, condition)| *condition == wanted).count();
+                let votes = world.hosts[host]
+                    .node
+                    .as_ref()
+                    .and_then(|node| node.voter_health())
+                    .expect("a view");
+                let said = |wanted| {
+                    votes.voters.iter().filter(|(_, condition)| *condition == wanted).count()
+                };
                 assert_eq!(
                     said(VoterCondition::DiskFailed),
                     0,
@@ -150,7 +161,8 @@ fn given_up(seed: u64, left_out: &[usize]) -> Result<(), String> {
     lose_disks(&mut world, &lost, &mut rng);
     world.run_for(Duration::from_secs(20));
     all_say(&world, &lost)?;
-    let votes = world.hosts[3].node.as_ref().and_then(|node| node.voter_health()).ok_or("no view")?;
+    let votes =
+        world.hosts[3].node.as_ref().and_then(|node| node.voter_health()).ok_or("no view")?;
     if !votes.is_lost() || votes.may_fail().is_some() || gets_lease(&mut world, 3) {
         return Err(format!("nothing can be decided, and {votes}"));
     }

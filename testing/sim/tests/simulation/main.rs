@@ -1,15 +1,20 @@
-//! Runs the real core in a simulated world of hosts, networks and faults. The crate `gossip-sim` is the simulator.
+//! Runs the real core in a simulated world of hosts, networks and faults. The crate `gossip-sim` is
+//! the simulator.
 //!
-//! `SIM_SEEDS=200000 cargo test --release -p gossip-sim --test simulation seeds` runs that many random schedules. In each one
-//! with voters, the power may fail at some host's next write. More variables:
+//! `SIM_SEEDS=200000 cargo test --release -p gossip-sim --test simulation seeds` runs that many
+//! random schedules. In each one with voters, the power may fail at some host's next write. More
+//! variables:
 //!
 //! - `SIM_FIRST=n`: the first seed.
 //! - `SIM_THREADS=n`: the number of threads.
-//! - `SIM_HOSTS=n`: leave out seeds with more hosts. They have more writes, and longer runs from each.
+//! - `SIM_HOSTS=n`: leave out seeds with more hosts. They have more writes, and longer runs from
+//!   each.
 //! - `SIM_RECORD=1`: leave out seeds that begin without tombstones.
-//! - `SIM_WRITES=n`: for up to n writes of each seed, chosen at random, go on with a crash before the disk has the write,
-//!   and with one right after, until the cluster has recovered. `SIM_WRITES=all` does so for every write.
-//! - `SIM_LOG=file`: write the whole log of the last failed seed to this file. Otherwise only its end is printed.
+//! - `SIM_WRITES=n`: for up to n writes of each seed, chosen at random, go on with a crash before
+//!   the disk has the write, and with one right after, until the cluster has recovered.
+//!   `SIM_WRITES=all` does so for every write.
+//! - `SIM_LOG=file`: write the whole log of the last failed seed to this file. Otherwise only its
+//!   end is printed.
 //!
 //! `fingerprint.rs` detects whether a code change alters the nodes' behaviour.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
@@ -134,8 +139,9 @@ fn a_dead_node_s_last_opinions_do_not_count_at_nodes_that_never_heard_it() {
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
     let observer = world.hosts[4].node.as_ref().expect("it is up");
     let said = observer.suspicion(&world.hosts[0].id, world.hosts[4].now(world.now).boot);
-    let accuses =
-        |said: &gossip::Suspicion| said.observer == world.hosts[3].id && said.opinion == Opinion::Suspect;
+    let accuses = |said: &gossip::Suspicion| {
+        said.observer == world.hosts[3].id && said.opinion == Opinion::Suspect
+    };
     assert!(!said.iter().any(accuses), "{said:?}");
     assert_eq!(observer.member(&world.hosts[0].id).map(|member| member.accusers), Some(0));
 }
@@ -144,8 +150,9 @@ fn a_dead_node_s_last_opinions_do_not_count_at_nodes_that_never_heard_it() {
 /// the first are lost, no node can know of it (I1).
 #[test]
 fn a_second_cluster_is_caught_unless_all_state_of_the_first_is_lost() {
-    let founded =
-        |seed| run(&Scenario::calm(seed, 5, 100).voters(1), false, &|_| {}).expect("nothing happens");
+    let founded = |seed| {
+        run(&Scenario::calm(seed, 5, 100).voters(1), false, &|_| {}).expect("nothing happens")
+    };
     let (first, mut second) = (founded(1), founded(2));
     let look = |second: &World| {
         let mut checker = OneViewChain::default();
@@ -161,8 +168,8 @@ fn a_second_cluster_is_caught_unless_all_state_of_the_first_is_lost() {
 /// same verdicts.
 #[test]
 fn verdicts_told_in_another_order_or_otherwise_are_caught() {
-    let world =
-        run(&Scenario::calm(1, 5, 100).voters(3), false, &|_| {}).unwrap_or_else(|f| panic!("{}", f.what));
+    let world = run(&Scenario::calm(1, 5, 100).voters(3), false, &|_| {})
+        .unwrap_or_else(|f| panic!("{}", f.what));
     let told = |epoch: u64, name: &str, incarnation: u64| Event::Verdict {
         id: gossip::NodeId::new(name).expect("a name"),
         incarnation: gossip::Incarnation::try_from(incarnation).expect("not 0"),
@@ -174,7 +181,10 @@ fn verdicts_told_in_another_order_or_otherwise_are_caught() {
             .iter()
             .try_for_each(|(host, event)| checker.after(&world, *host, std::slice::from_ref(event)))
     };
-    assert_eq!(holds(&[(0, told(4, "n1", 1)), (0, told(4, "n2", 1)), (1, told(4, "n2", 1))]), Ok(()));
+    assert_eq!(
+        holds(&[(0, told(4, "n1", 1)), (0, told(4, "n2", 1)), (1, told(4, "n2", 1))]),
+        Ok(())
+    );
     let again = Event::Started { incarnation: gossip::Incarnation::FIRST };
     assert_eq!(
         holds(&[(0, told(5, "n1", 1)), (0, again), (0, told(4, "n2", 1))]),
@@ -215,7 +225,9 @@ fn a_suspension_that_no_observer_can_explain_is_caught() {
             opinion,
             phi: 9.0,
         };
-        checker.after(world, 3, suspects.map(said).as_slice()).and_then(|()| checker.after(world, told, &[]))
+        checker
+            .after(world, 3, suspects.map(said).as_slice())
+            .and_then(|()| checker.after(world, told, &[]))
     };
     assert_eq!(judged(&world, None), Ok(()), "a pause is going on");
     (world.faults_on, world.disturbed) = (0, 0);
@@ -245,7 +257,8 @@ fn decisive(seed: u64) -> Scenario {
         .with(160, 165, Fault::Crash { host: 1, disk: true })
 }
 
-/// At every write of a short run, the power fails once before the disk has the write, and once right after.
+/// At every write of a short run, the power fails once before the disk has the write, and once
+/// right after.
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn the_power_may_fail_at_every_write() {
@@ -255,25 +268,31 @@ fn the_power_may_fail_at_every_write() {
         whole.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
         assert!(whole.writes.len() > 20, "only {} writes", whole.writes.len());
         println!("seed {seed}: {} writes", whole.writes.len());
-        crash_at_writes(&scenario, &choose(&whole.writes, u64::MAX, seed)).unwrap_or_else(|crashed| {
-            panic!("seed {seed}, write {}, after {}: {}", crashed.write, crashed.after, crashed.failure.what)
-        });
+        crash_at_writes(&scenario, &choose(&whole.writes, u64::MAX, seed)).unwrap_or_else(
+            |crashed| {
+                panic!(
+                    "seed {seed}, write {}, after {}: {}",
+                    crashed.write, crashed.after, crashed.failure.what
+                )
+            },
+        );
     }
 }
 
-/// The same in random schedules with few hosts. With `SIM_WRITES=all`, `seeds` does it in any number of schedules, of any
-/// size.
+/// The same in random schedules with few hosts. With `SIM_WRITES=all`, `seeds` does it in any
+/// number of schedules, of any size.
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn the_power_may_fail_at_every_write_of_random_schedules() {
     let threads = env("SIM_THREADS", 2);
     let count = env("SIM_WRITE_SEEDS", 10);
-    let writes = hold(Batch { first: 1, count, hosts_max: 7, recorded: false, writes: u64::MAX, threads });
+    let writes =
+        hold(Batch { first: 1, count, hosts_max: 7, recorded: false, writes: u64::MAX, threads });
     assert!(writes > 10 * count, "only {writes} writes");
 }
 
-/// A copy of a run continues exactly as the run itself would: if it crashes at a write, its log is the same, byte for
-/// byte, as that of a run from the start that crashes there.
+/// A copy of a run continues exactly as the run itself would: if it crashes at a write, its log is
+/// the same, byte for byte, as that of a run from the start that crashes there.
 #[test]
 fn a_copy_of_a_run_goes_on_in_the_same_way() {
     let scenario = Scenario::random(3);
@@ -318,7 +337,8 @@ fn holder_cut_off(seed: u64) -> Scenario {
 /// A scenario, a mutation, the rules that may catch it, and its name.
 type Case<'a> = (&'a Scenario, Mutation<'a>, &'a [&'a str], &'a str);
 
-/// Checks that each mutation is caught by one of the rules that it breaks. A failure names its rule first.
+/// Checks that each mutation is caught by one of the rules that it breaks. A failure names its rule
+/// first.
 fn all_caught(cases: &[Case<'_>]) {
     for (scenario, mutation, expected, name) in cases {
         let what = caught(scenario, mutation);
@@ -330,19 +350,27 @@ fn all_caught(cases: &[Case<'_>]) {
 
 /// No node hears n4, for just long enough that it is suspended but not evicted.
 fn silenced(seed: u64) -> Scenario {
-    Scenario::calm(seed, 5, 100).voters(5).with(150, 157, Fault::Net(Rule::OneWay(vec![4], vec![0, 1, 2, 3])))
+    Scenario::calm(seed, 5, 100).voters(5).with(
+        150,
+        157,
+        Fault::Net(Rule::OneWay(vec![4], vec![0, 1, 2, 3])),
+    )
 }
 
 #[test]
 fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
     use gossip_sim::mutant_quorum as broken;
-    let one_bad_link =
-        Scenario::calm(3, 5, 100).voters(5).with(150, 250, Fault::Net(Rule::OneWay(vec![4], vec![0])));
+    let one_bad_link = Scenario::calm(3, 5, 100).voters(5).with(
+        150,
+        250,
+        Fault::Net(Rule::OneWay(vec![4], vec![0])),
+    );
     // With loss, requests reach several voters, and ballots overlap, though not in every schedule
     // in a way that matters.
     let overlapping = |seed| contended(seed).with(12, 150, Fault::Net(Rule::Loss(0.4)));
     let harmful = |rivals: &Scenario| !caught(rivals, &broken::accepts_everything).is_empty();
-    let rivals = (1..30).map(overlapping).find(harmful).expect("it matters in one of thirty schedules");
+    let rivals =
+        (1..30).map(overlapping).find(harmful).expect("it matters in one of thirty schedules");
     // A follower asks for a lease, and still wants it at the end.
     let mut asking = Scenario::calm(3, 5, 100).voters(3).with(50, 1000, Fault::Lease(4, 7));
     asking.end = 20_000 * gossip_sim::MS;
@@ -364,10 +392,12 @@ fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
 /// waits until the silence has lasted for L_v, and does not count its own pause (D7).
 #[test]
 fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
-    // Two of three voters receive a holder's last heartbeat only after a pause that is longer than a voucher lasts.
-    let stopped = [0, 1].into_iter().fold(Scenario::calm(3, 4, 100).voters(3), |scenario, voter| {
-        scenario.with(50, 62, Fault::Pause(voter))
-    });
+    // Two of three voters receive a holder's last heartbeat only after a pause that is longer than
+    // a voucher lasts.
+    let stopped =
+        [0, 1].into_iter().fold(Scenario::calm(3, 4, 100).voters(3), |scenario, voter| {
+            scenario.with(50, 62, Fault::Pause(voter))
+        });
     let stopped = stopped.with(62, 80, Fault::Net(Rule::OneWay(vec![3], vec![0, 1, 2])));
     let stopped = stopped.with(64, 80, Fault::Net(Rule::Partition(vec![3])));
     let early: Mutation<'_> = &gossip_sim::mutant_quorum::looks_at_the_clocks_too_early;
@@ -384,8 +414,13 @@ fn newest_view_if_any(world: &World) -> Option<std::sync::Arc<gossip::voters::Vi
     views.max_by_key(|view| view.epoch).cloned()
 }
 
-/// The longest time, in ms, for which one of `guests` suspected n0 without a break before `until`, sampled every 10 ms.
-fn longest_suspicion_ms(run: &mut Run<'_>, guests: std::ops::Range<usize>, until: gossip_sim::Nanos) -> u64 {
+/// The longest time, in ms, for which one of `guests` suspected n0 without a break before `until`,
+/// sampled every 10 ms.
+fn longest_suspicion_ms(
+    run: &mut Run<'_>,
+    guests: std::ops::Range<usize>,
+    until: gossip_sim::Nanos,
+) -> u64 {
     let name = gossip::NodeId::new("n0").expect("a name");
     let (mut lasting_ms, mut longest_ms) = (vec![0; guests.end], 0);
     while run.world.now < until {
@@ -403,11 +438,12 @@ fn longest_suspicion_ms(run: &mut Run<'_>, guests: std::ops::Range<usize>, until
     longest_ms
 }
 
-/// A voter receives only one in five heartbeats from the nodes that want leases, and does not observe them itself. It
-/// answers them all the same, so none of them suspects it for long.
+/// A voter receives only one in five heartbeats from the nodes that want leases, and does not
+/// observe them itself. It answers them all the same, so none of them suspects it for long.
 ///
-/// The longest suspicion in a minute is a matter of chance, like the longest run of lost datagrams, so the test looks at
-/// ten minutes. When the voter did not answer, it was 4.5 to 14.4 s, 7.8 on average.
+/// The longest suspicion in a minute is a matter of chance, like the longest run of lost datagrams,
+/// so the test looks at ten minutes. When the voter did not answer, it was 4.5 to 14.4 s, 7.8 on
+/// average.
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn a_voter_that_hears_little_of_its_guests_is_not_silent_to_them() {
@@ -437,7 +473,8 @@ fn no_node_is_dead_after_all_were_cut_off_from_each_other() {
         let apart = (0..4).fold(Scenario::calm(seed, 5, 100).voters(5), |scenario, host| {
             scenario.with(100, 180, Fault::Net(Rule::Partition(vec![host])))
         });
-        let world = run(&apart, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+        let world =
+            run(&apart, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = newest_view(&world);
         assert!(view.gone.is_empty(), "seed {seed}: {:?}", view.gone);
     }
@@ -474,18 +511,20 @@ fn no_node_is_suspended_while_all_are_isolated() {
 fn a_node_that_dies_together_with_all_observers_is_found() {
     let mut scenario = Scenario::calm(2, 40, 100).voters(5);
     scenario.full_mesh_max = 8;
-    let scenario = (10..40).fold(scenario, |scenario, host| scenario.with(120, 121, Fault::Kill(host)));
+    let scenario =
+        (10..40).fold(scenario, |scenario, host| scenario.with(120, 121, Fault::Kill(host)));
     let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
     assert_eq!(newest_view(&world).gone.len(), 30);
 }
 
-/// V1: voters acknowledge a suspended node's heartbeats, only without a voucher. So the node does not look deaf, and is
-/// restored.
+/// V1: voters acknowledge a suspended node's heartbeats, only without a voucher. So the node does
+/// not look deaf, and is restored.
 #[test]
 fn a_node_that_is_suspended_by_mistake_is_restored() {
     let mut restored = 0;
     for seed in 1..21 {
-        let world = run(&silenced(seed), false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+        let world = run(&silenced(seed), false, &|_| {})
+            .unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = newest_view(&world);
         // Only this one suspension and its end can have been decided.
         restored += u32::from(view.gone.is_empty() && view.epoch.get() == 2);
@@ -500,9 +539,13 @@ fn a_node_that_was_isolated_is_let_in_again_and_left_alone() {
     for seed in 1..21 {
         let scenario = Scenario::calm(seed, 6, 100).voters(4);
         let scenario = scenario.with(100, 170, Fault::Net(Rule::OneWay(vec![1, 2], vec![5])));
-        let world = run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+        let world =
+            run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
         let view = newest_view(&world);
-        assert!(view.gone.is_empty() && view.epoch.get() == 2, "suspended once, and restored: {view:?}");
+        assert!(
+            view.gone.is_empty() && view.epoch.get() == 2,
+            "suspended once, and restored: {view:?}"
+        );
     }
 }
 
@@ -592,6 +635,8 @@ fn nonsense_with_good_checksums_is_survived() {
         let outcome = run(&scenario, false, &mutant::talks_nonsense);
         // Such a cluster cannot be healthy, and the checkers may say so.
         let Ok(world) = outcome else { continue };
-        assert!(world.hosts.iter().filter_map(|h| h.node.as_ref()).all(|n| n.members().count() < 1000));
+        assert!(
+            world.hosts.iter().filter_map(|h| h.node.as_ref()).all(|n| n.members().count() < 1000)
+        );
     }
 }

@@ -20,11 +20,16 @@ const STEP: Nanos = SECOND / 100;
 
 /// Kills these hosts together. Returns how long it takes until all are evicted, or an error after
 /// `longest`.
-fn evicted_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) -> Result<Nanos, String> {
+fn evicted_within(
+    longest: Nanos,
+    mut world: World,
+    killed: &BTreeSet<usize>,
+) -> Result<Nanos, String> {
     // Let the detectors learn the normal arrival times.
     world.run_for(50 * world.config.interval());
     killed.iter().for_each(|&host| world.crash(host));
-    let (began, observer) = (world.now, (0..).find(|host| !killed.contains(host)).expect("somebody lives"));
+    let (began, observer) =
+        (world.now, (0..).find(|host| !killed.contains(host)).expect("somebody lives"));
     loop {
         let view = world.view(observer).expect("a history");
         let after = world.now - began;
@@ -38,7 +43,8 @@ fn evicted_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) ->
         // The table of tombstones may have room for only some of them. All that had a tombstone are
         // no longer members.
         let full = view.gone.len() >= killed.len().min(GONE_MAX) && view.suspended.is_empty();
-        let members = || world.hosts[observer].node.as_ref().map_or(0, |node| node.members().count());
+        let members =
+            || world.hosts[observer].node.as_ref().map_or(0, |node| node.members().count());
         if full && members() < world.hosts.len() - killed.len() {
             return Ok(after);
         }
@@ -52,7 +58,11 @@ fn evicted_within(longest: Nanos, mut world: World, killed: &BTreeSet<usize>) ->
             );
         }
         if after > longest {
-            return Err(format!("{} of {} are on record after {after} ns", view.gone.len(), killed.len()));
+            return Err(format!(
+                "{} of {} are on record after {after} ns",
+                view.gone.len(),
+                killed.len()
+            ));
         }
         world.run_for(Duration::from_nanos(STEP));
     }
@@ -68,7 +78,10 @@ fn grounds(world: &World, id: &NodeId) -> String {
         text += &format!("\n{}: {said:?}, {:?}", host.id, voter.counters());
     }
     let own = world.host_called(id).and_then(|host| host.node.as_ref());
-    text + &format!("\nitself: {:?}", own.map(|node| (node.quorum().quorum_status(), node.counters())))
+    text + &format!(
+        "\nitself: {:?}",
+        own.map(|node| (node.quorum().quorum_status(), node.counters()))
+    )
 }
 
 /// The timeout. It is far beyond the allowed time, so that a failing run still reports a figure.
@@ -89,7 +102,8 @@ fn random_hosts(nodes: usize, count: usize, rng: &mut Rng) -> BTreeSet<usize> {
 fn however_many_die_together_they_are_on_record_within_five_seconds() {
     let mut rng = Rng::new(1);
     let half = env("SIM_MASS", 200) as usize / 2;
-    let sizes = [(153, 148), (60, 40 + rng.index(15)), (153, 20 + rng.index(120)), (2 * half, half)];
+    let sizes =
+        [(153, 148), (60, 40 + rng.index(15)), (153, 20 + rng.index(120)), (2 * half, half)];
     for (seed, (nodes, count)) in (1..).zip(sizes) {
         let killed = random_hosts(nodes, count, &mut rng);
         let took = evicted_within(longest(count), acquainted(nodes, seed, &mut |_, _| ()), &killed);
@@ -104,8 +118,11 @@ fn however_many_die_together_they_are_on_record_within_five_seconds() {
 }
 
 fn observers(world: &World, host: usize) -> BTreeSet<usize> {
-    let said =
-        world.hosts[0].node.as_ref().expect("it runs").suspicion(&world.hosts[host].id, Duration::ZERO);
+    let said = world.hosts[0]
+        .node
+        .as_ref()
+        .expect("it runs")
+        .suspicion(&world.hosts[host].id, Duration::ZERO);
     let at = |id: &NodeId| world.hosts.iter().position(|host| host.id == *id).expect("a host");
     said.iter().map(|said| at(&said.observer)).collect()
 }
@@ -122,7 +139,9 @@ fn a_node_that_survives_all_its_observers_is_left_alone() {
         while killed.len() < 140 {
             let orphan = 5 + rng.index(295);
             let observers = observers(&world, orphan);
-            if !killed.contains(&orphan) && observers.iter().all(|at| *at >= 5 && !orphans.contains(at)) {
+            if !killed.contains(&orphan)
+                && observers.iter().all(|at| *at >= 5 && !orphans.contains(at))
+            {
                 orphans.insert(orphan);
                 killed.extend(observers);
             }
@@ -137,7 +156,8 @@ fn a_node_that_survives_all_its_observers_is_left_alone() {
 fn a_node_that_hears_no_neighbour_learns_of_views_from_the_voters() {
     let mut world = acquainted(100, 1, &mut |_, _| ());
     world.run_for(50 * world.config.interval());
-    let far_from_voters = |host: &usize| observers(&world, *host).iter().all(|observer| *observer >= 5);
+    let far_from_voters =
+        |host: &usize| observers(&world, *host).iter().all(|observer| *observer >= 5);
     let orphan = (5..100).find(far_from_voters).expect("most are");
     observers(&world, orphan).into_iter().for_each(|host| world.crash(host));
     // Until they are evicted, it gets no other neighbours.
@@ -146,7 +166,8 @@ fn a_node_that_hears_no_neighbour_learns_of_views_from_the_voters() {
     assert!(view.gone.is_empty() && !view.suspended.is_empty(), "{view:?}");
 }
 
-/// With a heartbeat every 800 ms and leases of eight seconds. To simulate thousands of nodes is far less work than in the default profile.
+/// With a heartbeat every 800 ms and leases of eight seconds. To simulate thousands of nodes is far
+/// less work than in the default profile.
 #[test]
 fn in_the_economy_profile_most_are_on_record_soon_after_their_leases() {
     let (half, mut rng) = (env("SIM_MASS", 200) as usize / 2, Rng::new(2));

@@ -72,7 +72,11 @@ fn the_first_node_is_ready_alone_and_others_once_they_know_all_members() {
     world.drain(2);
     let all = events(&mut world, 3 * SECOND);
     for host in [1, 2] {
-        assert_eq!(all.iter().filter(|(h, e)| *h == host && *e == Event::Ready).count(), 1, "{all:#?}");
+        assert_eq!(
+            all.iter().filter(|(h, e)| *h == host && *e == Event::Ready).count(),
+            1,
+            "{all:#?}"
+        );
     }
     assert_well(&world);
 }
@@ -105,10 +109,14 @@ fn leaving_is_acknowledged_spread_and_no_failure() {
     });
     let (acknowledged, told) = done.expect("it is over");
     assert!(told == 8 && acknowledged * 2 >= told, "{acknowledged} of {told}");
-    let heard = |host: usize| all.iter().any(|(h, e)| *h == host && matches!(e, Event::Left { .. }));
+    let heard =
+        |host: usize| all.iter().any(|(h, e)| *h == host && matches!(e, Event::Left { .. }));
     assert!((0..9).filter(|&host| host != 4).all(heard));
-    let doubted =
-        |(_, e): &(usize, Event)| matches!(e, Event::Opinion { opinion, .. } if *opinion != Opinion::Trust);
+    let doubted = |(_, e): &(usize, Event)| {
+        matches!(
+            e, Event::Opinion { opinion, .. } if *opinion != Opinion::Trust
+        )
+    };
     assert!(!all.iter().any(doubted), "{all:#?}");
     let stopped = command(&mut world, 4, |node, now| node.set_metadata(now, "a", "b"));
     assert_eq!(stopped, Err(SetError::Command(CommandError::Left)));
@@ -122,7 +130,11 @@ fn leaving_is_acknowledged_spread_and_no_failure() {
     world.hosts[4].stored = 100; // keeps the world from starting it again by itself
     world.drain(4);
     let all = events(&mut world, SECOND);
-    let refused = |e: &Event| matches!(e, Event::Refused { reason: Refusal::Incarnation { highest }, .. } if highest.get() == 1);
+    let refused = |e: &Event| {
+        matches!(
+            e, Event::Refused { reason: Refusal::Incarnation { highest }, .. } if highest.get() == 1
+        )
+    };
     assert!(all.iter().any(|(h, e)| *h == 4 && refused(e)), "{all:#?}");
     world.start(4, 2);
     world.drain(4);
@@ -147,8 +159,12 @@ fn a_node_that_does_not_vote_leaves_at_once_and_is_told_nothing_else() {
         world.hosts[4].leaving = true;
         command(&mut world, 4, |node, now| node.leave(now)).expect("it runs");
         let said = events(&mut world, SECOND);
-        let said: Vec<_> = said.into_iter().filter(|(host, _)| *host == 4).map(|(_, event)| event).collect();
-        assert!(said.iter().any(|event| matches!(event, Event::LeaveDone { .. })), "seed {seed}: {said:#?}");
+        let said: Vec<_> =
+            said.into_iter().filter(|(host, _)| *host == 4).map(|(_, event)| event).collect();
+        assert!(
+            said.iter().any(|event| matches!(event, Event::LeaveDone { .. })),
+            "seed {seed}: {said:#?}"
+        );
         let alarms = |event: &Event| {
             matches!(event, Event::Refused { .. } | Event::Standing { .. } | Event::Votes { .. })
         };
@@ -183,7 +199,10 @@ fn evicted_nodes_are_contacted_at_their_last_address() {
     world.network.rules.push((0, Rule::Partition(vec![3, 4])));
     world.run_for(Duration::from_secs(20));
     for host in [3, 4] {
-        assert!(world.view(0).expect("a view").gone.contains(&world.hosts[host].id), "n{host} is dead");
+        assert!(
+            world.view(0).expect("a view").gone.contains(&world.hosts[host].id),
+            "n{host} is dead"
+        );
     }
     for host in 0..3 {
         world.relocate(host, SocketAddr::from(([10, 9, 0, host as u8], 7000)));
@@ -252,7 +271,10 @@ fn a_disk_that_goes_back_in_time_is_another_disk() {
                 _ => None,
             })
             .collect();
-        assert!(reasons.iter().any(|reason| matches!(reason, Refusal::Rewound { .. })), "{reasons:?}");
+        assert!(
+            reasons.iter().any(|reason| matches!(reason, Refusal::Rewound { .. })),
+            "{reasons:?}"
+        );
         assert_eq!(matches!(reasons[0], Refusal::Incarnation { .. }), forgotten, "{reasons:?}");
         world.run_for(Duration::from_secs(10));
         let identity = world.hosts[4].node.as_ref().expect("it runs").identity().clone();
@@ -348,9 +370,11 @@ fn an_older_process_gives_way_to_its_successor() {
     // Once that one is silent, the newcomer takes its place for good.
     world.pause(1);
     world.run_for(Duration::from_secs(20));
-    let mut all: Vec<(usize, Event)> = world.unpause(1).into_iter().map(|event| (1, event)).collect();
+    let mut all: Vec<(usize, Event)> =
+        world.unpause(1).into_iter().map(|event| (1, event)).collect();
     all.extend(events(&mut world, 30 * SECOND));
-    assert!(all.iter().any(|(h, e)| *h == 1 && matches!(e, Event::Superseded { incarnation } if incarnation.get() == 2)));
+    assert!(all.iter().any(|(h, e)| *h == 1
+        && matches!(e, Event::Superseded { incarnation } if incarnation.get() == 2)));
     let stopped = command(&mut world, 1, |node, now| node.leave(now));
     assert_eq!(stopped, Err(CommandError::Superseded));
     world.hosts.swap_remove(1);
@@ -369,7 +393,9 @@ fn a_node_that_moves_is_followed_whether_it_says_so_or_not() {
     world.addrs.insert(addr, 3);
     world.hosts[3].addr = addr;
     let all = events(&mut world, 5 * SECOND);
-    assert!(all.iter().any(|(_, e)| matches!(e, Event::AddrChanged { addr: to, .. } if *to == addr)));
+    assert!(
+        all.iter().any(|(_, e)| matches!(e, Event::AddrChanged { addr: to, .. } if *to == addr))
+    );
     assert_well(&world);
 }
 
@@ -384,7 +410,8 @@ fn metadata_reaches_all_nodes_and_its_limits_are_clear() {
     assert_eq!(text, "a metadata value must have at most 256 bytes, this one has 257");
     world.run_for(Duration::from_secs(1));
     for host in &world.hosts {
-        let member = host.node.as_ref().and_then(|node| node.member(&world.hosts[5].id)).expect("a member");
+        let member =
+            host.node.as_ref().and_then(|node| node.member(&world.hosts[5].id)).expect("a member");
         assert_eq!(member.record.metadata.value("role"), Some("db"));
     }
 }

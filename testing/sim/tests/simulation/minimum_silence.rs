@@ -25,8 +25,11 @@ fn no_node_is_dead_after_a_pause_shorter_than_a_lease_length() {
     for seed in 1..=10 {
         for length in 5..=9 {
             let stopped = 5 + (seed as usize * 5 + length as usize) % 19;
-            let mut scenario =
-                Scenario::calm(seed, 24, 100).voters(5).with(150, 150 + length, Fault::Pause(stopped));
+            let mut scenario = Scenario::calm(seed, 24, 100).voters(5).with(
+                150,
+                150 + length,
+                Fault::Pause(stopped),
+            );
             scenario.full_mesh_max = 8;
             let (dead, decided) = dead(&scenario, 25 * SECOND);
             assert_eq!(dead, 0, "seed {seed}, n{stopped}, {length} intervals");
@@ -36,8 +39,8 @@ fn no_node_is_dead_after_a_pause_shorter_than_a_lease_length() {
     assert!(suspensions > 25, "{suspensions}: most of those that were stopped were suspended");
 }
 
-/// Observers that were cut off say that they do not hear a node until its next heartbeat arrives, although all others
-/// hear it.
+/// Observers that were cut off say that they do not hear a node until its next heartbeat arrives,
+/// although all others hear it.
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn no_node_is_dead_because_its_observers_were_cut_off_for_a_moment() {

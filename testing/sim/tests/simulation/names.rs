@@ -59,8 +59,9 @@ fn copied(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         }
     }
     let told = said.iter().any(|event| event.0 == copy && refuses_name(event));
-    let reported =
-        said.iter().any(|(host, event)| *host != copy && matches!(event, Event::NameConflict { .. }));
+    let reported = said
+        .iter()
+        .any(|(host, event)| *host != copy && matches!(event, Event::NameConflict { .. }));
     if !told || !reported {
         return Err(format!("the copy was told: {told}; others reported it: {reported}"));
     }
@@ -87,7 +88,8 @@ fn a_copied_configuration_ends_no_running_node() {
     }
 }
 
-/// Nodes that tell a copy above which incarnation it has to begin, as if the known process had ended.
+/// Nodes that tell a copy above which incarnation it has to begin, as if the known process had
+/// ended.
 #[test]
 fn a_node_that_helps_a_copy_above_the_running_node_is_caught() {
     let helps = |world: &mut World| {
@@ -153,17 +155,23 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let (first, second) = (3 + rng.index(3), 3 + rng.index(3));
     let both = first + second;
-    let configured =
-        |from: usize| config(100).voters((from..from + 3).map(|n| format!("n{n}"))).build().expect("valid");
+    let configured = |from: usize| {
+        config(100).voters((from..from + 3).map(|n| format!("n{n}"))).build().expect("valid")
+    };
     let mut world = World::new(configured(0), both + 1, seed);
     world.give_disks();
-    let seeds = |world: &World, from: usize| Vec::from([world.hosts[from].addr, world.hosts[from + 1].addr]);
-    let start =
-        |world: &mut World, host: usize, config: &gossip::Config, seeds: Vec<SocketAddr>, rng: &mut Rng| {
-            let now = world.now;
-            world.hosts[host].start(now, config, seeds, 1, rng);
-            world.drain(host);
-        };
+    let seeds = |world: &World, from: usize| {
+        Vec::from([world.hosts[from].addr, world.hosts[from + 1].addr])
+    };
+    let start = |world: &mut World,
+                 host: usize,
+                 config: &gossip::Config,
+                 seeds: Vec<SocketAddr>,
+                 rng: &mut Rng| {
+        let now = world.now;
+        world.hosts[host].start(now, config, seeds, 1, rng);
+        world.drain(host);
+    };
     for host in 0..both {
         let from = if host < first { 0 } else { first };
         let seeds = seeds(&world, from);
@@ -171,7 +179,10 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     }
     world.run_for(Duration::from_secs(15));
     let genesis = |world: &World, host: usize| world.view(host).map(|view| view.genesis);
-    assert!(genesis(&world, 0).is_some() && genesis(&world, both - 1).is_some(), "both have a cluster id");
+    assert!(
+        genesis(&world, 0).is_some() && genesis(&world, both - 1).is_some(),
+        "both have a cluster id"
+    );
     mutation(&mut world);
     // Some nodes are given the other cluster's seeds.
     for _ in 0..1 + rng.index(3) {
@@ -186,7 +197,8 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     start(&mut world, both, &config(100).build().expect("valid"), stray, &mut rng);
     let said = events(&mut world, 60 * SECOND);
     let id = |host: usize| &world.hosts[host].id;
-    let sides: [BTreeSet<&NodeId>; 2] = [(0..first).map(id).collect(), (first..both).map(id).collect()];
+    let sides: [BTreeSet<&NodeId>; 2] =
+        [(0..first).map(id).collect(), (first..both).map(id).collect()];
     for host in 0..=both {
         let Some(node) = &world.hosts[host].node else { continue };
         let knows = |side: &BTreeSet<&NodeId>| side.iter().any(|id| node.member(id).is_some());
@@ -195,12 +207,17 @@ fn two_clusters(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         }
     }
     let reports = |side: std::ops::Range<usize>| {
-        let other =
-            |event: &Event| matches!(event, Event::Refused { reason: Refusal::OtherCluster { .. }, .. });
+        let other = |event: &Event| {
+            matches!(event, Event::Refused { reason: Refusal::OtherCluster { .. }, .. })
+        };
         said.iter().any(|(host, event)| side.contains(host) && other(event))
     };
     let reported = (reports(0..first), reports(first..both));
-    if reported == (true, true) { Ok(()) } else { Err(format!("the two sides report it: {reported:?}")) }
+    if reported == (true, true) {
+        Ok(())
+    } else {
+        Err(format!("the two sides report it: {reported:?}"))
+    }
 }
 
 #[test]

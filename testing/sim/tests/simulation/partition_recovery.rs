@@ -17,7 +17,8 @@ fn part(of: [usize; 2]) -> Rule {
     Rule::Partition((0..20).filter(|host| of.contains(&(host % 5))).collect())
 }
 
-/// Twenty hosts, too many for a full mesh, in parts of eight, eight and four, with two, two and one voter.
+/// Twenty hosts, too many for a full mesh, in parts of eight, eight and four, with two, two and one
+/// voter.
 fn three_parts(mut scenario: Scenario, from: u64, until: u64) -> Scenario {
     scenario.full_mesh_max = 8;
     scenario.with(from, until, Fault::Net(part([0, 1]))).with(from, until, Fault::Net(part([2, 3])))
@@ -63,7 +64,11 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
             let at_ms = run.world.now * 1000 / SECOND;
             assert!(view.suspended.is_empty(), "seed {seed}: {:?} at {at_ms} ms", view.suspended);
         }
-        assert_eq!(crate::newest_view(&run.world).gone.len(), 0, "seed {seed}: no node has crashed");
+        assert_eq!(
+            crate::newest_view(&run.world).gone.len(),
+            0,
+            "seed {seed}: no node has crashed"
+        );
     }
 }
 
@@ -104,10 +109,14 @@ fn a_node_that_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() 
         };
         // The voter crashes in the fifth outage, when the other two have become slow to trust each
         // other again.
-        let scenario =
-            (0..6).fold(Scenario::calm(seed, 3, 100).voters(3), cut).with(480, 1200, Fault::Kill(2));
+        let scenario = (0..6).fold(Scenario::calm(seed, 3, 100).voters(3), cut).with(
+            480,
+            1200,
+            Fault::Kill(2),
+        );
         let run = run_until(&scenario, 54 * SECOND);
-        let (view, killed) = (crate::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
+        let (view, killed) =
+            (crate::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
         assert!(
             view.gone.contains(&killed),
             "seed {seed}: the outage ended at 52 s, and the next begins at 55"
@@ -120,12 +129,17 @@ fn a_node_that_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() 
 fn a_voter_that_comes_and_goes_does_not_keep_others_from_a_verdict() {
     for seed in 1..=10 {
         let outages = (0..10).map(|outage| 100 + 10 * outage);
-        let away =
-            |scenario: Scenario, from| scenario.with(from, from + 5, Fault::Net(Rule::Partition(vec![0])));
-        let scenario =
-            outages.fold(Scenario::calm(seed, 12, 100).voters(5), away).with(103, 900, Fault::Kill(2));
+        let away = |scenario: Scenario, from| {
+            scenario.with(from, from + 5, Fault::Net(Rule::Partition(vec![0])))
+        };
+        let scenario = outages.fold(Scenario::calm(seed, 12, 100).voters(5), away).with(
+            103,
+            900,
+            Fault::Kill(2),
+        );
         let run = run_until(&scenario, 12 * SECOND);
-        let (view, killed) = (crate::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
+        let (view, killed) =
+            (crate::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
         assert!(view.gone.contains(&killed), "seed {seed}: killed at 10.3 s");
     }
 }

@@ -1,7 +1,8 @@
 //! Reconfiguration under faults: whatever happens to the next voters before the change is decided,
 //! the old voters keep working.
 //!
-//! `SIM_CHANGES=10000 cargo test --release -p gossip-sim --test simulation old_voters -- --nocapture` tries so many schedules.
+//! `SIM_CHANGES=10000 cargo test --release -p gossip-sim --test simulation old_voters --
+//! --nocapture` tries so many schedules.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -82,8 +83,8 @@ fn cluster(seed: u64) -> World {
 fn is_changed(world: &World, next: &BTreeSet<usize>) -> bool {
     let names: BTreeSet<&NodeId> = next.iter().map(|&host| &world.hosts[host].id).collect();
     let views = (0..HOSTS).filter_map(|host| world.view(host)).max_by_key(|view| view.epoch);
-    let voters =
-        views.map(|view| view.electorate.voters.iter().map(|(_, name)| name).collect::<BTreeSet<_>>());
+    let voters = views
+        .map(|view| view.electorate.voters.iter().map(|(_, name)| name).collect::<BTreeSet<_>>());
     voters == Some(names)
 }
 
@@ -102,7 +103,8 @@ enum Outcome {
 /// current voters. `each` is called throughout.
 fn play(world: &mut World, schedule: &Schedule, mut each: impl FnMut(&mut World)) -> Outcome {
     let began = world.now;
-    let names: Vec<NodeId> = schedule.next.iter().map(|&host| world.hosts[host].id.clone()).collect();
+    let names: Vec<NodeId> =
+        schedule.next.iter().map(|&host| world.hosts[host].id.clone()).collect();
     command(world, CONTENDER, |node, now| node.change_voters(now, &names).is_ok());
     let mut steps: Vec<(Nanos, usize, Option<Fault>)> =
         schedule.faults.iter().map(|&(at, host, fault)| (began + at, host, Some(fault))).collect();
@@ -141,7 +143,11 @@ fn play(world: &mut World, schedule: &Schedule, mut each: impl FnMut(&mut World)
         world.run_for(Duration::from_millis(10));
         each(world);
         decided = decided.or(is_changed(world, &schedule.next).then_some(world.now));
-        if world.hosts[CONTENDER].node.as_ref().is_some_and(|node| node.quorum().holds(&lease).is_some()) {
+        if world.hosts[CONTENDER]
+            .node
+            .as_ref()
+            .is_some_and(|node| node.quorum().holds(&lease).is_some())
+        {
             return Outcome::Granted(world.now.saturating_sub(last));
         }
     }
@@ -196,7 +202,8 @@ fn whatever_happens_to_the_next_voters_the_old_voters_go_on() {
     });
     let (slowest, unlucky, stuck) = outcomes.into_inner().expect("not poisoned");
     println!(
-        "{count} schedules: a lease after at most {:.2} s; in {unlucky:?}, most died during the ballot",
+        "{count} schedules: a lease after at most {:.2} s; in {unlucky:?}, most died during the \
+         ballot",
         slowest as f64 / 1e9
     );
     assert!(stuck.is_empty(), "{} of {count}, the first: {:?}", stuck.len(), stuck.first());
@@ -216,9 +223,12 @@ fn next_voters_whose_old_word_still_counts_are_caught() {
     let (config, heard) = (world.config.clone(), said.clone());
     world.tamper = Some(Box::new(move |from, bytes: Box<[u8]>| {
         let frame = decode(&config, &bytes, &mut Vec::new());
-        let counts = |message: &Message| matches!(message, Message::Sealed { .. } | Message::Enlisted { .. });
-        if frame.is_ok_and(|frame| matches!(&frame.head, Head::Quorum(envelope) if counts(&envelope.message)))
-        {
+        let counts = |message: &Message| {
+            matches!(message, Message::Sealed { .. } | Message::Enlisted { .. })
+        };
+        if frame.is_ok_and(
+            |frame| matches!(&frame.head, Head::Quorum(envelope) if counts(&envelope.message)),
+        ) {
             heard.lock().expect("not poisoned").push((from, bytes.clone()));
         }
         bytes

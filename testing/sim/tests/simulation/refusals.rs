@@ -1,6 +1,8 @@
-//! ICMP "port unreachable": a killed process is suspected at once, and a firewall or a forger costs nothing that silence would not.
+//! ICMP "port unreachable": a killed process is suspected at once, and a firewall or a forger costs
+//! nothing that silence would not.
 //!
-//! `REFUSAL_KILLS=n` sets the number of kills in each profile. `--nocapture` shows how soon all nodes knew.
+//! `REFUSAL_KILLS=n` sets the number of kills in each profile. `--nocapture` shows how soon all
+//! nodes knew.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -39,8 +41,19 @@ fn events(world: &mut World, length: Nanos) -> Vec<(Nanos, usize, Event)> {
 /// When each host first learnt that some observer suspects `victim` because of refusals.
 fn told_of_refusal(events: &[(Nanos, usize, Event)], victim: usize) -> BTreeMap<usize, Nanos> {
     let name = format!("n{victim}");
-    let tells = |event: &Event| matches!(event, Event::SuspicionReason { target, reason: SuspicionReason::Refused, .. } if target.as_str() == name);
-    events.iter().rev().filter(|(.., event)| tells(event)).map(|&(at, host, _)| (host, at)).collect()
+    let tells = |event: &Event| {
+        matches!(
+            event,
+            Event::SuspicionReason { target, reason: SuspicionReason::Refused, .. }
+                if target.as_str() == name
+        )
+    };
+    events
+        .iter()
+        .rev()
+        .filter(|(.., event)| tells(event))
+        .map(|&(at, host, _)| (host, at))
+        .collect()
 }
 
 fn suspicions(events: &[(Nanos, usize, Event)]) -> usize {
@@ -51,10 +64,16 @@ fn suspicions(events: &[(Nanos, usize, Event)]) -> usize {
 }
 
 fn total(world: &World, count: impl Fn(gossip::metrics::Counters) -> u64) -> u64 {
-    world.hosts.iter().filter_map(|host| host.node.as_ref()).map(|node| count(node.counters())).sum()
+    world
+        .hosts
+        .iter()
+        .filter_map(|host| host.node.as_ref())
+        .map(|node| count(node.counters()))
+        .sum()
 }
 
-/// Four of these kills fall within ten intervals. If they counted as a mass failure, the later ones would spread more slowly.
+/// Four of these kills fall within ten intervals. If they counted as a mass failure, the later ones
+/// would spread more slowly.
 #[test]
 fn processes_that_are_killed_and_restarted_in_turn_are_each_known_at_once() {
     let mut world = cluster(config(800).economy(), 20, 1);
@@ -83,7 +102,8 @@ fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes
                 healthy.run_for(Duration::from_nanos(skew));
                 let (victim, mut world) = (healthy.rng.index(20), healthy.clone());
                 world.kill(victim);
-                let told = told_of_refusal(&events(&mut world, 2 * healthy.interval() + 20 * MS), victim);
+                let told =
+                    told_of_refusal(&events(&mut world, 2 * healthy.interval() + 20 * MS), victim);
                 assert_eq!(told.len(), 19, "{name}, seed {seed}: {told:?}");
                 times.extend(told.values().max().map(|at| at / MS));
             }
@@ -93,10 +113,12 @@ fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes
             [50, 95, 99, 100].map(|percent| times[(times.len() - 1) * percent / 100]);
         let late = times.iter().filter(|&&ms| ms > worst_max).count();
         println!(
-            "{name}: {} kills; median {median}, 95 % {p95}, 99 % {p99}, worst {worst} ms; {late} late",
+            "{name}: {} kills; median {median}, 95 % {p95}, 99 % {p99}, worst {worst} ms; {late} \
+             late",
             times.len()
         );
-        // Now and then no neighbour is due to send for a while. Even then, a missed heartbeat leads to a probe within two intervals.
+        // Now and then no neighbour is due to send for a while. Even then, a missed heartbeat leads
+        // to a probe within two intervals.
         assert!(median <= median_max && p95 <= worst_max, "{name}: {times:?}");
     }
 }
@@ -120,7 +142,11 @@ fn refusals_can_be_turned_off() {
 fn time_to_eviction(healthy: &World, end: fn(&mut World, usize)) -> Nanos {
     let mut world = healthy.clone();
     end(&mut world, 5);
-    let dead = |event: &Event| matches!(event, Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if id.as_str() == "n5");
+    let dead = |event: &Event| {
+        matches!(
+            event, Event::Verdict { id, verdict: Verdict::Dead { .. }, .. } if id.as_str() == "n5"
+        )
+    };
     events(&mut world, 6 * SECOND).iter().find(|(.., event)| dead(event)).expect("it is evicted").0
 }
 
@@ -128,8 +154,10 @@ fn time_to_eviction(healthy: &World, end: fn(&mut World, usize)) -> Nanos {
 fn a_killed_process_is_evicted_neither_sooner_nor_later_than_a_silent_host() {
     for hosts in [6, 20] {
         let healthy = cluster(config(100), hosts, 1);
-        let [killed, silent] = [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));
-        // The lease length counts from the last heartbeat, which came up to an interval before the end.
+        let [killed, silent] =
+            [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));
+        // The lease length counts from the last heartbeat, which came up to an interval before the
+        // end.
         assert!(
             killed >= 900 * MS && killed.abs_diff(silent) <= 150 * MS,
             "{hosts}: {killed} and {silent} ns"
@@ -137,11 +165,14 @@ fn a_killed_process_is_evicted_neither_sooner_nor_later_than_a_silent_host() {
     }
 }
 
-/// The voters act only on silence, and their detectors have learnt to expect long silences. A soak test drew these faults.
+/// The voters act only on silence, and their detectors have learnt to expect long silences. A soak
+/// test drew these faults.
 #[test]
 fn after_outages_and_loss_an_eviction_takes_up_to_silence_max_for_a_while() {
     let mut healthy = cluster(config(100), 9, 1);
-    for (rule, seconds) in [(Rule::LongBursts { share: 0.2, slots: 8.0 }, 16), (Rule::Loss(0.34), 8)] {
+    for (rule, seconds) in
+        [(Rule::LongBursts { share: 0.2, slots: 8.0 }, 16), (Rule::Loss(0.34), 8)]
+    {
         healthy.network.rules = vec![(0, rule)];
         healthy.run_for(Duration::from_secs(seconds));
     }
@@ -149,7 +180,8 @@ fn after_outages_and_loss_an_eviction_takes_up_to_silence_max_for_a_while() {
     // `silence_max` is five seconds.
     for (rest, expected) in [(12, 3 * SECOND..5_500 * MS), (108, 900 * MS..2 * SECOND)] {
         healthy.run_for(Duration::from_secs(rest));
-        let [killed, silent] = [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));
+        let [killed, silent] =
+            [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));
         println!(
             "after {rest} s more: evicted after {} ms if killed, {} ms if silent",
             killed / MS,
@@ -179,7 +211,8 @@ fn forged_refusals_cause_no_suspicion_that_outlasts_a_round_trip_and_none_later(
     let mut world = cluster(config(100), 6, 1);
     world.network.rules.push((0, Rule::ForgedRefusals(1.0)));
     let first = events(&mut world, SECOND);
-    let doubts = |event: &Event| matches!(event, Event::Verdict { verdict: Verdict::Suspended { .. }, .. });
+    let doubts =
+        |event: &Event| matches!(event, Event::Verdict { verdict: Verdict::Suspended { .. }, .. });
     assert!(!first.iter().any(|(.., event)| doubts(event)));
     let members = world.hosts.iter().flat_map(|host| host.node.as_ref().expect("runs").members());
     assert!(members.into_iter().all(|member| member.accusers == 0));
@@ -198,17 +231,24 @@ fn forged_refusals_cause_no_suspicion_that_outlasts_a_round_trip_and_none_later(
 fn a_process_that_has_announced_a_pause_may_close_its_port() {
     let mut world = cluster(config(100), 6, 1);
     let now = world.hosts[5].now(world.now);
-    world.hosts[5].node.as_mut().expect("runs").announce_pause(now, Duration::from_secs(2)).expect("runs");
+    world.hosts[5]
+        .node
+        .as_mut()
+        .expect("runs")
+        .announce_pause(now, Duration::from_secs(2))
+        .expect("runs");
     world.drain(5);
     world.kill(5);
     assert_eq!(suspicions(&events(&mut world, SECOND)), 0);
     assert!(total(&world, |counters| counters.refusals) > 0);
 }
 
-/// The same outage twice from the same state: once the firewall drops datagrams, and once it rejects them.
+/// The same outage twice from the same state: once the firewall drops datagrams, and once it
+/// rejects them.
 #[test]
 fn a_rejecting_firewall_costs_a_holder_nothing_that_a_dropping_one_would_not() {
-    let (lease, holder, others) = (LeaseName::new("lock").expect("a name"), vec![5], Vec::from_iter(0..5));
+    let (lease, holder, others) =
+        (LeaseName::new("lock").expect("a name"), vec![5], Vec::from_iter(0..5));
     let mut healthy = cluster(config(100), 6, 1);
     let now = healthy.hosts[5].now(healthy.now);
     healthy.hosts[5].node.as_mut().expect("runs").acquire(now, &lease).expect("runs");
@@ -220,20 +260,31 @@ fn a_rejecting_firewall_costs_a_holder_nothing_that_a_dropping_one_would_not() {
         for length_ms in [30, 120, 300, 500, 1_500] {
             let [dropped, rejected] = [Rule::OneWay, Rule::Reject].map(|rule| {
                 let mut world = healthy.clone();
-                world.network.rules.extend(ways.iter().map(|(from, to)| (0, rule(from.clone(), to.clone()))));
+                world
+                    .network
+                    .rules
+                    .extend(ways.iter().map(|(from, to)| (0, rule(from.clone(), to.clone()))));
                 let mut seen = events(&mut world, length_ms * MS);
                 world.network.rules.clear();
                 seen.extend(events(&mut world, 1_500 * MS));
                 suspected |= !told_of_refusal(&seen, 5).is_empty();
                 let any = |wanted: fn(&Event) -> bool| seen.iter().any(|(.., event)| wanted(event));
                 [
-                    any(|event| matches!(event, Event::Verdict { verdict: Verdict::Suspended { .. }, .. })),
                     any(|event| {
-                        matches!(event, Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. })
+                        matches!(event, Event::Verdict { verdict: Verdict::Suspended { .. }, .. })
+                    }),
+                    any(|event| {
+                        matches!(
+                            event,
+                            Event::Lease { state: LeaseState::Expired | LeaseState::Lost, .. }
+                        )
                     }),
                 ]
             });
-            assert!(rejected[0] <= dropped[0] && rejected[1] <= dropped[1], "{ways:?} for {length_ms} ms");
+            assert!(
+                rejected[0] <= dropped[0] && rejected[1] <= dropped[1],
+                "{ways:?} for {length_ms} ms"
+            );
             outcomes.insert(rejected);
         }
     }
@@ -243,8 +294,9 @@ fn a_rejecting_firewall_costs_a_holder_nothing_that_a_dropping_one_would_not() {
     );
 }
 
-/// Puts a lease holder behind a firewall that rejects all its traffic, and removes the firewall after each of these lengths. Returns
-/// the world two seconds later, and the holder's events since the removal.
+/// Puts a lease holder behind a firewall that rejects all its traffic, and removes the firewall
+/// after each of these lengths. Returns the world two seconds later, and the holder's events since
+/// the removal.
 fn rejected_holder(lengths_ms: impl Iterator<Item = Nanos>) -> Vec<(Nanos, World, Vec<Event>)> {
     let (holder, others) = (vec![19], Vec::from_iter(0..19));
     let mut world = cluster(config(100).full_mesh_max(16), 20, 1);

@@ -20,8 +20,11 @@ fn lease() -> LeaseName {
 }
 
 fn three_regions(seed: u64) -> World {
-    let mut world = World::new(config(100).voters(["n0", "n1", "n2"]).build().expect("valid"), HOSTS, seed);
-    for (from, to, delay) in DELAYS.into_iter().flat_map(|(a, b, delay)| [(a, b, delay), (b, a, delay)]) {
+    let mut world =
+        World::new(config(100).voters(["n0", "n1", "n2"]).build().expect("valid"), HOSTS, seed);
+    for (from, to, delay) in
+        DELAYS.into_iter().flat_map(|(a, b, delay)| [(a, b, delay), (b, a, delay)])
+    {
         world.network.rules.push((0, Rule::Slow(hosts_in(from), hosts_in(to), delay)));
     }
     world.give_disks();
@@ -41,14 +44,18 @@ fn holds(world: &World, host: usize) -> bool {
     world.hosts[host].node.as_ref().is_some_and(|node| node.quorum().holds(&lease()).is_some())
 }
 
-/// The milliseconds from the loss of the holder's region until a node of the next region holds the lease.
+/// The milliseconds from the loss of the holder's region until a node of the next region holds the
+/// lease.
 fn failover_ms(seed: u64, region: usize) -> u64 {
     let mut world = three_regions(seed);
     let (holder, waiter) = (3 + region, 3 + (region + 1) % 3);
     acquire(&mut world, holder);
     acquire(&mut world, waiter);
     assert!(holds(&world, holder), "seed {seed}");
-    assert!(world.view(0).expect("a view").gone.is_empty(), "seed {seed}: distance alone evicts no node");
+    assert!(
+        world.view(0).expect("a view").gone.is_empty(),
+        "seed {seed}: distance alone evicts no node"
+    );
 
     let lost_at = world.now;
     hosts_in(region).into_iter().for_each(|host| world.crash(host));
@@ -56,11 +63,15 @@ fn failover_ms(seed: u64, region: usize) -> u64 {
         world.step(lost_at + 30_000 * MS).expect("the lease passes on");
     }
     let view = world.view(waiter).expect("a view");
-    assert!(view.gone.keys().all(|id| !world.host_called(id).expect("a host").is_up()), "seed {seed}");
+    assert!(
+        view.gone.keys().all(|id| !world.host_called(id).expect("a host").is_up()),
+        "seed {seed}"
+    );
     (world.now - lost_at) / MS
 }
 
-/// Without region 0, the two remaining voters are 230 ms apart, which is more than the default ballot timeout.
+/// Without region 0, the two remaining voters are 230 ms apart, which is more than the default
+/// ballot timeout.
 #[test]
 fn the_lease_passes_on_when_the_holder_s_region_is_lost() {
     for region in 0..3 {

@@ -16,7 +16,8 @@ const KEY: &[u8] = b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let mut rng = Rng::new(seed);
     let (hosts, sealed) = (4 + rng.index(5), rng.chance(0.7));
-    let config = config(100).sealed(sealed).voters((0..[0, 3][rng.index(2)]).map(|n| format!("n{n}")));
+    let config =
+        config(100).sealed(sealed).voters((0..[0, 3][rng.index(2)]).map(|n| format!("n{n}")));
     let mut world = World::new(config.build().expect("valid"), hosts, rng.word());
     world.keys = sealed.then(|| Keys::parse(KEY, world.config.cluster()).expect("a key"));
     world.give_disks();
@@ -33,7 +34,8 @@ fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     }
     let before = world.hosts[host].starts;
     let said = world.restore_snapshot(snapshot);
-    let ended = |event: &Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
+    let ended =
+        |event: &Event| matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. });
     assert!(!said.iter().any(ended), "no node has sent it anything yet");
     world.run_for(Duration::from_secs(20));
 

@@ -1,6 +1,7 @@
 //! Cost and speed against the size of a cluster, up to 1,000 nodes.
 //!
-//! `testing/sim/src/scale` defines what is measured. The program `scale` of `benches` measures ten thousand nodes, and draws charts.
+//! `testing/sim/src/scale` defines what is measured. The program `scale` of `benches` measures ten
+//! thousand nodes, and draws charts.
 
 use std::time::Duration;
 
@@ -16,7 +17,8 @@ use gossip_sim::world::{World, config};
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn cost_a_node_does_not_grow_up_to_a_thousand_nodes() {
-    let sizes = [100, 300, 1000].map(|nodes| Size::measure(nodes, 1, &mut |_, _| ()).expect("all are told"));
+    let sizes = [100, 300, 1000]
+        .map(|nodes| Size::measure(nodes, 1, &mut |_, _| ()).expect("all are told"));
     for size in &sizes {
         println!("{size:?}");
         size.check(&sizes[0]).expect("as promised");
@@ -64,11 +66,14 @@ fn a_seed_has_hardly_more_to_bear_than_others() {
     world.run_for(Duration::from_secs(30));
     let borne: Vec<u64> = (0..5).map(|host| bytes(&world, host) - before[host]).collect();
     let most = borne[3].max(borne[4]) * 5 / 4;
-    assert!(borne[..3].iter().all(|seed| *seed <= most), "seeds, and two other voters: {borne:?} bytes");
+    assert!(
+        borne[..3].iter().all(|seed| *seed <= most),
+        "seeds, and two other voters: {borne:?} bytes"
+    );
 }
 
-/// Where heartbeats are far apart, a suspicion does not wait for the next one: neighbours are told at once, and all
-/// others by the neighbours' next heartbeats.
+/// Where heartbeats are far apart, a suspicion does not wait for the next one: neighbours are told
+/// at once, and all others by the neighbours' next heartbeats.
 #[test]
 fn in_the_economy_profile_all_know_within_an_interval_of_the_first_suspicion() {
     let (step, mut slowest) = (Duration::from_millis(10), Duration::ZERO);
@@ -111,7 +116,8 @@ fn when_half_of_a_hundred_crash_together_the_others_hold_together() {
     world.run_for(Duration::from_secs(10));
     for index in (1..100).step_by(2) {
         let node = world.hosts[index].node.as_ref().expect("it runs");
-        let accused = |dead: &usize| node.member(&world.hosts[*dead].id).is_some_and(|m| m.accusers > 0);
+        let accused =
+            |dead: &usize| node.member(&world.hosts[*dead].id).is_some_and(|m| m.accusers > 0);
         let found = (0..100).step_by(2).filter(accused).count();
         assert!(found >= 49, "n{index} knows of {found} of 50 that they are suspected");
     }
@@ -133,6 +139,7 @@ fn a_node_that_dies_with_its_neighbours_gets_a_tombstone() {
     world.run_for(Duration::from_secs(60));
     let view = world.view(0).expect("a view");
     let dead = world.hosts[..120].iter().filter(|host| host.node.is_none());
-    let listed: Vec<&NodeId> = dead.map(|host| &host.id).filter(|id| view.gone.get(id).is_none()).collect();
+    let listed: Vec<&NodeId> =
+        dead.map(|host| &host.id).filter(|id| view.gone.get(id).is_none()).collect();
     assert!(listed.is_empty(), "not on record: {listed:?}");
 }

@@ -21,7 +21,8 @@ fn replayed_datagrams_break_nothing() {
     let mut repeated = 0;
     for seed in first..first + seeds {
         let scenario = Scenario::random(seed);
-        let world = run(&scenario, false, &|world| world.seal(&scenario, Some(Recorder::new(0.2, seed))));
+        let world =
+            run(&scenario, false, &|world| world.seal(&scenario, Some(Recorder::new(0.2, seed))));
         let world = world.unwrap_or_else(|failure| panic!("seed {seed}: {failure:?}"));
         repeated += world.recorder.map_or(0, |recorder| recorder.repeated);
     }
@@ -46,7 +47,8 @@ fn recorded() -> (World, Vec<(SocketAddr, Vec<u8>)>) {
 
 fn known(world: &World, host: usize) -> Vec<(Identity, SocketAddr, Option<Opinion>)> {
     let node = world.hosts[host].node.as_ref().expect("it is up");
-    let shown = |member: Member| (member.record.identity.clone(), member.record.addr, member.opinion);
+    let shown =
+        |member: Member| (member.record.identity.clone(), member.record.addr, member.opinion);
     node.members().map(shown).collect()
 }
 
@@ -60,7 +62,9 @@ fn repeat(world: &mut World, host: usize, heard: &[(SocketAddr, Vec<u8>)]) -> us
     for from in [None, Some(stranger)] {
         for (sender, bytes) in heard {
             let own = &mut world.hosts[host];
-            let (Some(node), Some(sealer)) = (&mut own.node, &mut own.sealer) else { panic!("it is up") };
+            let (Some(node), Some(sealer)) = (&mut own.node, &mut own.sealer) else {
+                panic!("it is up")
+            };
             let mut copy = bytes.clone();
             match sealer.open(&mut copy) {
                 Ok(len) => node.handle_datagram(now, from.unwrap_or(*sender), &copy[..len]),

@@ -1,4 +1,5 @@
-//! Key/value state in whole nodes. A quarter of the random schedules writes state too, and `core/state/tests` has the details.
+//! Key/value state in whole nodes. A quarter of the random schedules writes state too, and
+//! `core/state/tests` has the details.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -32,7 +33,9 @@ fn calm(scenario: &Scenario) -> World {
 
 fn sent(world: &mut World, host: usize) -> Vec<(SocketAddr, Vec<u8>)> {
     let mut buf = [0; DATAGRAM_MAX];
-    let next = || node(world, host).poll_transmit(&mut buf).map(|sent| (sent.to, buf[..sent.len].to_vec()));
+    let next = || {
+        node(world, host).poll_transmit(&mut buf).map(|sent| (sent.to, buf[..sent.len].to_vec()))
+    };
     std::iter::from_fn(next).collect()
 }
 
@@ -76,25 +79,26 @@ fn state_survives_an_eviction_and_the_checker_notices_a_missing_write() {
 #[test]
 fn without_state_there_is_no_replicator() {
     let mut world = calm(&Scenario::calm(1, 3, 100));
-    assert!(
-        (0..3)
-            .all(|host| node(&mut world, host).state().is_none()
-                && node(&mut world, host).is_state_caught_up())
-    );
+    assert!((0..3).all(|host| node(&mut world, host).state().is_none()
+        && node(&mut world, host).is_state_caught_up()));
 }
 
 #[test]
 fn a_large_transfer_on_a_lossy_link_costs_no_suspicion_and_no_lease() {
     let mut world = calm(&Scenario::calm(1, 4, 100).voters(3));
-    let (now, lease) = (world.hosts[3].now(world.now), gossip::lease::LeaseName::new("db").expect("a name"));
+    let (now, lease) =
+        (world.hosts[3].now(world.now), gossip::lease::LeaseName::new("db").expect("a name"));
     node(&mut world, 3).acquire(now, &lease).expect("runs");
     world.network.rules.extend([(0, Rule::Loss(0.05)), (1, Rule::Late(50 * MS))]);
     world.run_for(Duration::from_secs(10));
-    let counted = |world: &mut World| (0..4).map(|host| node(world, host).counters().suspicions).sum::<u64>();
+    let counted =
+        |world: &mut World| (0..4).map(|host| node(world, host).counters().suspicions).sum::<u64>();
     let (token, suspicions) = (node(&mut world, 3).quorum().holds(&lease), counted(&mut world));
     (0..3).for_each(|host| write(&mut world, host, 300_000));
     world.run_for(Duration::from_secs(5));
-    let size = node(&mut world, 3).state().map(|all| all.iter().map(|(_, copy)| copy.size()).sum::<usize>());
+    let size = node(&mut world, 3)
+        .state()
+        .map(|all| all.iter().map(|(_, copy)| copy.size()).sum::<usize>());
     assert_eq!((size, counted(&mut world)), (Some(3 * 300_036), suspicions));
     assert!(token.is_some() && node(&mut world, 3).quorum().holds(&lease) == token);
 }
@@ -124,19 +128,22 @@ fn a_pull_is_answered_only_at_the_address_of_its_sender_and_after_heartbeats() {
     node(&mut world, 0).handle_datagram(now, from, &pull);
     node(&mut world, 0).handle_timeout(now);
     let all = sent(&mut world, 0);
-    let kinds: Vec<bool> = all.iter().map(|(_, datagram)| is_about_state(&world, datagram)).collect();
+    let kinds: Vec<bool> =
+        all.iter().map(|(_, datagram)| is_about_state(&world, datagram)).collect();
     assert!(kinds.is_sorted() && !kinds[0], "{kinds:?}");
     assert_eq!(all.iter().filter(|(to, datagram)| *to == from && datagram.len() > 1000).count(), 4);
 }
 
-/// Without keys, anybody can send from a forged address. A heartbeat from there moves the neighbour to it.
+/// Without keys, anybody can send from a forged address. A heartbeat from there moves the neighbour
+/// to it.
 #[test]
 fn a_forged_address_gets_less_about_state_than_was_sent_from_it() {
     let mut world = calm(&Scenario::calm(1, 3, 100).voters(3));
     let (pull, victim) = (pull(&mut world), SocketAddr::from(([192, 0, 2, 1], 7000)));
     let (mut forged, mut received) = (0, Vec::new());
     for tick in 1..=5 {
-        let [now, their_now] = [0, 1].map(|host| world.hosts[host].now(world.now + tick * 100 * MS));
+        let [now, their_now] =
+            [0, 1].map(|host| world.hosts[host].now(world.now + tick * 100 * MS));
         node(&mut world, 1).handle_timeout(their_now);
         let to = world.hosts[0].addr;
         let heartbeats =
@@ -146,12 +153,16 @@ fn a_forged_address_gets_less_about_state_than_was_sent_from_it() {
             node(&mut world, 0).handle_datagram(now, victim, &datagram);
         }
         node(&mut world, 0).handle_timeout(now);
-        received
-            .extend(sent(&mut world, 0).into_iter().filter(|(to, _)| *to == victim).map(|(_, bytes)| bytes));
+        received.extend(
+            sent(&mut world, 0).into_iter().filter(|(to, _)| *to == victim).map(|(_, bytes)| bytes),
+        );
     }
     let lens: Vec<usize> =
         received.iter().filter(|bytes| is_about_state(&world, bytes)).map(Vec::len).collect();
-    assert!(!lens.is_empty() && lens.iter().sum::<usize>() < forged / 2, "{lens:?} for {forged} bytes");
+    assert!(
+        !lens.is_empty() && lens.iter().sum::<usize>() < forged / 2,
+        "{lens:?} for {forged} bytes"
+    );
 }
 
 #[test]
@@ -161,15 +172,19 @@ fn state_follows_a_member_to_its_new_address() {
     world.displace(1, SocketAddr::from(([192, 0, 2, 1], 7000)));
     world.run_for(Duration::from_secs(3));
     let owner = world.hosts[0].id.clone();
-    assert_eq!(node(&mut world, 1).state().and_then(|all| Some(all.of(&owner)?.size())), Some(10_036));
+    assert_eq!(
+        node(&mut world, 1).state().and_then(|all| Some(all.of(&owner)?.size())),
+        Some(10_036)
+    );
 }
 
-/// The one node with state becomes slow after it has answered the newcomers, so they hear each other first. Among 24, most
-/// are not its neighbours.
+/// The one node with state becomes slow after it has answered the newcomers, so they hear each
+/// other first. Among 24, most are not its neighbours.
 #[test]
 fn newcomers_do_not_take_each_other_for_the_cluster() {
     for count in [3, 24] {
-        let mut world = World::new(gossip_sim::world::config(100).build().expect("valid"), count, 1);
+        let mut world =
+            World::new(gossip_sim::world::config(100).build().expect("valid"), count, 1);
         world.start(0, 1);
         write(&mut world, 0, 30_000);
         (1..count).for_each(|host| world.start(host, 1));
@@ -218,14 +233,18 @@ fn state_does_not_push_other_datagrams_out_of_the_replay_window() {
         assert!(receiver.open(&mut bulk.clone()).is_ok());
         assert_eq!(receiver.open(&mut bulk), Err(Reject::Replay));
     }
-    assert_eq!((receiver.open(&mut seal(&buf[..len])), receiver.open(&mut delayed)), (Ok(len), Ok(len)));
+    assert_eq!(
+        (receiver.open(&mut seal(&buf[..len])), receiver.open(&mut delayed)),
+        (Ok(len), Ok(len))
+    );
 }
 
 /// The successor has the same boot id, so it must not use a version twice.
 #[test]
 fn after_a_handover_the_state_of_the_next_process_replaces_the_old() {
     let mut world = calm(&Scenario::calm(1, 4, 100).voters(3));
-    let (now, lease) = (world.hosts[3].now(world.now), gossip::lease::LeaseName::new("db").expect("a name"));
+    let (now, lease) =
+        (world.hosts[3].now(world.now), gossip::lease::LeaseName::new("db").expect("a name"));
     node(&mut world, 3).acquire(now, &lease).expect("runs");
     write(&mut world, 3, 8);
     world.run_for(Duration::from_secs(3));
@@ -244,6 +263,7 @@ fn after_a_handover_the_state_of_the_next_process_replaces_the_old() {
     node(&mut world, 3).write_state(now, &Batch::new().set("new", "")).expect("fits");
     world.drain(3);
     world.run_for(Duration::from_secs(3));
-    let copy = node(&mut world, 0).state().and_then(|all| all.of(&record.identity.id)).expect("known");
+    let copy =
+        node(&mut world, 0).state().and_then(|all| all.of(&record.identity.id)).expect("known");
     assert_eq!(copy.iter().collect::<Vec<_>>(), [("new", &b""[..])]);
 }

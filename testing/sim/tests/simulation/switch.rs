@@ -1,7 +1,9 @@
-//! A switch fails, and all nodes behind it are gone at once: how soon all others know, and what they send meanwhile.
+//! A switch fails, and all nodes behind it are gone at once: how soon all others know, and what
+//! they send meanwhile.
 //!
-//! `SIM_STORM=10000 cargo test --release -p gossip-sim --test simulation switch -- --nocapture` runs it
-//! in a cluster of that many nodes. `SIM_ALONE=48` adds that many single crashes for comparison.
+//! `SIM_STORM=10000 cargo test --release -p gossip-sim --test simulation switch -- --nocapture`
+//! runs it in a cluster of that many nodes. `SIM_ALONE=48` adds that many single crashes for
+//! comparison.
 
 use std::collections::BTreeMap;
 
@@ -60,7 +62,9 @@ fn sent(world: &World) -> Vec<f64> {
 fn accused(event: &Event) -> Option<&NodeId> {
     match event {
         Event::Opinion { target, opinion: Opinion::Suspect, .. } => Some(target),
-        Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => Some(id),
+        Event::Verdict {
+            id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, ..
+        } => Some(id),
         _ => None,
     }
 }
@@ -84,7 +88,8 @@ fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
         }
     }
     let (killed, all) = (world.now, (1_u64 << count) - 1);
-    let mut known: Vec<u64> = world.hosts.iter().map(|host| if host.is_up() { 0 } else { all }).collect();
+    let mut known: Vec<u64> =
+        world.hosts.iter().map(|host| if host.is_up() { 0 } else { all }).collect();
     let mut ignorant = known.iter().filter(|known| **known != all).count();
     let mut peaks = vec![Peak::default(); ignorant];
     let (mut all_know, mut decided) = (None, None);
@@ -119,7 +124,8 @@ fn kill(nodes: usize, count: usize, seed: u64) -> Storm {
         }
     }
     panic!(
-        "after a minute, {ignorant} nodes do not know of all {count} deaths; decided after {decided:?} ns"
+        "after a minute, {ignorant} nodes do not know of all {count} deaths; decided after \
+         {decided:?} ns"
     );
 }
 
@@ -132,7 +138,8 @@ fn when_a_switch_fails_all_know_who_is_gone_within_half_a_second() {
         let ((_, voter), (median, other)) = (range(&peaks[..5]), range(&peaks[5..]));
         let [known_s, decided_s] = [all_know, decided].map(|time| time as f64 / 1e9);
         println!(
-            "{count} of {nodes} die: all know after {known_s:.3} s, and it is decided after {decided_s:.2} s"
+            "{count} of {nodes} die: all know after {known_s:.3} s, and it is decided after \
+             {decided_s:.2} s"
         );
         println!("  in its busiest second a node sends {median}, at most {other}; a voter {voter}");
         assert!(all_know < SECOND / 2 && decided < 2 * SECOND);

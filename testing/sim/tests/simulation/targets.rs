@@ -27,8 +27,8 @@ fn opinions(world: &mut World, length: Nanos) -> Vec<Formed> {
     learnt(world, length).into_iter().filter_map(|(formed, own)| own.then_some(formed)).collect()
 }
 
-/// Runs for `length`, and returns the opinions that nodes formed or were told of, with whether they are their own. A
-/// decision counts as an opinion that a node was told of.
+/// Runs for `length`, and returns the opinions that nodes formed or were told of, with whether they
+/// are their own. A decision counts as an opinion that a node was told of.
 fn learnt(world: &mut World, length: Nanos) -> Vec<(Formed, bool)> {
     let until = world.now + length;
     let mut learnt = Vec::new();
@@ -41,7 +41,11 @@ fn learnt(world: &mut World, length: Nanos) -> Vec<(Formed, bool)> {
                     learnt.push(((world.now, host, target.to_string(), opinion), own));
                 }
                 // A decision may arrive before the opinions that led to it.
-                Event::Verdict { id, verdict: Verdict::Suspended { .. } | Verdict::Dead { .. }, .. } => {
+                Event::Verdict {
+                    id,
+                    verdict: Verdict::Suspended { .. } | Verdict::Dead { .. },
+                    ..
+                } => {
                     learnt.push(((world.now, host, id.to_string(), Opinion::Suspect), false));
                 }
                 _ => {}
@@ -51,7 +55,8 @@ fn learnt(world: &mut World, length: Nanos) -> Vec<(Formed, bool)> {
     learnt
 }
 
-/// When each survivor first suspected the target or was told that its observers do; `None` for a survivor that never did.
+/// When each survivor first suspected the target or was told that its observers do; `None` for a
+/// survivor that never did.
 fn noticed(world: &mut World, length: Nanos, target: usize) -> Vec<Option<Nanos>> {
     let name = format!("n{target}");
     let learnt = learnt(world, length);
@@ -118,7 +123,10 @@ fn idle_nodes_spend_at_most_twelve_kilobytes_a_second() {
     let spent = |a: u64, b: u64| (b - a) as f64 / 60.0 / HOSTS as f64;
     let bytes = spent(before.bytes, world.network.stats.bytes);
     let datagrams = spent(before.datagrams, world.network.stats.datagrams);
-    println!("idle: {bytes:.0} B/s and {datagrams:.1} datagrams/s a node, {:.1} B each", bytes / datagrams);
+    println!(
+        "idle: {bytes:.0} B/s and {datagrams:.1} datagrams/s a node, {:.1} B each",
+        bytes / datagrams
+    );
     assert!(bytes <= 12_000.0, "{bytes}");
 }
 
@@ -160,7 +168,11 @@ fn a_node_stopped_for_five_seconds_suspects_no_other() {
         world.pause(3);
         world.run_for(Duration::from_secs(5));
         let events = world.unpause(3);
-        assert!(events.iter().any(|e| matches!(e, Event::ProcessPaused { length } if length.as_secs() >= 4)));
+        assert!(
+            events
+                .iter()
+                .any(|e| matches!(e, Event::ProcessPaused { length } if length.as_secs() >= 4))
+        );
         let formed = opinions(&mut world, 20 * SECOND);
         let own = |f: &&(Nanos, usize, String, Opinion)| f.1 == 3 && f.3 != Opinion::Trust;
         assert!(formed.iter().find(own).is_none(), "{formed:?}");
@@ -181,7 +193,8 @@ fn a_node_that_dies_in_an_unprecedented_storm_is_suspected_in_bounded_time() {
 
 /// A cluster in the economy profile, with voters, after a hundred seconds.
 fn thrifty(seed: u64) -> World {
-    let config = config(800).economy().voters((0..5).map(|n| format!("n{n}"))).build().expect("valid");
+    let config =
+        config(800).economy().voters((0..5).map(|n| format!("n{n}"))).build().expect("valid");
     let mut world = World::new(config, HOSTS, seed);
     world.give_disks();
     world.start_all();
@@ -230,8 +243,9 @@ fn in_the_economy_profile_a_killed_node_is_dead_after_eight_to_ten_seconds() {
         let mut world = thrifty(300 + seed);
         let killed = world.now;
         world.crash(7);
-        let is_dead =
-            |world: &World| world.view(0).is_some_and(|view| view.gone.contains(&world.hosts[7].id));
+        let is_dead = |world: &World| {
+            world.view(0).is_some_and(|view| view.gone.contains(&world.hosts[7].id))
+        };
         while !is_dead(&world) && world.now < killed + 20 * SECOND {
             world.run_for(Duration::from_millis(10));
         }

@@ -9,7 +9,8 @@ use gossip_sim::world::{World, config};
 fn members(world: &World, of: usize, wanted: fn(&Member) -> bool) -> Vec<String> {
     let node = world.hosts[of].node.as_ref().expect("it is up");
     let others = node.members().filter(|member| member.record.identity.id != world.hosts[of].id);
-    let mut names: Vec<_> = others.filter(wanted).map(|m| m.record.identity.id.to_string()).collect();
+    let mut names: Vec<_> =
+        others.filter(wanted).map(|m| m.record.identity.id.to_string()).collect();
     names.sort_unstable();
     names
 }
@@ -27,7 +28,10 @@ fn work_goes_on_to_healthy_nodes_while_most_voters_are_away() {
     world.run_for(Duration::from_secs(3));
     for (healthy, others) in [(0, ["n3", "n4"]), (3, ["n0", "n4"]), (4, ["n0", "n3"])] {
         assert_eq!(members(&world, healthy, Member::takes_work), others);
-        assert!(members(&world, healthy, |m| m.verdict == Verdict::Alive).is_empty(), "voters say nothing");
+        assert!(
+            members(&world, healthy, |m| m.verdict == Verdict::Alive).is_empty(),
+            "voters say nothing"
+        );
     }
     for paused in [1, 2] {
         world.unpause(paused);

@@ -1,6 +1,7 @@
 //! A zone fails: what that costs the survivors, also if they share a CPU.
 //!
-//! `SIM_ZONE=400 SIM_ZONE_CORES=2 cargo test -p gossip-sim --test simulation zone::any -- --nocapture` prints the figures of one failure.
+//! `SIM_ZONE=400 SIM_ZONE_CORES=2 cargo test -p gossip-sim --test simulation zone::any --
+//! --nocapture` prints the figures of one failure.
 //!
 //! | variable | meaning | default |
 //! | --- | --- | --- |
@@ -28,7 +29,10 @@ use gossip_sim::{MS, SECOND};
 
 fn harmless(zone: Zone) -> Outcome {
     let outcome = zone.measure().unwrap_or_else(|error| panic!("{zone:?}: {error}"));
-    println!("{} of {}, {} voters, seed {}:\n{outcome}", zone.victims, zone.nodes, zone.voters, zone.seed);
+    println!(
+        "{} of {}, {} voters, seed {}:\n{outcome}",
+        zone.victims, zone.nodes, zone.voters, zone.seed
+    );
     assert!(outcome.harmed.is_empty(), "{zone:?}: {:?}", outcome.harmed);
     outcome
 }
@@ -75,11 +79,13 @@ fn a_saturated_cpu_hardly_delays_the_verdicts() {
 
 #[test]
 fn cluster_version_2_evicts_many_members_in_one_view() {
-    let [small, large] = [false, true].map(|raised| harmless(Zone { raised, ..Zone::new(120, 60) }).views);
+    let [small, large] =
+        [false, true].map(|raised| harmless(Zone { raised, ..Zone::new(120, 60) }).views);
     assert!(small >= 2 * 60 / 8 && large < small, "{small} views, then {large}");
 }
 
-/// The voters hold other views back meanwhile, also from the waiters that are their ring neighbours.
+/// The voters hold other views back meanwhile, also from the waiters that are their ring
+/// neighbours.
 #[test]
 fn the_next_holder_learns_of_its_grant_at_once_during_a_mass_failure() {
     let (cluster, lease) = (Zone::new(80, 0).cluster(), LeaseName::new("lease3").expect("a name"));
@@ -101,9 +107,9 @@ fn the_next_holder_learns_of_its_grant_at_once_during_a_mass_failure() {
         (58..80).for_each(|host| world.crash(host));
         let (limit, id) = (world.now + 3 * SECOND, world.hosts[waiter].id.clone());
         let has_grant = |world: &World, host| {
-            world
-                .view(host)
-                .is_some_and(|view| view.leases.get(&lease).is_some_and(|grant| grant.owner.id == id))
+            world.view(host).is_some_and(|view| {
+                view.leases.get(&lease).is_some_and(|grant| grant.owner.id == id)
+            })
         };
         while !has_grant(&world, 0) {
             world.step(limit).expect("the lease passes on");
@@ -119,7 +125,8 @@ fn a_zone_that_is_cut_off_for_a_moment_is_back_in_service_at_once() {
     for (seed, voters) in (1..=env("SIM_ZONE_SEEDS", 2)).flat_map(|seed| [(seed, 3), (seed, 0)]) {
         let cluster = Zone { voters, seed, ..Zone::new(60, 0) }.cluster();
         for cut_ms in [300, 500, 800] {
-            let (mut world, case) = (cluster.clone(), format!("seed {seed}, {voters} voters, {cut_ms} ms"));
+            let (mut world, case) =
+                (cluster.clone(), format!("seed {seed}, {voters} voters, {cut_ms} ms"));
             world.network.rules.push((0, Rule::Partition((40..60).collect())));
             world.run_for(Duration::from_nanos(cut_ms * MS));
             assert!(pools_are_exact(&world).is_err(), "{case}: the zone is out of service");
@@ -136,7 +143,8 @@ fn a_zone_that_is_cut_off_for_a_moment_is_back_in_service_at_once() {
     }
 }
 
-/// A member stalls during a mass failure, so that its reports are refuted, and crashes while the refutation rejects new ones.
+/// A member stalls during a mass failure, so that its reports are refuted, and crashes while the
+/// refutation rejects new ones.
 #[test]
 fn a_member_that_crashes_after_a_refutation_leaves_the_pools_in_time() {
     let mut world = Zone { voters: 0, ..Zone::new(60, 0) }.cluster();
@@ -151,7 +159,8 @@ fn a_member_that_crashes_after_a_refutation_leaves_the_pools_in_time() {
     assert_eq!(pools_are_exact(&world), Ok(()));
 }
 
-/// Some healthy members stall and are refuted, and two more fail shortly before the others get their verdicts.
+/// Some healthy members stall and are refuted, and two more fail shortly before the others get
+/// their verdicts.
 #[test]
 fn a_mass_failure_lasts_until_its_last_verdicts() {
     let mut world = Zone { raised: true, ..Zone::new(200, 0) }.cluster();
@@ -168,7 +177,8 @@ fn a_mass_failure_lasts_until_its_last_verdicts() {
     assert!(bytes <= 50_000, "{bytes} bytes of payload for each survivor");
 }
 
-/// The voters are already probing all members when a second zone is cut off for less than a lease length (D7).
+/// The voters are already probing all members when a second zone is cut off for less than a lease
+/// length (D7).
 #[test]
 fn a_short_outage_during_a_sweep_evicts_no_member() {
     let cluster = Zone::new(60, 0).cluster();
@@ -180,7 +190,11 @@ fn a_short_outage_during_a_sweep_evicts_no_member() {
         world.run_for(Duration::from_millis(750));
         world.network.rules.clear();
         world.run_for(Duration::from_secs(3));
-        assert_eq!(world.view(0).map(|view| view.gone.len()), Some(8), "cut off after {later_ms} ms");
+        assert_eq!(
+            world.view(0).map(|view| view.gone.len()),
+            Some(8),
+            "cut off after {later_ms} ms"
+        );
     }
 }
 

@@ -26,11 +26,16 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
     {
         let size = (PANEL.0 * columns as u32, 58 + PANEL.1 * rows as u32);
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Bold: recorded links pooled, with 95 % intervals. Thin: each recorded link. On the dashed diagonal \
-                       φ keeps its promise; below it the detector is overconfident.";
-        let body =
-            frame::sheet(&area, "4. Calibration: φ at arrival against its observed frequency", reading)?;
-        for ((index, calibration), panel) in claiming.iter().zip(body.split_evenly((rows, columns))) {
+        let reading = "Bold: recorded links pooled, with 95 % intervals. Thin: each recorded \
+                       link. On the dashed diagonal φ keeps its promise; below it the detector is \
+                       overconfident.";
+        let body = frame::sheet(
+            &area,
+            "4. Calibration: φ at arrival against its observed frequency",
+            reading,
+        )?;
+        for ((index, calibration), panel) in claiming.iter().zip(body.split_evenly((rows, columns)))
+        {
             detector(&panel, study, *index, calibration)?;
         }
         area.present()?;

@@ -14,7 +14,8 @@ pub(super) fn style(index: usize, spec: &Spec) -> Style {
     }
 }
 
-/// Draws a legend entry for each detector for which `wanted` holds, from the top left of `area` downwards.
+/// Draws a legend entry for each detector for which `wanted` holds, from the top left of `area`
+/// downwards.
 pub(super) fn legend(
     area: &Area<'_>,
     study: &Study,
@@ -22,7 +23,11 @@ pub(super) fn legend(
     wanted: impl Fn(usize) -> bool,
 ) -> Drawn {
     let entries = study.outcomes.iter().enumerate().filter(|(index, _)| wanted(*index));
-    frame::legend(area, columns, entries.map(|(i, outcome)| (style(i, &outcome.spec), outcome.spec.label)))
+    frame::legend(
+        area,
+        columns,
+        entries.map(|(i, outcome)| (style(i, &outcome.spec), outcome.spec.label)),
+    )
 }
 
 /// The detectors in drawing order: ours come last, so that they are on top.

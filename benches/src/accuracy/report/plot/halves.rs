@@ -22,9 +22,11 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
     {
         let size = (2 * PANEL.0 + LEGEND_WIDTH, PANEL.1 + 58);
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Each point is one budget: every recorded link tuned to it on its first half, if that is long enough. \
-                       No point where a link cannot be tuned to the budget.";
-        let body = frame::sheet(&area, "3. Tuned on the first half, judged on the second", reading)?;
+        let reading = "Each point is one budget: every recorded link tuned to it on its first \
+                       half, if that is long enough. No point where a link cannot be tuned to the \
+                       budget.";
+        let body =
+            frame::sheet(&area, "3. Tuned on the first half, judged on the second", reading)?;
         let (panels, legend) = body.split_horizontally(2 * PANEL.0);
         detectors::legend(&legend, study, 1, |_| true)?;
         let (kept, cost) = panels.split_horizontally(PANEL.0);
@@ -46,10 +48,11 @@ fn promise(area: &Area<'_>, study: &Study) -> Drawn {
         .x_desc("mistakes per gap asked for, and met on the first half")
         .y_desc("mistakes per gap on the second half (mean over links)")
         .draw()?;
-    // Dashes are interpolated in the data's coordinates, so even a straight line needs points in between.
+    // Dashes are interpolated in the data's coordinates, so even a straight line needs points in
+    // between.
     let (low, high) = (ASKED.start.ln(), ASKED.end.ln());
-    let diagonal =
-        (0..=DIAGONAL_STEPS).map(|i| (low + (high - low) * f64::from(i) / f64::from(DIAGONAL_STEPS)).exp());
+    let diagonal = (0..=DIAGONAL_STEPS)
+        .map(|i| (low + (high - low) * f64::from(i) / f64::from(DIAGONAL_STEPS)).exp());
     let diagonal = diagonal.map(|rate| (rate, rate));
     chart.draw_series(DashedLineSeries::new(diagonal, 6, 4, BLACK.mix(0.5).stroke_width(1)))?;
     for (index, outcome) in detectors::back_to_front(study) {
@@ -65,7 +68,10 @@ fn price(area: &Area<'_>, study: &Study) -> Drawn {
     let lines: Vec<(Style, Vec<(f64, f64)>)> = detectors::back_to_front(study)
         .into_iter()
         .map(|(index, outcome)| {
-            (detectors::style(index, &outcome.spec), line(study, outcome, |j| (j.detection, j.mean_rate)))
+            (
+                detectors::style(index, &outcome.spec),
+                line(study, outcome, |j| (j.detection, j.mean_rate)),
+            )
         })
         .collect();
     let times = lines.iter().flat_map(|(_, line)| line.iter().map(|(time, _)| *time));

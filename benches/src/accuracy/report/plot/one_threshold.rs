@@ -26,8 +26,8 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
     {
         let size = (panels_width + LEGEND_WIDTH, PANEL.1 + 58);
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Each point is one setting, the same on every link. Lower left is better: seldom wrong even on the \
-                       worst link, and quick on all.";
+        let reading = "Each point is one setting, the same on every link. Lower left is better: \
+                       seldom wrong even on the worst link, and quick on all.";
         let body = frame::sheet(&area, "2. One threshold for all links", reading)?;
         let (panels, legend) = body.split_horizontally(panels_width);
         detectors::legend(&legend, study, 1, |_| true)?;
@@ -43,7 +43,9 @@ fn links(area: &Area<'_>, study: &Study, nature: Nature) -> Drawn {
     let title = format!("{} {} links", study.long(nature).count(), nature.word());
     let lines: Vec<(Style, Vec<(f64, f64)>)> = detectors::back_to_front(study)
         .into_iter()
-        .map(|(index, outcome)| (detectors::style(index, &outcome.spec), line(study, outcome, nature)))
+        .map(|(index, outcome)| {
+            (detectors::style(index, &outcome.spec), line(study, outcome, nature))
+        })
         .collect();
     let times = lines.iter().flat_map(|(_, line)| line.iter().map(|(time, _)| *time));
     let mut chart = ChartBuilder::on(area)

@@ -22,10 +22,11 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
     let mut svg = String::new();
     {
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Each panel is one link; each line one detector as its knob grows. Lower left is better. A line \
-                       ends at its last setting with a mistake. On a stationary link a fixed timeout tuned to it is as \
-                       good as anything.";
-        let body = frame::sheet(&area, "1. Per link: detection time against mistake rate", reading)?;
+        let reading = "Each panel is one link; each line one detector as its knob grows. Lower \
+                       left is better. A line ends at its last setting with a mistake. On a \
+                       stationary link a fixed timeout tuned to it is as good as anything.";
+        let body =
+            frame::sheet(&area, "1. Per link: detection time against mistake rate", reading)?;
         let (legend, panels) = body.split_vertically(legend_height);
         detectors::legend(&legend, study, LEGEND_COLUMNS, |_| true)?;
         let panels = panels.split_evenly((rows as usize, COLUMNS));
@@ -39,8 +40,12 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
 
 fn link(area: &Area<'_>, study: &Study, trace: usize) -> Drawn {
     let replay = &study.replays[trace];
-    let title =
-        format!("{} ({}, {:.0} ms)", replay.name, replay.nature.word(), replay.link.interval_ns * 1e-6);
+    let title = format!(
+        "{} ({}, {:.0} ms)",
+        replay.name,
+        replay.nature.word(),
+        replay.link.interval_ns * 1e-6
+    );
     let mut chart = ChartBuilder::on(area)
         .margin(10)
         .margin_right(14)

@@ -125,7 +125,10 @@ fn writes_of_two_holders_at_once_are_caught() {
     let Judgement::Held(alone) = written(&[(5.0, 0, 1), (5.1, 0, 2)]) else { panic!("one node") };
     assert_eq!(alone, "2 writes with 2 tokens, all of one node");
     assert!(written(&[(5.0, 0, 1), (5.1, 1, 2), (5.2, 0, 1)]).is_broken(), "an open gate");
-    assert!(written(&[(5.0, 0, 1), (5.3, 0, 1), (5.2, 1, 2)]).is_broken(), "checked while another held");
+    assert!(
+        written(&[(5.0, 0, 1), (5.3, 0, 1), (5.2, 1, 2)]).is_broken(),
+        "checked while another held"
+    );
     assert!(written(&[(5.0, 0, 1), (5.1, 1, 1)]).is_broken(), "one token, two nodes");
 }
 
@@ -134,7 +137,8 @@ fn a_write_that_a_stop_held_up_may_be_refused_and_no_other() {
     for (stopped, at, broken) in [(0, 6.05, false), (0, 6.5, true), (2, 6.05, true)] {
         let mut log = healthy(3);
         log.did(at, Action::Stopped(stopped));
-        for (at, by, token, admitted) in [(5.0, 0, 1, true), (8.0, 1, 2, true), (6.0, 0, 1, false)] {
+        for (at, by, token, admitted) in [(5.0, 0, 1, true), (8.0, 1, 2, true), (6.0, 0, 1, false)]
+        {
             log.says(at, by, wrote(token, admitted));
         }
         match writes_in_turn(&log) {
@@ -202,7 +206,11 @@ fn where_lines_come_late_only_writes_tell_who_held_when() {
         log.lease(8.6, 1, 2, Granted);
         log.lease(8.7, 0, 1, Expired);
         for judgement in [one_holder(&log), gate_refuses_no_holder(&log)] {
-            assert!(if slow { matches!(judgement, Judgement::Open(_)) } else { judgement.is_broken() });
+            assert!(if slow {
+                matches!(judgement, Judgement::Open(_))
+            } else {
+                judgement.is_broken()
+            });
         }
         assert_eq!(tokens_increase(&log).is_broken(), !slow);
         log.lease(9.0, 0, 3, Granted);

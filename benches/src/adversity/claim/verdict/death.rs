@@ -4,18 +4,19 @@ use crate::adversity::claim::{Claim, Judgement, counted, median};
 use crate::adversity::observe::{Log, death_reports, name};
 
 impl Claim {
-    /// Within this time, the quorum declares every killed node that stays away dead, and every survivor learns of it.
+    /// Within this time, the quorum declares every killed node that stays away dead, and every
+    /// survivor learns of it.
     pub(crate) fn declared_dead_within_s(seconds: f64) -> Self {
         let text = format!("a node that stays away is known to all as dead within {seconds} s");
         Self::new(text, move |log| declared_dead(log, seconds)).about_verdicts()
     }
 
-    /// Every survivor reports the death of a killed node at most `slack_s` after all suspect it and all its vouchers have run
-    /// out, whichever is later, and in 99 of 100 cases within `p99_s`.
+    /// Every survivor reports the death of a killed node at most `slack_s` after all suspect it and
+    /// all its vouchers have run out, whichever is later, and in 99 of 100 cases within `p99_s`.
     pub(crate) fn dead_soon(lease_s: f64, slack_s: f64, p99_s: f64) -> Self {
         let text = format!(
-            "a killed node is known to all as dead within {slack_s} s of the later of detection and {lease_s} s, and in 99 \
-             of 100 cases within {p99_s} s"
+            "a killed node is known to all as dead within {slack_s} s of the later of detection \
+             and {lease_s} s, and in 99 of 100 cases within {p99_s} s"
         );
         Self::new(text, move |log| dead_soon(log, lease_s, slack_s, p99_s)).about_verdicts()
     }
@@ -46,7 +47,8 @@ fn unheard(survivor: usize, target: usize, at: f64) -> String {
     format!("{survivor} has not heard that {target}, killed at {at:.1} s, is dead")
 }
 
-/// Checks how long after both detection and the end of all vouchers a death is reported, and how late it is in 99 of 100 cases.
+/// Checks how long after both detection and the end of all vouchers a death is reported, and how
+/// late it is in 99 of 100 cases.
 fn dead_soon(log: &Log, lease_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
     let death_reports = death_reports(log, p99_s);
     let mut all = Vec::new();
@@ -57,7 +59,8 @@ fn dead_soon(log: &Log, lease_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
                 return Judgement::Broken(unheard(*survivor, reports.target, reports.at));
             };
             all.push(*after);
-            // If not all survivors suspected the node, there is no time of detection. Then only the lease length counts.
+            // If not all survivors suspected the node, there is no time of detection. Then only the
+            // lease length counts.
             worst = worst.max(after - reports.detected.unwrap_or(0.0).max(lease_s));
         }
     }
@@ -69,8 +72,8 @@ fn dead_soon(log: &Log, lease_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
     Judgement::of(
         worst <= slack_s && p99 < p99_s,
         format!(
-            "median {middle:.3}, p99 {p99:.3}, last {last:.3} s over {}; at worst {:+.0} ms from the later of detection and \
-             {lease_s} s",
+            "median {middle:.3}, p99 {p99:.3}, last {last:.3} s over {}; at worst {:+.0} ms from \
+             the later of detection and {lease_s} s",
             counted(death_reports.len(), "kill"),
             worst * 1e3
         ),
@@ -80,7 +83,10 @@ fn dead_soon(log: &Log, lease_s: f64, slack_s: f64, p99_s: f64) -> Judgement {
 /// The smallest figure that is not exceeded by this share of them. The figures must be sorted.
 pub(crate) fn quantile(sorted: &[f64], share: f64) -> f64 {
     let place = (sorted.len() as f64 * share).ceil() as usize;
-    sorted.get(place.saturating_sub(1).min(sorted.len().saturating_sub(1))).copied().unwrap_or(f64::NAN)
+    sorted
+        .get(place.saturating_sub(1).min(sorted.len().saturating_sub(1)))
+        .copied()
+        .unwrap_or(f64::NAN)
 }
 
 #[cfg(test)]

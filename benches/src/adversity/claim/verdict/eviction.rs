@@ -1,20 +1,24 @@
-//! Claims about nodes that are evicted while they run: what they do before and after, and how often it happens.
+//! Claims about nodes that are evicted while they run: what they do before and after, and how often
+//! it happens.
 
 use super::GRACE_S;
 use crate::adversity::claim::{Claim, Judgement, counted, lease};
 use crate::adversity::observe::{Action, Line, Log, Presence, deaths, name};
 
 impl Claim {
-    /// A node that is declared dead while it runs has reported before that it is isolated, and that its lease is over.
+    /// A node that is declared dead while it runs has reported before that it is isolated, and that
+    /// its lease is over.
     pub(crate) fn steps_down_first() -> Self {
-        Self::new("a running node steps down before it is declared dead", steps_down_first).about_verdicts()
+        Self::new("a running node steps down before it is declared dead", steps_down_first)
+            .about_verdicts()
     }
 
-    /// A node that was declared dead while it ran is back with a higher incarnation, within this time after it could learn of its
-    /// death.
+    /// A node that was declared dead while it ran is back with a higher incarnation, within this
+    /// time after it could learn of its death.
     pub(crate) fn evicted_return_within_s(seconds: f64) -> Self {
         let text = format!(
-            "a running node that was declared dead rejoins as a new incarnation within {seconds} s of a fault's end"
+            "a running node that was declared dead rejoins as a new incarnation within {seconds} \
+             s of a fault's end"
         );
         Self::new(text, move |log| evicted_return(log, seconds)).about_verdicts()
     }
@@ -22,14 +26,15 @@ impl Claim {
     /// A sick node is evicted and suspended at most this often per minute.
     pub(crate) fn few_evictions(evictions: usize, suspensions: usize) -> Self {
         let text = format!(
-            "a sick node is evicted at most {evictions} times a minute, and suspended at most {suspensions} times"
+            "a sick node is evicted at most {evictions} times a minute, and suspended at most \
+             {suspensions} times"
         );
         Self::new(text, move |log| few_evictions(log, evictions, suspensions)).about_verdicts()
     }
 }
 
-/// Checks that a node steps down before others learn of its death. All times are by the harness's clock, which stamps the lines
-/// of both.
+/// Checks that a node steps down before others learn of its death. All times are by the harness's
+/// clock, which stamps the lines of both.
 pub(super) fn steps_down_first(log: &Log) -> Judgement {
     let presence = Presence::of(log);
     let holds = lease::holds(log);
@@ -68,8 +73,11 @@ pub(super) fn steps_down_first(log: &Log) -> Judgement {
             .any(|hold| hold.by == death.target && hold.from < death.at && hold.until >= death.at);
         match standing {
             // If lines come late, the node's writes show until when it held the lease.
-            _ if holding && !log.lines_come_late() => return late("had not said that its lease was over"),
-            // A node without CPU time cannot report it, but its lease is void by its own clock all the same.
+            _ if holding && !log.lines_come_late() => {
+                return late("had not said that its lease was over");
+            }
+            // A node without CPU time cannot report it, but its lease is void by its own clock all
+            // the same.
             Some((_, "in_quorum")) if log.is_slow(death.target) => {}
             Some((_, "in_quorum")) => return late("had not said that it was isolated"),
             Some((at, _)) => {
@@ -103,7 +111,8 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
         let healed = log.actions().find_map(|(t, action)| {
             let began = |text: &str| {
                 log.actions().any(|(from, action)| {
-                    from <= death.at && matches!(action, Action::FaultBegins(fault) if fault.text == *text)
+                    from <= death.at
+                        && matches!(action, Action::FaultBegins(fault) if fault.text == *text)
                 })
             };
             matches!(action, Action::FaultEnds(text) if t >= death.at && began(text)).then_some(t)
@@ -124,7 +133,10 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
             }
             None => {
                 let target = name(death.target);
-                return Judgement::Broken(format!("{target}, dead in view {}, never came back", death.epoch));
+                return Judgement::Broken(format!(
+                    "{target}, dead in view {}, never came back",
+                    death.epoch
+                ));
             }
         }
     }
@@ -137,7 +149,8 @@ fn evicted_return(log: &Log, seconds: f64) -> Judgement {
     }
 }
 
-/// Checks how often sick nodes are evicted and suspended, per started minute of the fault that made them sick.
+/// Checks how often sick nodes are evicted and suspended, per started minute of the fault that made
+/// them sick.
 fn few_evictions(log: &Log, evictions: usize, suspensions: usize) -> Judgement {
     if !log.has_verdicts() {
         return Judgement::Open("no node has reported a verdict".into());
@@ -145,7 +158,8 @@ fn few_evictions(log: &Log, evictions: usize, suspensions: usize) -> Judgement {
     let mut measured = Vec::new();
     for (from, action) in log.actions() {
         let Action::FaultBegins(fault) = action else { continue };
-        let ended = log.actions().find(|(t, d)| *t > from && **d == Action::FaultEnds(fault.text.clone()));
+        let ended =
+            log.actions().find(|(t, d)| *t > from && **d == Action::FaultEnds(fault.text.clone()));
         let until = ended.map_or(log.end(), |(t, _)| t);
         let minutes = ((until - from) / 60.0).ceil().max(1.0) as usize;
         for &sick in &fault.sick {
@@ -224,7 +238,11 @@ mod tests {
         for (sick, slow, broken) in [(4, true, false), (4, false, true), (3, true, true)] {
             let mut log = healthy(5);
             log.standing(1.0, 4, "in_quorum");
-            let fault = crate::adversity::observe::Fault { slow, sick: [sick].into(), ..Default::default() };
+            let fault = crate::adversity::observe::Fault {
+                slow,
+                sick: [sick].into(),
+                ..Default::default()
+            };
             log.did(5.0, Action::FaultBegins(fault));
             log.verdict(8.0, 0, 4, "dead", 2);
             log.standing(8.1, 4, "isolated");

@@ -2,7 +2,9 @@
 
 use super::GRACE_S;
 use crate::adversity::claim::{Claim, Judgement};
-use crate::adversity::observe::{Action, Line, Log, Presence, Quorum, deaths, name, survivors_declared_dead};
+use crate::adversity::observe::{
+    Action, Line, Log, Presence, Quorum, deaths, name, survivors_declared_dead,
+};
 
 impl Claim {
     /// The quorum declares no running node dead.
@@ -16,7 +18,8 @@ impl Claim {
             let dead = survivors_declared_dead(log);
             Judgement::of(dead == 0, format!("{dead} declared dead"))
         };
-        Self::new("no survivor is declared dead, even if it gets too little CPU time", judge).about_verdicts()
+        Self::new("no survivor is declared dead, even if it gets too little CPU time", judge)
+            .about_verdicts()
     }
 
     /// No verdict declares any node dead.
@@ -32,7 +35,8 @@ pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
     let (presence, quorum) = (Presence::of(log), Quorum::of(log));
     for death in deaths(log) {
         // A node that has only just continued may have been declared dead during its pause.
-        let runs = presence.running_for(death.target, death.at).is_some_and(|running| running > GRACE_S);
+        let runs =
+            presence.running_for(death.target, death.at).is_some_and(|running| running > GRACE_S);
         let well = || {
             !sick(log, death.target, death.at)
                 && !log.was_paused(death.target, death.at, GRACE_S)
@@ -46,14 +50,17 @@ pub(super) fn no_healthy_dead(log: &Log) -> Judgement {
             ));
         }
     }
-    let dead =
-        log.said().filter(|(_, _, line)| matches!(line, Line::Verdict { verdict, .. } if verdict == "dead"));
+    let dead = log
+        .said()
+        .filter(|(_, _, line)| matches!(line, Line::Verdict { verdict, .. } if verdict == "dead"));
     let dead = dead.count();
-    Judgement::Held(format!("{dead} reports of deaths, all of nodes that were down or out of reach"))
+    Judgement::Held(format!(
+        "{dead} reports of deaths, all of nodes that were down or out of reach"
+    ))
 }
 
-/// Checks that no node is declared dead. If no majority could communicate, this must hold both during the fault and when all meet
-/// again.
+/// Checks that no node is declared dead. If no majority could communicate, this must hold both
+/// during the fault and when all meet again.
 fn no_node_dead(log: &Log) -> Judgement {
     match deaths(log).first() {
         _ if !log.has_verdicts() => Judgement::Open("no node has reported a verdict".into()),
@@ -68,13 +75,18 @@ fn no_node_dead(log: &Log) -> Judgement {
     }
 }
 
-/// Whether a node itself was the cause of a fault at this moment, or until shortly before. Then a majority may rightly evict it.
+/// Whether a node itself was the cause of a fault at this moment, or until shortly before. Then a
+/// majority may rightly evict it.
 fn sick(log: &Log, node: usize, at: f64) -> bool {
     let mut troubles: Vec<&str> = Vec::new();
     for (t, action) in log.actions() {
         match action {
-            Action::FaultBegins(fault) if t <= at && fault.sick.contains(&node) => troubles.push(&fault.text),
-            Action::FaultEnds(text) if t + GRACE_S < at => troubles.retain(|trouble| trouble != text),
+            Action::FaultBegins(fault) if t <= at && fault.sick.contains(&node) => {
+                troubles.push(&fault.text);
+            }
+            Action::FaultEnds(text) if t + GRACE_S < at => {
+                troubles.retain(|trouble| trouble != text);
+            }
             _ => {}
         }
     }
@@ -164,8 +176,12 @@ mod tests {
             log.view(1.0, 0, 1);
             let (excused, sick) =
                 if sick { ([].into(), [1].into()) } else { ([(0, 1), (1, 0)].into(), [].into()) };
-            let fault =
-                crate::adversity::observe::Fault { text: "trouble".into(), excused, sick, slow: false };
+            let fault = crate::adversity::observe::Fault {
+                text: "trouble".into(),
+                excused,
+                sick,
+                slow: false,
+            };
             log.did(3.0, Action::FaultBegins(fault));
             log.verdict(5.0, 0, 1, "dead", 2);
             assert_eq!(no_healthy_dead(&log).is_broken(), broken);

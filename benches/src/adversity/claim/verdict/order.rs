@@ -14,8 +14,8 @@ impl Claim {
 
 fn same_order(log: &Log) -> Judgement {
     use crate::adversity::observe::What;
-    // For each node in its current incarnation: its newest epoch, and the verdicts that it has reported of that view. One view can
-    // contain several.
+    // For each node in its current incarnation: its newest epoch, and the verdicts that it has
+    // reported of that view. One view can contain several.
     let mut newest: Vec<(u64, Vec<Decided<'_>>)> = vec![(0, Vec::new()); log.nodes];
     // For each epoch: the longest list of verdicts that a node has reported.
     let mut reports: BTreeMap<u64, (usize, Vec<Decided<'_>>)> = BTreeMap::new();
@@ -36,7 +36,8 @@ fn same_order(log: &Log) -> Judgement {
                 let (known, decided) = &mut newest[by];
                 if epoch < known {
                     return Judgement::Broken(format!(
-                        "{} reports the verdict of view {epoch} after that of view {known} at {:.1} s",
+                        "{} reports the verdict of view {epoch} after that of view {known} at \
+                         {:.1} s",
                         name(by),
                         entry.at
                     ));

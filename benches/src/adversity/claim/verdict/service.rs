@@ -1,4 +1,5 @@
-//! Claims that a cluster continues to work: it grants leases again, and a node with a full disk continues to observe others.
+//! Claims that a cluster continues to work: it grants leases again, and a node with a full disk
+//! continues to observe others.
 
 use crate::adversity::claim::{Claim, FULL_DISK, Judgement};
 use crate::adversity::observe::{Action, LeaseState, Line, Log, name};
@@ -19,18 +20,21 @@ impl Claim {
 
 /// Checks that a lease is granted after the last start.
 fn grants_again(log: &Log, seconds: f64) -> Judgement {
-    let Some((from, _)) = log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).last()
+    let Some((from, _)) =
+        log.actions().filter(|(_, action)| matches!(action, Action::Started(_))).last()
     else {
         return Judgement::Open("no node was started".into());
     };
-    let granted = log
-        .said()
-        .find(|(at, _, line)| *at > from && matches!(line, Line::Lease { state: LeaseState::Granted, .. }));
+    let granted = log.said().find(|(at, _, line)| {
+        *at > from && matches!(line, Line::Lease { state: LeaseState::Granted, .. })
+    });
     match granted {
         Some((at, by, _)) => {
             Judgement::of(at - from <= seconds, format!("to {} after {:.2} s", name(by), at - from))
         }
-        None => Judgement::Broken(format!("no node was granted a lease after the last start at {from:.1} s")),
+        None => Judgement::Broken(format!(
+            "no node was granted a lease after the last start at {from:.1} s"
+        )),
     }
 }
 
@@ -44,11 +48,16 @@ fn tells_of_full_disk(log: &Log) -> Judgement {
         }
         for &sick in &fault.sick {
             let by_it = || log.said().filter(|(at, by, _)| *by == sick && *at >= from);
-            let Some((at, ..)) = by_it().find(|(_, _, line)| matches!(line, Line::StorageFailed)) else {
-                return Judgement::Broken(format!("{} never said that its disk has failed", name(sick)));
+            let Some((at, ..)) = by_it().find(|(_, _, line)| matches!(line, Line::StorageFailed))
+            else {
+                return Judgement::Broken(format!(
+                    "{} never said that its disk has failed",
+                    name(sick)
+                ));
             };
-            let watches =
-                by_it().any(|(t, _, line)| t > at && matches!(line, Line::Trusted(_) | Line::Suspected(_)));
+            let watches = by_it().any(|(t, _, line)| {
+                t > at && matches!(line, Line::Trusted(_) | Line::Suspected(_))
+            });
             if !watches {
                 return Judgement::Broken(format!(
                     "{} said nothing more of others after {at:.1} s",

@@ -8,12 +8,14 @@ use crate::adversity::observe::{Action, Line, Log, Presence, Quorum, View, name}
 impl Claim {
     /// No node reports a decision that no majority of voters with their disks can have made.
     pub(crate) fn majorities_decide() -> Self {
-        Self::new("nothing is decided without a majority of voters", majorities_decide).about_verdicts()
+        Self::new("nothing is decided without a majority of voters", majorities_decide)
+            .about_verdicts()
     }
 
     /// No node returns to an earlier view than it has reported, unless its disk was wiped.
     pub(crate) fn views_never_go_back() -> Self {
-        Self::new("no node forgets a view that it has reported", views_never_go_back).about_verdicts()
+        Self::new("no node forgets a view that it has reported", views_never_go_back)
+            .about_verdicts()
     }
 
     /// Within this time after each fault, all nodes hold the same view.
@@ -24,14 +26,17 @@ impl Claim {
 
     /// No two nodes hold different views with the same epoch.
     pub(crate) fn views_agree() -> Self {
-        Self::new("no two nodes hold different views with the same epoch", views_agree).about_verdicts()
+        Self::new("no two nodes hold different views with the same epoch", views_agree)
+            .about_verdicts()
     }
 }
 
-/// How long after its voters are gone a decision may still be reported, since lines and datagrams take time.
+/// How long after its voters are gone a decision may still be reported, since lines and datagrams
+/// take time.
 const REPORT_S: f64 = 0.5;
 
-/// The longest time between a node's line about a view that it could not write, and its line about the failed disk.
+/// The longest time between a node's line about a view that it could not write, and its line about
+/// the failed disk.
 const WRITE_S: f64 = 0.1;
 
 fn majorities_decide(log: &Log) -> Judgement {
@@ -42,7 +47,8 @@ fn majorities_decide(log: &Log) -> Judgement {
             Some(true) => views += 1,
             Some(false) => {
                 return Judgement::Broken(format!(
-                    "{} reports view {epoch} at {at:.1} s, when it could reach no majority of voters",
+                    "{} reports view {epoch} at {at:.1} s, when it could reach no majority of \
+                     voters",
                     name(by)
                 ));
             }
@@ -60,7 +66,8 @@ fn views_never_go_back(log: &Log) -> Judgement {
     let mut newest = vec![0; log.nodes];
     // The view before the newest one, and when the newest replaced it.
     let mut former = vec![(0, 0.0); log.nodes];
-    // Whether the node's disk has failed. It still follows new views, as it should, but forgets them at its next start.
+    // Whether the node's disk has failed. It still follows new views, as it should, but forgets
+    // them at its next start.
     let mut failed = vec![false; log.nodes];
     let mut views = 0;
     for entry in &log.entries {
@@ -128,7 +135,11 @@ fn agrees_on_one_view(log: &Log, seconds: f64) -> Judgement {
         }
         match agreed {
             Some(at) => longest = Some(longest.unwrap_or(0.0).max(at - end)),
-            None => return Judgement::Broken(format!("never after the end of the fault at {end:.1} s")),
+            None => {
+                return Judgement::Broken(format!(
+                    "never after the end of the fault at {end:.1} s"
+                ));
+            }
         }
     }
     match longest {
@@ -144,7 +155,9 @@ fn views_agree(log: &Log) -> Judgement {
         let (first, held) = *views.entry(*epoch).or_insert((by, content));
         if held != content {
             let (first, by) = (name(first), name(by));
-            return Judgement::Broken(format!("view {epoch}: {first} holds {held}, {by} holds {content}"));
+            return Judgement::Broken(format!(
+                "view {epoch}: {first} holds {held}, {by} holds {content}"
+            ));
         }
     }
     match views.len() {
@@ -161,8 +174,9 @@ mod tests {
 
     #[test]
     fn two_views_under_one_number_are_caught() {
-        let view =
-            |epoch, content: &str| Line::View(View { epoch, content: content.into(), ..View::default() });
+        let view = |epoch, content: &str| {
+            Line::View(View { epoch, content: content.into(), ..View::default() })
+        };
         let mut log = healthy(3);
         log.says(5.0, 0, view(1, "a"));
         log.says(5.0, 1, view(2, "b"));
@@ -218,8 +232,14 @@ mod tests {
             log.did(3.0, Action::Started(4));
             if readmitted {
                 let all: Vec<usize> = (0..5).collect();
-                let seal = View { epoch: 1, voters: all.clone(), next: all.clone(), content: String::new() };
-                let change = View { epoch: 2, voters: all, next: Vec::new(), content: String::new() };
+                let seal = View {
+                    epoch: 1,
+                    voters: all.clone(),
+                    next: all.clone(),
+                    content: String::new(),
+                };
+                let change =
+                    View { epoch: 2, voters: all, next: Vec::new(), content: String::new() };
                 log.says(4.0, 0, Line::View(seal));
                 log.says(5.0, 0, Line::View(change));
             }
@@ -236,7 +256,8 @@ mod tests {
             let mut log = healthy(3);
             log.view(5.0, 1, 5);
             if !wiped {
-                // The node may forget views that it reported without a working disk, but not those that it had reported before.
+                // The node may forget views that it reported without a working disk, but not those
+                // that it had reported before.
                 log.says(5.1, 1, Line::StorageFailed);
                 log.view(5.2, 1, 7);
                 log.did(5.3, Action::Killed(1));

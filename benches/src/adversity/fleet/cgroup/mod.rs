@@ -1,7 +1,7 @@
 //! Control groups that limit processes to a share of a CPU, as for a container with a quota.
 //!
-//! A group also tells how often the kernel held its processes back. Both versions of control groups work, if this program may
-//! create one. Dropping a group releases its processes and removes it.
+//! A group also tells how often the kernel held its processes back. Both versions of control groups
+//! work, if this program may create one. Dropping a group releases its processes and removes it.
 
 mod place;
 
@@ -124,8 +124,10 @@ mod tests {
 
     #[test]
     fn both_versions_of_cpu_stat_are_understood() {
-        let one = "nr_periods 300\nnr_throttled 298\nthrottled_time 28000000000\nnr_bursts 0\nburst_time 0\n";
-        let two = "usage_usec 9\nuser_usec 5\nsystem_usec 4\nnr_periods 300\nnr_throttled 298\nthrottled_usec 28000000\n";
+        let one = "nr_periods 300\nnr_throttled 298\nthrottled_time 28000000000\nnr_bursts \
+                   0\nburst_time 0\n";
+        let two = "usage_usec 9\nuser_usec 5\nsystem_usec 4\nnr_periods 300\nnr_throttled \
+                   298\nthrottled_usec 28000000\n";
         for text in [one, two] {
             assert_eq!(throttling(text), Some(Throttling { periods: 300, throttled: 298 }));
         }

@@ -20,7 +20,10 @@ impl Version {
         let (quota, period) = (quota.as_micros(), period.as_micros());
         match self {
             Self::One => {
-                vec![("cpu.cfs_period_us", period.to_string()), ("cpu.cfs_quota_us", quota.to_string())]
+                vec![
+                    ("cpu.cfs_period_us", period.to_string()),
+                    ("cpu.cfs_quota_us", quota.to_string()),
+                ]
             }
             Self::Two => vec![("cpu.max", format!("{quota} {period}"))],
         }
@@ -36,7 +39,8 @@ pub(super) struct Place {
     pub(super) home: PathBuf,
 }
 
-/// All possible places, those nearest to this program's own group first, from its mounts and its groups.
+/// All possible places, those nearest to this program's own group first, from its mounts and its
+/// groups.
 pub(super) fn places(mounts: &[MountInfo], groups: &[ProcessCGroup]) -> Vec<Place> {
     mounts
         .iter()
@@ -58,8 +62,9 @@ fn group_in(mount: &MountInfo, groups: &[ProcessCGroup]) -> Option<(Version, Pat
     })?;
     let root = mount.mount_point.clone();
     // In a container, the mount may begin at a group whose own path is not visible.
-    let home =
-        Path::new(&own.pathname).strip_prefix(&mount.root).map_or(root.clone(), |below| root.join(below));
+    let home = Path::new(&own.pathname)
+        .strip_prefix(&mount.root)
+        .map_or(root.clone(), |below| root.join(below));
     Some((version, root, home))
 }
 
@@ -67,10 +72,11 @@ fn from(version: Version, root: &Path, home: &Path) -> Vec<Place> {
     let home = if home.exists() { home } else { root };
     let mut places = Vec::new();
     for parent in home.ancestors().take_while(|dir| dir.starts_with(root)) {
-        // In version 2, a group only has the controllers that its parent passes on, and a group with processes of its own passes
-        // on none.
+        // In version 2, a group only has the controllers that its parent passes on, and a group
+        // with processes of its own passes on none.
         let hands_down = || {
-            let text = fs::read_to_string(parent.join("cgroup.subtree_control")).unwrap_or_default();
+            let text =
+                fs::read_to_string(parent.join("cgroup.subtree_control")).unwrap_or_default();
             text.split_whitespace().any(|controller| controller == "cpu")
         };
         if version == Version::One || hands_down() {
@@ -96,9 +102,10 @@ mod tests {
         assert_eq!(found, (Version::One, "/c/cpu,cpuacct".into(), "/c/cpu,cpuacct/a/b".into()));
         let two = "41 31 0:38 / /c rw,relatime shared:4 - cgroup2 cgroup2 rw,nsdelegate";
         assert_eq!(mount(two).unwrap(), (Version::Two, "/c".into(), "/c/user.slice".into()));
-        for other in
-            ["34 31 0:31 / /c/cpuset rw - cgroup cgroup rw,cpuset", "23 1 0:20 / / rw - ext4 /dev/sda rw,cpu"]
-        {
+        for other in [
+            "34 31 0:31 / /c/cpuset rw - cgroup cgroup rw,cpuset",
+            "23 1 0:20 / / rw - ext4 /dev/sda rw,cpu",
+        ] {
             assert_eq!(mount(other), None, "{other}");
         }
         let inner = "32 31 0:29 /docker/x /c/cpu rw - cgroup cgroup rw,cpu";
@@ -113,7 +120,8 @@ mod tests {
         fs::write(root.path().join("cgroup.subtree_control"), "cpuset cpu io\n").unwrap();
         fs::write(root.path().join("a/cgroup.subtree_control"), "cpuset io\n").unwrap();
         let found = from(Version::Two, root.path(), &home);
-        let wanted = Place { version: Version::Two, parent: root.path().to_owned(), home: home.clone() };
+        let wanted =
+            Place { version: Version::Two, parent: root.path().to_owned(), home: home.clone() };
         assert_eq!(found, [wanted]);
         let parents: Vec<PathBuf> =
             from(Version::One, root.path(), &home).into_iter().map(|p| p.parent).collect();

@@ -1,8 +1,10 @@
-//! A network namespace for each node, connected by a relay in this process, which can cause any fault.
+//! A network namespace for each node, connected by a relay in this process, which can cause any
+//! fault.
 //!
-//! Each namespace has an Ethernet interface whose other end is a descriptor in this process ([`tap`]). One thread ([`pump`])
-//! carries the frames between them. It asks a [`switch`] what happens to each frame; the switch knows neither descriptors nor
-//! clocks. Links without a fault have no queue.
+//! Each namespace has an Ethernet interface whose other end is a descriptor in this process
+//! ([`tap`]). One thread ([`pump`]) carries the frames between them. It asks a [`switch`] what
+//! happens to each frame; the switch knows neither descriptors nor clocks. Links without a fault
+//! have no queue.
 
 mod pump;
 mod switch;
@@ -24,8 +26,9 @@ use pump::Lost;
 use tap::Tap;
 use wanted::Wanted;
 
-/// The MTU of the interfaces, the largest possible: 65,535 bytes less the Ethernet header. So datagrams are not fragmented, and
-/// each fault hits a datagram once, as in a node's own link emulator.
+/// The MTU of the interfaces, the largest possible: 65,535 bytes less the Ethernet header. So
+/// datagrams are not fragmented, and each fault hits a datagram once, as in a node's own link
+/// emulator.
 const MTU: usize = 65_521;
 /// The length of the Ethernet header, which the MTU does not include.
 const ETHERNET_HEADER: usize = 14;
@@ -54,15 +57,18 @@ pub(super) fn available() -> Result<(), String> {
 }
 
 impl Relayed {
-    /// Creates the namespaces and starts the relay. The seed determines which frames are lost at random.
+    /// Creates the namespaces and starts the relay. The seed determines which frames are lost at
+    /// random.
     pub(super) fn new(nodes: usize, seed: u64) -> anyhow::Result<Self> {
         let hosts = Hosts::without_hub(nodes)?;
         let taps = (0..nodes).map(|_| Tap::open()).collect::<anyhow::Result<Vec<_>>>()?;
         let mut commands = String::new();
         for (node, tap) in taps.iter().enumerate() {
             let (namespace, mac) = (hosts.name(node), Mac::of(node));
-            commands +=
-                &format!("link set dev {} netns {namespace} name eth0 address {mac} mtu {MTU}\n", tap.name);
+            commands += &format!(
+                "link set dev {} netns {namespace} name eth0 address {mac} mtu {MTU}\n",
+                tap.name
+            );
         }
         feed(&["ip", "-batch", "-"], &commands)
             .context("cannot move network interfaces into their namespaces")?;
@@ -89,7 +95,8 @@ impl Relayed {
 impl Relay {
     fn start(taps: Vec<Tap>, seed: u64) -> anyhow::Result<Self> {
         let wanted = Arc::new(Wanted::new(Links::fine(taps.len())));
-        let (stopped, stop) = std::io::pipe().context("cannot open a pipe to end the relay with")?;
+        let (stopped, stop) =
+            std::io::pipe().context("cannot open a pipe to end the relay with")?;
         let descriptors: Vec<OwnedFd> = taps.into_iter().map(|tap| tap.descriptor).collect();
         let theirs = Arc::clone(&wanted);
         let thread = std::thread::Builder::new()

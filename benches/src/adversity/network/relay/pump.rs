@@ -15,8 +15,8 @@ use super::{ETHERNET_HEADER, MTU, Mac};
 
 /// How many frames of one node are read before the others get their turn.
 const TURN: usize = 64;
-/// The nice value of the relay's thread. A real network would not wait for the nodes' processes. If this priority is not
-/// permitted, the relay runs at the normal one.
+/// The nice value of the relay's thread. A real network would not wait for the nodes' processes. If
+/// this priority is not permitted, the relay runs at the normal one.
 const NICE: i32 = -10;
 
 /// Frames that were lost for other reasons than a fault.
@@ -31,12 +31,14 @@ impl fmt::Display for Lost {
         let Self { no_room, refused } = self;
         write!(
             f,
-            "lost without a fault {no_room} frames for want of room and {refused} that an interface refused"
+            "lost without a fault {no_room} frames for want of room and {refused} that an \
+             interface refused"
         )
     }
 }
 
-/// Carries frames until the other end of `stopped` is closed. `nodes` holds the descriptors in the order of the nodes.
+/// Carries frames until the other end of `stopped` is closed. `nodes` holds the descriptors in the
+/// order of the nodes.
 pub(super) fn run(
     nodes: &[OwnedFd],
     stopped: &PipeReader,
@@ -46,7 +48,8 @@ pub(super) fn run(
     // On Linux, this only affects the current thread.
     _ = rustix::process::setpriority_process(None, NICE);
     let mut pump = Pump::new(nodes, wanted, seed);
-    let mut polled: Vec<PollFd<'_>> = nodes.iter().map(|node| PollFd::new(node, PollFlags::IN)).collect();
+    let mut polled: Vec<PollFd<'_>> =
+        nodes.iter().map(|node| PollFd::new(node, PollFlags::IN)).collect();
     polled.push(PollFd::new(stopped, PollFlags::IN));
     let ready = |fd: &PollFd<'_>| !fd.revents().is_empty();
     loop {
@@ -116,7 +119,9 @@ impl<'a> Pump<'a> {
             };
             let frame = &self.buffer[..length];
             // Drop broadcast frames, such as searches for routers: there are no routers.
-            let Some(to) = Mac::destination(frame).filter(|to| *to < self.nodes.len()) else { continue };
+            let Some(to) = Mac::destination(frame).filter(|to| *to < self.nodes.len()) else {
+                continue;
+            };
             if !self.switch.take(Instant::now(), (node, to), frame) {
                 self.refused += u64::from(!send(self.nodes, to, frame));
             }

@@ -1,5 +1,5 @@
-//! Decides what happens to each frame: it is passed on, lost, delayed, duplicated or overtaken. There is no I/O, and the time is
-//! an argument.
+//! Decides what happens to each frame: it is passed on, lost, delayed, duplicated or overtaken.
+//! There is no I/O, and the time is an argument.
 //!
 //! Faults work exactly as in a node's own driver, as both use [`FaultyLink`].
 
@@ -15,8 +15,8 @@ use super::super::{Impairment, Links};
 type Link = (usize, usize);
 type Frame = Rc<[u8]>;
 
-/// The most memory for all frames on their way. Further frames are lost. If a hundred nodes send each other ten small frames a
-/// second and each is delayed by 400 ms, 10 MB are needed.
+/// The most memory for all frames on their way. Further frames are lost. If a hundred nodes send
+/// each other ten small frames a second and each is delayed by 400 ms, 10 MB are needed.
 const UNDER_WAY_MAX_BYTES: usize = 64 << 20;
 /// The approximate memory that a frame needs in addition to its bytes.
 const FRAME_OVERHEAD_BYTES: usize = 100;
@@ -58,8 +58,8 @@ impl Switch {
         self.under_way_bytes = 0;
     }
 
-    /// Accepts a frame if its link has a fault; [`Self::poll`] returns it later, if at all. Returns `false` if the link has no
-    /// fault.
+    /// Accepts a frame if its link has a fault; [`Self::poll`] returns it later, if at all. Returns
+    /// `false` if the link has no fault.
     pub(super) fn take(&mut self, now: Instant, link: Link, bytes: &[u8]) -> bool {
         let Some(impairment) = self.links.between(link.0, link.1) else { return false };
         // The frame may be duplicated.
@@ -68,7 +68,8 @@ impl Switch {
             return true;
         }
         let seed = self.seed ^ self.version << 32 ^ self.faulty.len() as u64;
-        let faulty = self.faulty.entry(link).or_insert_with(|| FaultyLink::new(&fault(impairment), seed));
+        let faulty =
+            self.faulty.entry(link).or_insert_with(|| FaultyLink::new(&fault(impairment), seed));
         let (before, due_before) = (faulty.under_way(), faulty.due());
         faulty.put(now, bytes.into());
         self.under_way_bytes += (faulty.under_way() - before) * cost(bytes);

@@ -1,4 +1,5 @@
-//! Network interfaces whose other end is a descriptor in this process: it can read everything that is sent through them.
+//! Network interfaces whose other end is a descriptor in this process: it can read everything that
+//! is sent through them.
 
 use std::os::fd::{AsFd as _, OwnedFd};
 
@@ -7,13 +8,14 @@ use tun_rs::{DeviceBuilder, Layer};
 
 const DEVICE: &str = "/dev/net/tun";
 
-/// A network interface that this process holds. It disappears when the descriptor is closed, whichever namespace it has been
-/// moved to.
+/// A network interface that this process holds. It disappears when the descriptor is closed,
+/// whichever namespace it has been moved to.
 #[derive(Debug)]
 pub(super) struct Tap {
     /// The name that the kernel gave the interface, valid until it is moved.
     pub(super) name: String,
-    /// Each read returns a frame and each write sends one, without blocking. Child processes do not inherit the descriptor.
+    /// Each read returns a frame and each write sends one, without blocking. Child processes do not
+    /// inherit the descriptor.
     pub(super) descriptor: OwnedFd,
 }
 

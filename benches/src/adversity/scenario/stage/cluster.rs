@@ -11,7 +11,8 @@ const READY_MAX_S: f64 = 60.0;
 const SETTLE_MAX_S: f64 = 45.0;
 /// How long a new holder may write before the end.
 const WRITES_S: f64 = 0.3;
-/// How often nodes that have ended by themselves are started again before a scenario goes on without them.
+/// How often nodes that have ended by themselves are started again before a scenario goes on
+/// without them.
 const REVIVALS_MAX: usize = 3;
 
 impl Stage {
@@ -25,25 +26,28 @@ impl Stage {
         let ready = self.wait_until(READY_MAX_S, Self::all_well);
         anyhow::ensure!(
             ready,
-            "the cluster of {} has not come together within {READY_MAX_S} s: is the machine very busy?",
+            "the cluster of {} has not come together within {READY_MAX_S} s: is the machine very \
+             busy?",
             self.nodes()
         );
         self.note(&format!("together after {:.1} s", self.fleet.elapsed() - begun));
         self.contest();
         // Leave the nodes alone, so that their detectors learn what is usual.
         self.wait(self.length(self.young_s(), self.young_s().min(3.0)));
-        // Wait until the lease has passed on once. Otherwise it might not pass on after the fault either.
+        // Wait until the lease has passed on once. Otherwise it might not pass on after the fault
+        // either.
         if self.setting.contested {
             self.wait_until(TURN_MAX_S, |stage| stage.contest.has_moved());
         }
         Ok(())
     }
 
-    /// Restarts nodes that have ended by themselves. Then waits until all running nodes trust each other, or long enough to
-    /// conclude that they do not.
+    /// Restarts nodes that have ended by themselves. Then waits until all running nodes trust each
+    /// other, or long enough to conclude that they do not.
     pub(crate) fn settle(&mut self) -> anyhow::Result<()> {
         self.note("waiting for trust");
-        // A node that learns only now that it is evicted ends, and is restarted as a process supervisor would do.
+        // A node that learns only now that it is evicted ends, and is restarted as a process
+        // supervisor would do.
         for _ in 0..REVIVALS_MAX {
             self.listen(Duration::ZERO);
             for node in std::mem::take(&mut self.ended) {
@@ -63,7 +67,8 @@ impl Stage {
     ///
     /// # Errors
     ///
-    /// The script took longer than its time limit. What it did after that was not waited for, but would be judged all the same.
+    /// The script took longer than its time limit. What it did after that was not waited for, but
+    /// would be judged all the same.
     pub(crate) fn close(mut self) -> anyhow::Result<Log> {
         if self.setting.contested {
             self.note("waiting for another holder");

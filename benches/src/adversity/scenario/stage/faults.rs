@@ -64,7 +64,8 @@ impl Stage {
         });
     }
 
-    /// Records that a node has a fault that does not concern its links. End it with [`trouble`](Self::trouble) and the same text.
+    /// Records that a node has a fault that does not concern its links. End it with
+    /// [`trouble`](Self::trouble) and the same text.
     pub(crate) fn trouble_of(&mut self, text: &str, sick: usize) {
         self.note(text);
         let fault = Fault { text: text.to_owned(), sick: [sick].into(), ..Fault::default() };
@@ -75,6 +76,11 @@ impl Stage {
     pub(crate) fn starve(&mut self, text: &str, nodes: &[usize]) {
         self.note(text);
         let sick = nodes.iter().copied().collect();
-        self.did(Action::FaultBegins(Fault { text: text.to_owned(), sick, slow: true, ..Fault::default() }));
+        self.did(Action::FaultBegins(Fault {
+            text: text.to_owned(),
+            sick,
+            slow: true,
+            ..Fault::default()
+        }));
     }
 }

@@ -14,7 +14,8 @@ impl Stage {
 
     /// Makes a node ask for the lease, unless it already does. There is only one lease.
     pub(crate) fn want_lease(&mut self, node: usize) {
-        let can = self.speaking.contains(&node) && self.fleet.in_state(State::Running).contains(&node);
+        let can =
+            self.speaking.contains(&node) && self.fleet.in_state(State::Running).contains(&node);
         if can && !self.wanting.contains_key(&node) {
             self.wanting.insert(node, None);
             self.fleet.tell(node, "acquire lock");
@@ -27,13 +28,15 @@ impl Stage {
         self.fleet.tell(node, "release lock");
     }
 
-    /// Waits until this competing node is granted the lease, and lets it keep the lease from then on.
+    /// Waits until this competing node is granted the lease, and lets it keep the lease from then
+    /// on.
     pub(crate) fn let_keep_lease(&mut self, node: usize) {
         self.contest.let_keep(node);
         self.wait_until(TURN_MAX_S, |stage| stage.contest.is_kept());
     }
 
-    /// Makes competing nodes ask for the lease again, and a holder release it if it has had it for long enough.
+    /// Makes competing nodes ask for the lease again, and a holder release it if it has had it for
+    /// long enough.
     pub(super) fn contend(&mut self) {
         for node in self.contest.by(self.fleet.elapsed()) {
             self.want_lease(node);

@@ -17,7 +17,8 @@ const ASK_WORKERS_S: f64 = 0.05;
 const TRAFFIC_PERIOD_S: f64 = 0.1;
 
 impl Stage {
-    /// From now on the log has the members that each node offers for work. Peers report them unasked.
+    /// From now on the log has the members that each node offers for work. Peers report them
+    /// unasked.
     pub(crate) fn watch_offers(&mut self) {
         self.did(Action::Mark(OFFERS_WATCHED));
         if self.fleet.system().is_ours() {
@@ -62,8 +63,8 @@ impl Stage {
         self.log.push(self.fleet.elapsed(), What::Throttled { node, means, periods, throttled });
     }
 
-    /// Records how many datagrams the system has dropped since it had dropped `before`, because the node's buffer was full.
-    /// Returns the new total, or `None` if the node has ended.
+    /// Records how many datagrams the system has dropped since it had dropped `before`, because the
+    /// node's buffer was full. Returns the new total, or `None` if the node has ended.
     pub(crate) fn dropped_since(&mut self, node: usize, before: Option<u64>) -> Option<u64> {
         let now = self.fleet.dropped(node)?;
         let datagrams = now.saturating_sub(before?);
@@ -82,7 +83,8 @@ impl Stage {
         self.ask_for_counters();
     }
 
-    /// Asks all running nodes of ours for their counters, and waits for the answers. Other systems get the same time.
+    /// Asks all running nodes of ours for their counters, and waits for the answers. Other systems
+    /// get the same time.
     pub(super) fn ask_for_counters(&mut self) {
         if self.fleet.system().is_ours() {
             for node in self.fleet.in_state(State::Running) {
@@ -97,8 +99,9 @@ impl Stage {
         self.note("measuring bare loops");
         let loops = self.fleet.bare_loops(count, BARE_LOOPS_SETTLE_S + 2.0 * seconds)?;
         self.wait(BARE_LOOPS_SETTLE_S);
-        let of_loops =
-            || loops.iter().map(Trouble::cpu_s).sum::<Option<f64>>().context("a bare loop has ended");
+        let of_loops = || {
+            loops.iter().map(Trouble::cpu_s).sum::<Option<f64>>().context("a bare loop has ended")
+        };
         let (begun, loops_before, nodes_before) = (self.now(), of_loops()?, self.cpu_s_of_nodes()?);
         self.wait(seconds);
         let (loops_after, nodes_after) = (of_loops()?, self.cpu_s_of_nodes()?);
@@ -106,7 +109,10 @@ impl Stage {
         let measured = BareLoops {
             count,
             loop_percent: percent(loops_after - loops_before, count),
-            node_percent: percent(nodes_after - nodes_before, self.fleet.in_state(State::Running).len()),
+            node_percent: percent(
+                nodes_after - nodes_before,
+                self.fleet.in_state(State::Running).len(),
+            ),
         };
         self.log.push(self.fleet.elapsed(), What::BareLoops(measured));
         Ok(())

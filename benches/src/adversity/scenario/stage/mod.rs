@@ -1,4 +1,5 @@
-//! The stage of a scenario: everything that its script does goes through here and is recorded in the log.
+//! The stage of a scenario: everything that its script does goes through here and is recorded in
+//! the log.
 
 mod cluster;
 mod faults;
@@ -44,8 +45,8 @@ pub(crate) struct Stage {
     /// The beliefs according to the log so far, for scripts that wait for them.
     beliefs: Beliefs,
     progress: ProgressBar,
-    /// Nodes that have asked for the lease or hold it, with their token if they have reported one. A node that asks twice is
-    /// refused.
+    /// Nodes that have asked for the lease or hold it, with their token if they have reported one.
+    /// A node that asks twice is refused.
     wanting: BTreeMap<usize, Option<u64>>,
     contest: Contest,
     /// Nodes that have reported their start, and so can receive commands.
@@ -61,7 +62,12 @@ pub(crate) struct Stage {
 }
 
 impl Stage {
-    pub(crate) fn new(setting: Setting, fleet: Fleet, rng: SmallRng, progress: ProgressBar) -> Self {
+    pub(crate) fn new(
+        setting: Setting,
+        fleet: Fleet,
+        rng: SmallRng,
+        progress: ProgressBar,
+    ) -> Self {
         let deadline = Instant::now() + setting.longest;
         let log = Log::new(setting.nodes, fleet.system().full_mesh_max());
         let beliefs = Beliefs::of(&log);

@@ -7,7 +7,8 @@ use crate::adversity::observe::Action;
 
 impl Stage {
     pub(crate) fn start(&mut self, node: usize) -> anyhow::Result<()> {
-        // Noted first: the process may speak before this thread runs again, and what it said before its start would be forgotten.
+        // Noted first: the process may speak before this thread runs again, and what it said before
+        // its start would be forgotten.
         self.did(Action::Started(node));
         self.fleet.start(node)?;
         self.wanting.remove(&node);

@@ -32,17 +32,24 @@ impl Stage {
         }
     }
 
-    /// Whether all running nodes currently know and trust each other in their current incarnations. Nodes whose lines are
-    /// spooled only have to be known.
+    /// Whether all running nodes currently know and trust each other in their current incarnations.
+    /// Nodes whose lines are spooled only have to be known.
     pub(crate) fn all_well(&self) -> bool {
         let nodes = self.fleet.in_state(State::Running);
         let mut observers = nodes.iter().filter(|node| !self.fleet.is_spooled(**node));
-        observers
-            .all(|&observer| self.beliefs.thinks_well_of(observer, &nodes, self.log.full_mesh, f64::INFINITY))
+        observers.all(|&observer| {
+            self.beliefs.thinks_well_of(observer, &nodes, self.log.full_mesh, f64::INFINITY)
+        })
     }
 
-    /// Whether all running nodes except one have printed a line since this moment for which `wanted` holds.
-    pub(crate) fn all_say_since(&self, since: f64, except: usize, wanted: impl Fn(&Line) -> bool) -> bool {
+    /// Whether all running nodes except one have printed a line since this moment for which
+    /// `wanted` holds.
+    pub(crate) fn all_say_since(
+        &self,
+        since: f64,
+        except: usize,
+        wanted: impl Fn(&Line) -> bool,
+    ) -> bool {
         let recent = self.log.entries.iter().rev().take_while(|entry| entry.at >= since);
         let said: BTreeSet<usize> = recent
             .filter_map(|entry| match &entry.what {
@@ -50,24 +57,33 @@ impl Stage {
                 _ => None,
             })
             .collect();
-        self.fleet.in_state(State::Running).iter().all(|node| *node == except || said.contains(node))
+        self.fleet
+            .in_state(State::Running)
+            .iter()
+            .all(|node| *node == except || said.contains(node))
     }
 
     /// Whether all other running nodes have reported since this moment that a node is dead.
     pub(crate) fn all_report_dead(&self, target: usize, since: f64) -> bool {
         self.all_say_since(since, target, |line| {
-            matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead")
+            matches!(
+                line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "dead"
+            )
         })
     }
 
-    /// Whether all other running nodes have reported since this moment that they consider a node alive.
+    /// Whether all other running nodes have reported since this moment that they consider a node
+    /// alive.
     pub(crate) fn all_report_alive(&self, target: usize, since: f64) -> bool {
         self.all_say_since(since, target, |line| {
-            matches!(line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "alive")
+            matches!(
+                line, Line::Verdict { target: t, verdict, .. } if *t == target && verdict == "alive"
+            )
         })
     }
 
-    /// Whether all other running nodes suspect a node. In a large cluster, those that do not observe it do not count.
+    /// Whether all other running nodes suspect a node. In a large cluster, those that do not
+    /// observe it do not count.
     pub(crate) fn all_suspect(&self, target: usize) -> bool {
         let observers = self.fleet.in_state(State::Running);
         observers.iter().filter(|o| **o != target).all(|&o| match self.beliefs.now(o, target) {
@@ -115,14 +131,15 @@ impl Stage {
         }
         self.beliefs.hear(at, by, &line);
         match line {
-            // This may be a later incarnation of the same process, which continues to ask for what the previous incarnation asked for.
+            // This may be a later incarnation of the same process, which continues to ask for what
+            // the previous incarnation asked for.
             Line::Started { .. } => _ = self.speaking.insert(by),
             Line::Lease { token, state: LeaseState::Granted, .. } => {
                 self.wanting.insert(by, Some(token));
                 self.contest.granted(at, by);
             }
-            // This ends the current hold. The release of an earlier hold may be decided long after it, and after the next
-            // request.
+            // This ends the current hold. The release of an earlier hold may be decided long after
+            // it, and after the next request.
             Line::Lease { token, .. } if self.wanting.get(&by) == Some(&Some(token)) => {
                 self.wanting.remove(&by);
                 self.contest.over(by);

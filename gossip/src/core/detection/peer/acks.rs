@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-/// A new sample has the weight of one in this many, as in TCP's smoothed round-trip time (RFC 6298).
+/// A new sample has the weight of one in this many, as in TCP's smoothed round-trip time (RFC
+/// 6298).
 const SMOOTHING: u32 = 8;
 
 #[derive(Debug, Clone)]

@@ -1,10 +1,14 @@
-//! When a peer whose heartbeats still arrive counts as silent, because it is deaf or has no majority (T4).
+//! When a peer whose heartbeats still arrive counts as silent, because it is deaf or has no
+//! majority (T4).
 //!
-//! `deaf_after` is the time that is allowed for that. A peer that a view has just restored has no vouchers, so it is isolated or deaf for a while. Each restoration therefore restarts that time, and doubles it if it follows the previous one closely.
+//! `deaf_after` is the time that is allowed for that. A peer that a view has just restored has no
+//! vouchers, so it is isolated or deaf for a while. Each restoration therefore restarts that time,
+//! and doubles it if it follows the previous one closely.
 
 use std::time::Duration;
 
-/// The number of consecutive restorations after which the time stops growing. It is then 32 times `deaf_after`, about a minute by default, so that a peer that is really deaf is still evicted.
+/// The number of consecutive restorations after which the time stops growing. It is then 32 times
+/// `deaf_after`, about a minute by default, so that a peer that is really deaf is still evicted.
 const RESTORATIONS_MAX: u32 = 6;
 
 #[derive(Debug, Clone, Default)]
@@ -32,7 +36,8 @@ impl Isolation {
 
     /// Whether a peer that has been deaf for `deaf` counts as silent.
     pub(crate) fn is_deaf(&self, now: Duration, deaf: Duration, deaf_after: Duration) -> bool {
-        deaf >= deaf_after && (self.restorations == 0 || now >= self.restored_at + self.allowed(deaf_after))
+        deaf >= deaf_after
+            && (self.restorations == 0 || now >= self.restored_at + self.allowed(deaf_after))
     }
 
     /// Whether the peer has been isolated for long enough to count as silent.

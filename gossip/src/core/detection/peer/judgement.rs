@@ -4,18 +4,22 @@ use std::time::Duration;
 
 use crate::core::types::opinion::{Level, Opinion, SuspicionReason};
 
-/// Suspicions that are further apart than this do not count as consecutive. A minute at the default interval covers a link that flaps, and forgives one that failed once.
+/// Suspicions that are further apart than this do not count as consecutive. A minute at the default
+/// interval covers a link that flaps, and forgives one that failed once.
 const STREAK_INTERVALS: u32 = 600;
-/// Each consecutive suspicion doubles the heartbeats that a peer needs to regain trust, at most so often. A healed peer then waits 32 intervals at the worst.
+/// Each consecutive suspicion doubles the heartbeats that a peer needs to regain trust, at most so
+/// often. A healed peer then waits 32 intervals at the worst.
 const DOUBLINGS_MAX: u32 = 5;
-/// After this many heartbeats, voters hear that a suspect is trusted, since its leases might expire before it fully regains trust. A single one could be a delayed datagram of a crashed process.
+/// After this many heartbeats, voters hear that a suspect is trusted, since its leases might expire
+/// before it fully regains trust. A single one could be a delayed datagram of a crashed process.
 const HEARD_AGAIN_BEATS: u32 = 2;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Judgement {
     /// The opinion that follows from heartbeats and silence alone.
     opinion: Opinion,
-    /// Other evidence that the process has ended. With it, the [stated](Self::stated) opinion is *suspect*.
+    /// Other evidence that the process has ended. With it, the [stated](Self::stated) opinion is
+    /// *suspect*.
     reason: Option<SuspicionReason>,
     /// The suspicion level when the stated opinion was formed.
     level: Level,
@@ -27,7 +31,8 @@ pub(crate) struct Judgement {
     suspicions: u32,
     suspected_at: Duration,
     recovery_beats: u32,
-    /// When the peer was first heard, or when it was heard again after it had been doubted or silent for long.
+    /// When the peer was first heard, or when it was heard again after it had been doubted or
+    /// silent for long.
     returned_at: Option<Duration>,
 }
 
@@ -63,7 +68,8 @@ impl Judgement {
         }
     }
 
-    /// The opinion given to voters: not *suspect* for a peer that is heard or in an announced pause, even before it regains trust.
+    /// The opinion given to voters: not *suspect* for a peer that is heard or in an announced
+    /// pause, even before it regains trust.
     pub(crate) fn for_voters(&self, is_pausing: bool) -> Opinion {
         match self.opinion {
             Opinion::Suspect if self.recovery_beats >= HEARD_AGAIN_BEATS => Opinion::Trust,
@@ -72,7 +78,8 @@ impl Judgement {
         }
     }
 
-    /// The reason for a suspicion that does not rest on silence, and the level that was stated with it.
+    /// The reason for a suspicion that does not rest on silence, and the level that was stated with
+    /// it.
     pub(crate) fn reason(&self) -> Option<(SuspicionReason, f64)> {
         Some((self.reason?, self.level.phi()))
     }
@@ -103,7 +110,13 @@ impl Judgement {
 /// Changes.
 impl Judgement {
     /// Replaces the opinion by a different one. Returns whether the stated opinion follows from it.
-    pub(crate) fn change(&mut self, opinion: Opinion, phi: f64, now: Duration, interval: Duration) -> bool {
+    pub(crate) fn change(
+        &mut self,
+        opinion: Opinion,
+        phi: f64,
+        now: Duration,
+        interval: Duration,
+    ) -> bool {
         debug_assert!(!self.has_exited || opinion == Opinion::Suspect, "an exit is final");
         self.opinion = opinion;
         self.is_published = true;
@@ -145,7 +158,8 @@ impl Judgement {
         self.returned_at = Some(now);
     }
 
-    /// Counts a heartbeat of a peer that is not trusted. Returns whether it has now sent enough to be trusted.
+    /// Counts a heartbeat of a peer that is not trusted. Returns whether it has now sent enough to
+    /// be trusted.
     pub(crate) fn recover(&mut self, now: Duration, interval: Duration) -> bool {
         if !self.is_recovering() {
             self.note_return(now);
@@ -158,7 +172,8 @@ impl Judgement {
     /// Starts the recovery over, because the peer is late again.
     pub(crate) fn interrupt_recovery(&mut self, now: Duration) {
         if self.is_recovering() && self.opinion == Opinion::Suspect {
-            // The peer was heard again, but did not regain trust. This is a new suspicion, though no change of opinion.
+            // The peer was heard again, but did not regain trust. This is a new suspicion, though
+            // no change of opinion.
             self.suspected_at = now;
         }
         self.recovery_beats = 0;
@@ -173,7 +188,8 @@ impl Judgement {
         }
     }
 
-    /// Starts anew with a retired peer that returns. One that fails again and again stays suspected until it has shown enough heartbeats.
+    /// Starts anew with a retired peer that returns. One that fails again and again stays suspected
+    /// until it has shown enough heartbeats.
     pub(super) fn resume(&mut self, now: Duration, interval: Duration) {
         let flaps = self.opinion == Opinion::Suspect && self.recent_suspicions(now, interval) > 1;
         self.reason = None;

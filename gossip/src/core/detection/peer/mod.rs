@@ -1,6 +1,7 @@
 //! The state that this node keeps for each node with which it exchanges heartbeats.
 //!
-//! A [`Peer`] consists of parts that each keep their fields to themselves. Other components can read a peer, but `Detection` never lends one out for writing, except for its [`Notes`].
+//! A [`Peer`] consists of parts that each keep their fields to themselves. Other components can
+//! read a peer, but `Detection` never lends one out for writing, except for its [`Notes`].
 
 mod acks;
 mod isolation;
@@ -31,7 +32,8 @@ use crate::core::types::opinion::{Doubt, Opinion};
 use crate::core::types::record::Record;
 use crate::wire::Minor;
 
-/// One incarnation of a neighbour or of a guest. A guest regards this node as its neighbour, but not the reverse.
+/// One incarnation of a neighbour or of a guest. A guest regards this node as its neighbour, but
+/// not the reverse.
 #[derive(Debug, Clone)]
 pub(crate) struct Peer {
     pub(crate) key: Key,
@@ -46,7 +48,8 @@ pub(crate) struct Peer {
     pub(crate) announced: Minor,
     /// False for a guest, whose heartbeats this node answers but does not judge.
     pub(crate) neighbour: bool,
-    /// Whether the unheard peer counts as running: true for a few intervals after a ring change made a known member a neighbour.
+    /// Whether the unheard peer counts as running: true for a few intervals after a ring change
+    /// made a known member a neighbour.
     pub(crate) presumed: bool,
 
     pub(crate) silence: Silence,
@@ -63,7 +66,8 @@ pub(crate) struct Peer {
     /// The probes since the peer's last heartbeat.
     pub(super) probes: Option<ProbeRounds>,
     pub(super) refusals: Refusals,
-    /// When to examine the peer's current silence. `Duration::MAX` leaves that to the next heartbeats.
+    /// When to examine the peer's current silence. `Duration::MAX` leaves that to the next
+    /// heartbeats.
     pub(super) examine_at: Duration,
 }
 
@@ -125,7 +129,8 @@ impl Peer {
         }
     }
 
-    /// Whether some observer has reported the peer. That observer's relays have failed, so this node asks none.
+    /// Whether some observer has reported the peer. That observer's relays have failed, so this
+    /// node asks none.
     pub(crate) fn is_reported(&self) -> bool {
         self.reports >= 1
     }
@@ -135,7 +140,8 @@ impl Peer {
         self.reports >= 2
     }
 
-    /// Makes the peer a neighbour. Its silence as a guest does not count, and an old doubt is out of date.
+    /// Makes the peer a neighbour. Its silence as a guest does not count, and an old doubt is out
+    /// of date.
     pub(super) fn promote(&mut self, now: Duration) {
         self.neighbour = true;
         self.presumed = true;
@@ -146,7 +152,13 @@ impl Peer {
     }
 
     /// Makes a retired peer a peer again. The time in between does not count as silence.
-    pub(super) fn resume(&mut self, addr: SocketAddr, neighbour: bool, now: Duration, interval: Duration) {
+    pub(super) fn resume(
+        &mut self,
+        addr: SocketAddr,
+        neighbour: bool,
+        now: Duration,
+        interval: Duration,
+    ) {
         self.addr = addr;
         self.neighbour = neighbour;
         self.silence.resume(now);
@@ -156,14 +168,17 @@ impl Peer {
         self.examine_at = Duration::MAX;
     }
 
-    /// Whether the peer has sent neither a heartbeat nor a reply to a probe for `length`, announced pauses aside.
+    /// Whether the peer has sent neither a heartbeat nor a reply to a probe for `length`, announced
+    /// pauses aside.
     pub(super) fn is_silent(&self, now: Duration, length: Duration) -> bool {
         now >= self.silence.since(now).max(self.last_reply()) + length
     }
 
-    /// When the peer is next due: one interval after the end of its skip or after its last reply, whichever is later.
+    /// When the peer is next due: one interval after the end of its skip or after its last reply,
+    /// whichever is later.
     pub(super) fn next_due(&self) -> Duration {
-        self.silence.reaches(Duration::ZERO).max(self.last_reply()) + self.silence.detector.interval()
+        self.silence.reaches(Duration::ZERO).max(self.last_reply())
+            + self.silence.detector.interval()
     }
 
     /// When the peer last replied to a probe in its current silence. Zero if it has not.
@@ -171,7 +186,8 @@ impl Peer {
         self.probes.as_ref().and_then(ProbeRounds::answered).unwrap_or_default()
     }
 
-    /// The lateness of a heartbeat or reply. Zero if the peer is suspected or pausing, since it then says nothing about the network.
+    /// The lateness of a heartbeat or reply. Zero if the peer is suspected or pausing, since it
+    /// then says nothing about the network.
     pub(super) fn late_by(&self, arrived: Duration) -> Duration {
         let is_expected = self.neighbour
             && self.is_heard()

@@ -1,4 +1,5 @@
-//! What other components keep about a peer. It is stored with the peer so that it ends with it, and detection never looks at it.
+//! What other components keep about a peer. It is stored with the peer so that it ends with it, and
+//! detection never looks at it.
 
 use std::time::Duration;
 
@@ -56,18 +57,21 @@ impl Views {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Surveys {
     digest_differs_since: Option<Duration>,
-    /// The number of consecutive surveys that came from another address than the one in the peer's record.
+    /// The number of consecutive surveys that came from another address than the one in the peer's
+    /// record.
     addr_mismatches: u32,
 }
 
 impl Surveys {
     /// Records whether the digests differ. If so, returns since when they have.
     pub(crate) fn note_digest(&mut self, differs: bool, now: Duration) -> Option<Duration> {
-        self.digest_differs_since = if differs { self.digest_differs_since.or(Some(now)) } else { None };
+        self.digest_differs_since =
+            if differs { self.digest_differs_since.or(Some(now)) } else { None };
         self.digest_differs_since
     }
 
-    /// Records whether the address differs, and returns whether to tell the peer. That happens ever more rarely, because on some networks the two always differ.
+    /// Records whether the address differs, and returns whether to tell the peer. That happens ever
+    /// more rarely, because on some networks the two always differ.
     pub(crate) fn note_addr(&mut self, differs: bool) -> bool {
         self.addr_mismatches = if differs { self.addr_mismatches.saturating_add(1) } else { 0 };
         self.addr_mismatches.is_power_of_two()

@@ -4,12 +4,15 @@ use std::time::Duration;
 
 use crate::wire::Tag;
 
-/// The evidence, in units of φ, that failed relays must give before a suspicion. Without loss, that is the default number of relays, each of which has failed once. With fewer candidate relays, 1 for each is enough.
+/// The evidence, in units of φ, that failed relays must give before a suspicion. Without loss, that
+/// is the default number of relays, each of which has failed once. With fewer candidate relays, 1
+/// for each is enough.
 const EVIDENCE_REQUIRED: f64 = 3.0;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ProbeRounds {
-    /// The nonce that the next reply must repeat. `None` between a reply and the next round, so that duplicate replies are ignored.
+    /// The nonce that the next reply must repeat. `None` between a reply and the next round, so
+    /// that duplicate replies are ignored.
     nonce: Option<Tag>,
     /// When the last round was sent.
     asked: Option<Duration>,
@@ -37,7 +40,8 @@ impl ProbeRounds {
         self.asked.map_or(Duration::ZERO, |asked| asked + gap)
     }
 
-    /// Records a round. Returns the nonce that its replies must repeat: the outstanding one, or else the unused `fresh`.
+    /// Records a round. Returns the nonce that its replies must repeat: the outstanding one, or
+    /// else the unused `fresh`.
     pub(crate) fn start_round(&mut self, now: Duration, fresh: Tag) -> Tag {
         self.asked = Some(now);
         if self.rounds == 0 {
@@ -77,7 +81,8 @@ impl ProbeRounds {
         if self.relays.pending > 0 { self.relays.asked + wait } else { Duration::MAX }
     }
 
-    /// Whether enough relays have failed to reach the neighbour. `None` if none was asked since the last reply.
+    /// Whether enough relays have failed to reach the neighbour. `None` if none was asked since the
+    /// last reply.
     pub(crate) fn have_relays_failed(&self) -> Option<bool> {
         let asked = self.relays.pending > 0 || self.relays.evidence > 0.0;
         // Allows for rounding errors.
@@ -88,7 +93,13 @@ impl ProbeRounds {
     pub(crate) fn answer(&mut self, now: Duration, nonce: Tag) -> bool {
         let new = self.nonce == Some(nonce);
         if new {
-            *self = Self { nonce: None, rounds: 0, relays: Relays::default(), answered: Some(now), ..*self };
+            *self = Self {
+                nonce: None,
+                rounds: 0,
+                relays: Relays::default(),
+                answered: Some(now),
+                ..*self
+            };
         }
         new
     }
@@ -97,9 +108,11 @@ impl ProbeRounds {
         self.answered
     }
 
-    /// Whether the neighbour has replied within `valid_for`, and too few relays have failed since to outweigh that.
+    /// Whether the neighbour has replied within `valid_for`, and too few relays have failed since
+    /// to outweigh that.
     pub(crate) fn show_alive(&self, now: Duration, valid_for: Duration) -> bool {
-        let answered = self.answered.is_some_and(|answered| now.saturating_sub(answered) < valid_for);
+        let answered =
+            self.answered.is_some_and(|answered| now.saturating_sub(answered) < valid_for);
         answered && self.have_relays_failed() != Some(true)
     }
 }

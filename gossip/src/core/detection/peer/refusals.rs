@@ -6,15 +6,18 @@ use crate::core::context::Context;
 use crate::core::types::identity::InstanceId;
 use crate::wire::Tag;
 
-/// For how long a link's refusals are ignored after one has proved wrong. A firewall that rejects for a moment then costs the fast detection for only ten seconds, at the default interval.
+/// For how long a link's refusals are ignored after one has proved wrong. A firewall that rejects
+/// for a moment then costs the fast detection for only ten seconds, at the default interval.
 const IGNORED_INTERVALS: u32 = 100;
-/// Each repetition doubles that time, at most so often. A firewall that keeps coming back then causes one check in about ten minutes.
+/// Each repetition doubles that time, at most so often. A firewall that keeps coming back then
+/// causes one check in about ten minutes.
 const DOUBLINGS_MAX: u32 = 6;
 
 /// The refusals of one link.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Refusals {
-    /// The check in the current silence. There is at most one, which bounds the cost when many members fail.
+    /// The check in the current silence. There is at most one, which bounds the cost when many
+    /// members fail.
     check: Option<Box<Check>>,
     /// The number of recent checks in which this link was refused although the peer was alive.
     wrong: u32,
@@ -30,14 +33,16 @@ struct Check {
     is_refused_again: bool,
     /// Whether a relay must still confirm the refusal. None must if there is none to ask.
     needs_relay: bool,
-    /// The relays that have not reported, and until when they may. `None` once that time has passed.
+    /// The relays that have not reported, and until when they may. `None` once that time has
+    /// passed.
     pending: Vec<InstanceId>,
     deadline: Option<Duration>,
 }
 
 /// The check.
 impl Refusals {
-    /// Records the probes of a new check, of which the relays `pending` have until `deadline` to report.
+    /// Records the probes of a new check, of which the relays `pending` have until `deadline` to
+    /// report.
     pub(crate) fn start(
         &mut self,
         nonce: Tag,
@@ -67,7 +72,8 @@ impl Refusals {
         self.check.as_ref()?.deadline
     }
 
-    /// Records the refusal of a datagram that was `sent` then. The one that has started the check does not confirm it.
+    /// Records the refusal of a datagram that was `sent` then. The one that has started the check
+    /// does not confirm it.
     pub(crate) fn note_refusal(&mut self, sent: Duration, has_started_check: bool) {
         if let Some(check) = &mut self.check {
             check.is_refused = true;
@@ -75,7 +81,8 @@ impl Refusals {
         }
     }
 
-    /// Records that a relay's probe was refused too. Returns false if the check does not wait for this report.
+    /// Records that a relay's probe was refused too. Returns false if the check does not wait for
+    /// this report.
     pub(crate) fn note_relay_refusal(&mut self, relay: InstanceId, nonce: Tag) -> bool {
         let Some(check) = &mut self.check else { return false };
         if check.nonce != nonce || !check.pending.contains(&relay) {
@@ -86,7 +93,8 @@ impl Refusals {
         true
     }
 
-    /// Stops waiting for relays if that is due. Returns whether the refusal is confirmed, and no relay may still reach the peer.
+    /// Stops waiting for relays if that is due. Returns whether the refusal is confirmed, and no
+    /// relay may still reach the peer.
     pub(crate) fn conclude(&mut self, now: Duration) -> bool {
         let Some(check) = &mut self.check else { return false };
         if check.pending.is_empty() || Some(now) >= check.deadline {
@@ -107,7 +115,8 @@ impl Refusals {
     pub(crate) fn refute(&mut self, cx: &mut Context) {
         let Some(check) = self.check.take() else { return };
         if check.is_refused {
-            let is_repeated = cx.now.boot < self.ignored_until + self.ignored_for(cx.config.interval);
+            let is_repeated =
+                cx.now.boot < self.ignored_until + self.ignored_for(cx.config.interval);
             self.wrong = if is_repeated { self.wrong.saturating_add(1) } else { 1 };
             self.ignore_from_now(cx);
             cx.counters.refusals_wrong += 1;

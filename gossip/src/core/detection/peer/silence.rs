@@ -12,7 +12,8 @@ use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Moment;
 use crate::wire::{Ack, Count, Heartbeat};
 
-/// The silence after which a voter counts as returning (D6). That is a default lease length: after a shorter gap, its vouchers have not all expired.
+/// The silence after which a voter counts as returning (D6). That is a default lease length: after
+/// a shorter gap, its vouchers have not all expired.
 const AWAY_INTERVALS: u32 = 10;
 
 #[derive(Debug, Clone)]
@@ -61,7 +62,8 @@ impl Silence {
         self.read_at
     }
 
-    /// Records the newest heartbeat, which `arrived` at this host and was read at `now`. The peer skips the next `skips` heartbeats.
+    /// Records the newest heartbeat, which `arrived` at this host and was read at `now`. The peer
+    /// skips the next `skips` heartbeats.
     pub(crate) fn on_heartbeat(
         &mut self,
         beat: &Heartbeat,
@@ -83,13 +85,17 @@ impl Silence {
         self.subtracted = Duration::ZERO;
     }
 
-    /// Acknowledges the newest heartbeat. The hold time must be a lower bound despite slewing, so it is taken from the slower clock.
+    /// Acknowledges the newest heartbeat. The hold time must be a lower bound despite slewing, so
+    /// it is taken from the slower clock.
     pub(crate) fn ack(&self, now: Moment) -> Option<Ack> {
         let (seq, arrived) = self.newest?;
         let read = self.read_at?;
         let since_read = now.boot.saturating_sub(read.boot).min(now.raw.saturating_sub(read.raw));
         let held = read.boot.saturating_sub(arrived + self.slew) + since_read;
-        Some(Ack { seq: Count::clamped(seq), held: u32::try_from(held.as_micros()).unwrap_or(u32::MAX) })
+        Some(Ack {
+            seq: Count::clamped(seq),
+            held: u32::try_from(held.as_micros()).unwrap_or(u32::MAX),
+        })
     }
 }
 
@@ -117,17 +123,20 @@ impl Silence {
         self.last_contact() <= time && self.reaches(Duration::ZERO) <= time
     }
 
-    /// Since when the peer has been silent. An announced pause that is still under way does not count either.
+    /// Since when the peer has been silent. An announced pause that is still under way does not
+    /// count either.
     pub(crate) fn since(&self, now: Duration) -> Duration {
         self.reaches(Duration::ZERO).max(self.paused_until.unwrap_or_default().min(now))
     }
 
-    /// Whether the silence is long. The peer may still be trusted, because detectors learn to expect recurring outages.
+    /// Whether the silence is long. The peer may still be trusted, because detectors learn to
+    /// expect recurring outages.
     pub(crate) fn is_long(&self, now: Duration) -> bool {
         now >= self.reaches(AWAY_INTERVALS * self.detector.interval())
     }
 
-    /// The suspicion level. Replies to probes never lower it below the level that the missing heartbeats give.
+    /// The suspicion level. Replies to probes never lower it below the level that the missing
+    /// heartbeats give.
     pub(crate) fn level(&self, now: Duration) -> f64 {
         self.detector.phi(now).max(self.detector.unheard(now))
     }
@@ -143,7 +152,8 @@ impl Silence {
         self.subtract(now.saturating_sub(self.last_contact()));
         self.added_at = now;
         if self.newest.is_none() {
-            // The silence of a peer that was never heard counts from `added_at`, so there is nothing to subtract.
+            // The silence of a peer that was never heard counts from `added_at`, so there is
+            // nothing to subtract.
             self.subtracted = Duration::ZERO;
         }
     }
@@ -158,15 +168,18 @@ impl Silence {
 
 /// Skipped heartbeats.
 impl Silence {
-    /// Ends the peer's skip with a heartbeat whose number is `steps` higher. Urgent updates can end a skip early.
+    /// Ends the peer's skip with a heartbeat whose number is `steps` higher. Urgent updates can end
+    /// a skip early.
     pub(crate) fn end_skip(&mut self, steps: u64, arrived: Duration) {
-        let skipped = self.detector.interval().saturating_mul(u32::try_from(steps - 1).unwrap_or(u32::MAX));
+        let skipped =
+            self.detector.interval().saturating_mul(u32::try_from(steps - 1).unwrap_or(u32::MAX));
         self.detector.shorten_skip(skipped.min(arrived.saturating_sub(self.last_contact())));
         self.skip_cut = self.skip_cut.min(skipped - self.detector.skip());
         self.restore_skip();
     }
 
-    /// Makes the silence begin at `time` at the latest, although the peer has announced to skip heartbeats.
+    /// Makes the silence begin at `time` at the latest, although the peer has announced to skip
+    /// heartbeats.
     pub(crate) fn cut_skip(&mut self, time: Duration) {
         let cut = self.detector.shorten_skip(time.saturating_sub(self.last_contact()));
         self.skip_cut += cut;
@@ -185,7 +198,8 @@ impl Silence {
 
 /// Announced pauses.
 impl Silence {
-    /// The end of the announced pause. It may have passed without the pause having been [ended](Self::end_pause).
+    /// The end of the announced pause. It may have passed without the pause having been
+    /// [ended](Self::end_pause).
     pub(crate) fn paused_until(&self) -> Option<Duration> {
         self.paused_until
     }

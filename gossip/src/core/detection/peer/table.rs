@@ -8,7 +8,8 @@ use crate::core::probing::PeerTable;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::view::LEASES_MAX;
 
-/// All peers, indexed by instance id, by key and by position. There are usually a few dozen at most. Removing a peer moves another one.
+/// All peers, indexed by instance id, by key and by position. There are usually a few dozen at
+/// most. Removing a peer moves another one.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Peers {
     /// The ids of the `peers`, so that a search touches little memory.
@@ -17,7 +18,8 @@ pub(crate) struct Peers {
 }
 
 impl Peers {
-    /// Enough for the neighbours on 16 rings or in the largest full mesh, the voters, and one guest for each possible lease.
+    /// Enough for the neighbours on 16 rings or in the largest full mesh, the voters, and one guest
+    /// for each possible lease.
     pub(crate) const MAX: usize = 64 + LEASES_MAX;
 
     pub(crate) fn len(&self) -> usize {

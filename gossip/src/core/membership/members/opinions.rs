@@ -1,7 +1,8 @@
 //! The opinions in the member table, and the counts that follow from them.
 //!
-//! A set of opinions is *void* if it doubts no reachable member. Anti-entropy ignores such sets, so the removal of a member also settles
-//! all opinions about it, wherever they have or have not arrived.
+//! A set of opinions is *void* if it doubts no reachable member. Anti-entropy ignores such sets, so
+//! the removal of a member also settles all opinions about it, wherever they have or have not
+//! arrived.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,8 +12,8 @@ use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Doubt, Opinions};
 
 impl Members {
-    /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns `None` if it is
-    /// rejected, and otherwise the set that it replaces, if any.
+    /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns
+    /// `None` if it is rejected, and otherwise the set that it replaces, if any.
     pub(crate) fn learn_opinions(&mut self, set: &Arc<Opinions>) -> Option<Option<Arc<Opinions>>> {
         let key = set.observer;
         if self.unreachable.slot(key).is_some_and(|slot| slot.lacks(set)) {
@@ -90,7 +91,8 @@ impl Members {
         }
     }
 
-    /// Recounts the observers that doubt a member, since opinions may arrive before the record of their target.
+    /// Recounts the observers that doubt a member, since opinions may arrive before the record of
+    /// their target.
     pub(super) fn recount(&mut self, key: Key) {
         let mut doubters = 0;
         let mut accusers = 0;
@@ -112,7 +114,8 @@ impl Members {
         }
     }
 
-    /// Adds `change` to the counters of a doubt's target, if the doubt concerns its current incarnation.
+    /// Adds `change` to the counters of a doubt's target, if the doubt concerns its current
+    /// incarnation.
     fn count(&mut self, doubt: &Doubt, change: i16) {
         let Some(slot) = self.slots.get_mut(doubt.target.0) else { return };
         if slot.incarnation() != doubt.incarnation {
@@ -143,7 +146,8 @@ impl Members {
         }
     }
 
-    /// The doubt that an observer has reported or published about a member's current incarnation, if any.
+    /// The doubt that an observer has reported or published about a member's current incarnation,
+    /// if any.
     pub(crate) fn doubt(&self, observer: Key, member: Key) -> Option<&Doubt> {
         if let Some(entry) = self.reports.of(member)
             && let Some(reported) = entry.doubt_of(observer)
@@ -159,8 +163,13 @@ impl Members {
         (!self.is_refuted(set, member) && self.is_current(doubt)).then_some(doubt)
     }
 
-    /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did not contain it.
-    pub(crate) fn has_first_suspicion(&self, before: Option<&Opinions>, opinions: &Opinions) -> bool {
+    /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did
+    /// not contain it.
+    pub(crate) fn has_first_suspicion(
+        &self,
+        before: Option<&Opinions>,
+        opinions: &Opinions,
+    ) -> bool {
         for doubt in opinions.doubts.iter() {
             if doubt.is_suspicion()
                 && self.accusers(doubt.target) == 1
@@ -172,12 +181,14 @@ impl Members {
         false
     }
 
-    /// All doubts about a member's current incarnation. Linear in the number of members that publish doubts.
+    /// All doubts about a member's current incarnation. Linear in the number of members that
+    /// publish doubts.
     pub(crate) fn doubts_about(&self, member: Key) -> impl Iterator<Item = (Key, &Doubt)> {
         let reported = self.reports.of(member).into_iter().flat_map(|entry| entry.suspicions());
         // An observer that has both published and reported must appear only once.
-        let others =
-            reported.map(|(observer, _)| observer).filter(|observer| !self.doubters.contains(observer));
+        let others = reported
+            .map(|(observer, _)| observer)
+            .filter(|observer| !self.doubters.contains(observer));
         self.doubters
             .iter()
             .chain(others)
@@ -205,17 +216,21 @@ impl Members {
         doubted
     }
 
-    /// For each member, how many `counted` observers suspect its current incarnation. Zero counts are omitted.
+    /// For each member, how many `counted` observers suspect its current incarnation. Zero counts
+    /// are omitted.
     pub(crate) fn suspicion_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
         let mut counts = self.tally(&counted, Doubt::is_suspicion);
         for (key, entry) in self.reports.iter() {
             for (observer, _) in entry.suspicions() {
                 // A suspicion that is published as well has been counted already.
-                if counted(*observer) && !self.published(*observer, key).is_some_and(Doubt::is_suspicion) {
+                if counted(*observer)
+                    && !self.published(*observer, key).is_some_and(Doubt::is_suspicion)
+                {
                     *counts.entry(key).or_default() += 1;
                 }
             }
-            // An entry with two reports rejects further reports, so it stands even if one of its observers fails too.
+            // An entry with two reports rejects further reports, so it stands even if one of its
+            // observers fails too.
             if entry.is_reported_twice() {
                 let count = counts.entry(key).or_default();
                 *count = entry.suspicions().len().max(*count);
@@ -225,7 +240,11 @@ impl Members {
     }
 
     /// Counts published doubts by target, in one pass over all of them.
-    fn tally(&self, by: impl Fn(Key) -> bool, wanted: impl Fn(&Doubt) -> bool) -> BTreeMap<Key, usize> {
+    fn tally(
+        &self,
+        by: impl Fn(Key) -> bool,
+        wanted: impl Fn(&Doubt) -> bool,
+    ) -> BTreeMap<Key, usize> {
         let mut tally = BTreeMap::new();
         for set in self.doubting_sets().filter(|set| by(set.observer)) {
             for doubt in set.doubts.iter() {
@@ -265,14 +284,16 @@ impl Members {
             && let Some(set) = &slot.opinions
             && self.is_void(set)
         {
-            // Added to the digest, the share turns the slot's hash into that of a slot without opinions.
+            // Added to the digest, the share turns the slot's hash into that of a slot without
+            // opinions.
             let share = slot.hash_without_opinions(key).wrapping_sub(slot.hash(key));
             self.void.add(key, share);
             self.void_shares.insert(key, share);
         }
     }
 
-    /// The same for all observers that doubt a member, which has just become or ceased to be reachable.
+    /// The same for all observers that doubt a member, which has just become or ceased to be
+    /// reachable.
     pub(super) fn update_void_about(&mut self, member: Key) {
         let sets = self.doubting_sets().filter(|set| set.of(member).is_some());
         let observers: Vec<Key> = sets.map(|set| set.observer).collect();

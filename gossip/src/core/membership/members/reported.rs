@@ -1,4 +1,5 @@
-//! The [reports](crate::core::membership::reports) in the member table, beside the published opinions.
+//! The [reports](crate::core::membership::reports) in the member table, beside the published
+//! opinions.
 
 use std::time::Duration;
 
@@ -18,7 +19,11 @@ impl Members {
     }
 
     /// Those whose latest report is at least `age` old.
-    pub(crate) fn reported_for(&self, age: Duration, now: Duration) -> impl Iterator<Item = (Key, &Entry)> {
+    pub(crate) fn reported_for(
+        &self,
+        age: Duration,
+        now: Duration,
+    ) -> impl Iterator<Item = (Key, &Entry)> {
         self.reported().filter(move |(_, entry)| now >= entry.since() + age)
     }
 
@@ -56,9 +61,14 @@ impl Members {
         self.reports.expire_outdated(now, kept)
     }
 
-    /// Refutes the reports about a member, and what other observers than `own` have published about it so far. Returns the reported
-    /// suspicions, or `None` if they were refuted already.
-    pub(crate) fn refute(&mut self, member: Key, own: Key, now: Duration) -> Option<Vec<(Key, Doubt)>> {
+    /// Refutes the reports about a member, and what other observers than `own` have published about
+    /// it so far. Returns the reported suspicions, or `None` if they were refuted already.
+    pub(crate) fn refute(
+        &mut self,
+        member: Key,
+        own: Key,
+        now: Duration,
+    ) -> Option<Vec<(Key, Doubt)>> {
         if self.listed(member).is_none() || self.reports.is_refuted(member) {
             return None;
         }

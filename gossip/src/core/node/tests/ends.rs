@@ -6,7 +6,9 @@ use crate::config::Config;
 use crate::core::context::tests::identity;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::members::Merged;
-use crate::core::quorum::{Cause, Delta, Epoch, InitialVoters, LeaseLength, Tombstone, View, Voters};
+use crate::core::quorum::{
+    Cause, Delta, Epoch, InitialVoters, LeaseLength, Tombstone, View, Voters,
+};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, NodeId, StorageId};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
@@ -16,7 +18,9 @@ use crate::wire::{Frame, Head, Minor};
 const NOW: Duration = Duration::ZERO;
 
 fn epoch(number: usize) -> Epoch {
-    std::iter::successors(Some(Epoch::GENESIS), |epoch| Some(epoch.next())).nth(number).expect("endless")
+    std::iter::successors(Some(Epoch::GENESIS), |epoch| Some(epoch.next()))
+        .nth(number)
+        .expect("endless")
 }
 
 fn incarnation(number: u64) -> Incarnation {
@@ -81,7 +85,10 @@ fn of_several_refusals_the_highest_says_what_to_exceed() {
     for number in [3, 8, 5] {
         refuse(&mut node, Refusal::Incarnation { highest: incarnation(number) });
     }
-    assert_eq!(node.must_rejoin(), Some(Rejoin { highest: incarnation(8), why: RejoinReason::TooLow }));
+    assert_eq!(
+        node.must_rejoin(),
+        Some(Rejoin { highest: incarnation(8), why: RejoinReason::TooLow })
+    );
 }
 
 #[test]
@@ -95,7 +102,8 @@ fn a_leaving_node_does_not_rejoin_and_reports_how_it_ended() {
     assert!(node.is_rolled_back(), "the storage is still rolled back");
 }
 
-/// The storage is older than the tombstone. An incarnation that is not above the tombstone would end as soon as it starts.
+/// The storage is older than the tombstone. An incarnation that is not above the tombstone would
+/// end as soon as it starts.
 #[test]
 fn the_next_incarnation_begins_above_the_one_on_record() {
     let mut node = node(&[], Some(view_with(Some(1_000))));
@@ -104,7 +112,8 @@ fn the_next_incarnation_begins_above_the_one_on_record() {
     assert_eq!(node.must_rejoin(), Some(Rejoin { highest: incarnation(1_000), why }));
 }
 
-/// I2, I3: another process of this name holds a lease, in this incarnation or a later one. The admitting member did not know.
+/// I2, I3: another process of this name holds a lease, in this incarnation or a later one. The
+/// admitting member did not know.
 #[test]
 fn an_outranked_incarnation_ends() {
     let (own, other) = (BootId([1; 16]), BootId([2; 16]));
@@ -123,15 +132,20 @@ fn an_outranked_incarnation_ends() {
         learnt_it.on_adopted(&view, None, false);
         for node in [found_it, learnt_it] {
             assert_eq!(node.must_rejoin().map(|over| (over.highest.get(), over.why)), expected);
-            assert_eq!(node.is_rolled_back(), expected.is_some_and(|(_, why)| why == RejoinReason::Rewound));
+            assert_eq!(
+                node.is_rolled_back(),
+                expected.is_some_and(|(_, why)| why == RejoinReason::Rewound)
+            );
         }
     }
 }
 
-/// The same case on other members: they refuse the process, and detect rolled-back storage even if only the view shows it.
+/// The same case on other members: they refuse the process, and detect rolled-back storage even if
+/// only the view shows it.
 #[test]
 fn an_outranked_incarnation_is_refused() {
-    let first = Identity { id: NodeId::new("n2").expect("a name"), ..node(&[], None).identity().clone() };
+    let first =
+        Identity { id: NodeId::new("n2").expect("a name"), ..node(&[], None).identity().clone() };
     let owner = Identity { incarnation: incarnation(5), boot: BootId([2; 16]), ..first.clone() };
     let view = owned(owner.clone());
     let mut node = node(&[], Some(View::clone(&view)));
@@ -169,16 +183,19 @@ fn view_with(gone: Option<u64>) -> View {
         let name = NodeId::new(format!("v{number}")).expect("a name");
         assert!(voters.insert(StorageId([10 + number; 16]), name));
     }
-    let mut view = InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
+    let mut view =
+        InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
     view.epoch = epoch(9);
     if let Some(number) = gone {
-        let gone = Tombstone { incarnation: incarnation(number), cause: Cause::Dead, epoch: epoch(4) };
+        let gone =
+            Tombstone { incarnation: incarnation(number), cause: Cause::Dead, epoch: epoch(4) };
         assert!(view.gone.insert(NodeId::new("n1").expect("a name"), gone));
     }
     view
 }
 
-/// The epoch is that of the view that recorded the eviction, even if a later one is stored. It is `None` after a mere refusal.
+/// The epoch is that of the view that recorded the eviction, even if a later one is stored. It is
+/// `None` after a mere refusal.
 #[test]
 fn an_eviction_is_reported_with_the_view_that_decided_it() {
     for (gone, expected) in [(Some(3), Some(epoch(4))), (None, None)] {

@@ -1,4 +1,5 @@
-//! A holder's process is replaced while a rival waits for its lease, on virtual time, with late and lost datagrams.
+//! A holder's process is replaced while a rival waits for its lease, on virtual time, with late and
+//! lost datagrams.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -58,8 +59,9 @@ impl Cluster {
             ballots: BTreeSet::new(),
             token: None,
         };
-        cluster.nodes =
-            (0..4).map(|index| Some(Node::new(Duration::ZERO.into(), cluster.setup(index)))).collect();
+        cluster.nodes = (0..4)
+            .map(|index| Some(Node::new(Duration::ZERO.into(), cluster.setup(index))))
+            .collect();
         cluster.acquire(holder);
         cluster.run_until_held(holder);
         cluster.acquire(RIVAL);
@@ -70,7 +72,11 @@ impl Cluster {
     fn setup(&mut self, index: usize) -> Setup {
         let identity = Identity {
             id: NodeId::new(format!("n{index}")).expect("a name"),
-            storage: if index < 3 { StorageId([index as u8 + 1; 16]) } else { StorageId::default() },
+            storage: if index < 3 {
+                StorageId([index as u8 + 1; 16])
+            } else {
+                StorageId::default()
+            },
             incarnation: Incarnation::FIRST,
             boot: Minor::announce([index as u8; 11]),
         };
@@ -81,7 +87,11 @@ impl Cluster {
     }
 
     fn acquire(&mut self, index: usize) {
-        self.nodes[index].as_mut().expect("it runs").acquire(self.now.into(), &lease()).expect("it may");
+        self.nodes[index]
+            .as_mut()
+            .expect("it runs")
+            .acquire(self.now.into(), &lease())
+            .expect("it may");
     }
 
     fn holds(&self, index: usize) -> Option<Epoch> {
@@ -118,13 +128,17 @@ impl Cluster {
             self.now += STEP;
             let now = Now::from(self.now);
             for (_, from, to, bytes) in self.in_flight.extract_if(.., |sent| sent.0 <= now.boot) {
-                self.nodes[to].iter_mut().for_each(|node| node.handle_datagram(now, addr(from), &bytes));
+                self.nodes[to]
+                    .iter_mut()
+                    .for_each(|node| node.handle_datagram(now, addr(from), &bytes));
             }
             for index in 0..4 {
                 self.nodes[index].iter_mut().for_each(|node| node.handle_timeout(now));
                 self.drain(index);
             }
-            for token in (0..4).map(|index| self.holds(index)).collect::<Vec<_>>().into_iter().flatten() {
+            for token in
+                (0..4).map(|index| self.holds(index)).collect::<Vec<_>>().into_iter().flatten()
+            {
                 assert!(Some(token) >= self.token, "token {token} is used after a later grant");
                 self.token = Some(token);
             }
@@ -146,8 +160,9 @@ impl Cluster {
                     assert!(before <= Some(beat.seq.get()), "n{from} numbers its heartbeats anew");
                 }
                 Head::Quorum(envelope) => {
-                    if let Message::Register { message: RegisterMessage::Prepare { ballot }, .. } =
-                        envelope.message
+                    if let Message::Register {
+                        message: RegisterMessage::Prepare { ballot }, ..
+                    } = envelope.message
                     {
                         self.ballots.insert(ballot);
                     }
@@ -155,7 +170,12 @@ impl Cluster {
                 _ => {}
             }
             if !self.rng.word().is_multiple_of(20) {
-                self.in_flight.push((self.now + STEP * (self.rng.word() % 4) as u32, from, to, bytes));
+                self.in_flight.push((
+                    self.now + STEP * (self.rng.word() % 4) as u32,
+                    from,
+                    to,
+                    bytes,
+                ));
             }
         }
         while node.poll_event().is_some() {}
@@ -164,7 +184,9 @@ impl Cluster {
 
 #[test]
 fn a_lease_survives_handovers_that_take_a_third_of_its_length() {
-    for (holder, seed) in HOLDERS.into_iter().flat_map(|holder| (0..2).map(move |seed| (holder, seed))) {
+    for (holder, seed) in
+        HOLDERS.into_iter().flat_map(|holder| (0..2).map(move |seed| (holder, seed)))
+    {
         let mut cluster = Cluster::new(holder, seed);
         let token = cluster.holds(holder);
         for away in [Duration::ZERO, LEASE / 3] {
@@ -180,7 +202,8 @@ fn a_lease_survives_handovers_that_take_a_third_of_its_length() {
 
 #[test]
 fn a_late_successor_holds_nothing_and_the_rival_waits_for_the_vouchers_to_run_out() {
-    for (holder, away) in HOLDERS.into_iter().flat_map(|holder| [LEASE, 3 * LEASE].map(|away| (holder, away)))
+    for (holder, away) in
+        HOLDERS.into_iter().flat_map(|holder| [LEASE, 3 * LEASE].map(|away| (holder, away)))
     {
         let mut cluster = Cluster::new(holder, 1);
         let (handover, until) = cluster.hand_over(holder);
@@ -199,7 +222,8 @@ fn a_successor_uses_no_ballot_again_even_if_its_storage_has_none() {
     let propose = |cluster: &mut Cluster| {
         let now = cluster.now;
         cluster.ballots.clear();
-        // This request takes both phases. A ballot of round 0 is always on the storage before it is sent (P6).
+        // This request takes both phases. A ballot of round 0 is always on the storage before it is
+        // sent (P6).
         let node = cluster.nodes[0].as_mut().expect("it runs");
         node.change_lease_length(now.into(), LEASE + Duration::from_millis(100)).expect("it may");
         while cluster.ballots.is_empty() {

@@ -17,5 +17,13 @@ use crate::core::types::identity::Identity;
 fn setup(config: ConfigBuilder, identity: Identity, number: u8, view: Option<View>) -> Setup {
     let (config, metadata) = (config.build().expect("valid"), Default::default());
     let durable = Durable { view: view.map(Into::into), ..Durable::default() };
-    Setup { config, identity, addr: addr(number), seeds: Vec::new(), metadata, durable, rng_seed: 1 }
+    Setup {
+        config,
+        identity,
+        addr: addr(number),
+        seeds: Vec::new(),
+        metadata,
+        durable,
+        rng_seed: 1,
+    }
 }

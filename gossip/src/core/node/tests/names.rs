@@ -20,7 +20,8 @@ struct Net {
 }
 
 impl Net {
-    /// Starts a node with the seeds 1 to 3. If `founded` gives a storage id, the node has bootstrapped its own cluster with it.
+    /// Starts a node with the seeds 1 to 3. If `founded` gives a storage id, the node has
+    /// bootstrapped its own cluster with it.
     fn start(&mut self, at: u8, identity: Identity, founded: Option<u8>) {
         let view = founded.map(|disk| {
             let mut voters = Voters::default();
@@ -55,7 +56,9 @@ impl Net {
                 for from in 0..self.nodes.len() {
                     while let Some(sent) = self.nodes[from].1.poll_transmit(&mut buf) {
                         let source = self.nodes[from].0;
-                        if let Some((_, to)) = self.nodes.iter_mut().find(|(addr, _)| *addr == sent.to) {
+                        if let Some((_, to)) =
+                            self.nodes.iter_mut().find(|(addr, _)| *addr == sent.to)
+                        {
                             to.handle_datagram(Now::from(self.now), source, &buf[..sent.len]);
                         }
                     }
@@ -65,7 +68,8 @@ impl Net {
     }
 
     fn events(&mut self, at: u8) -> Vec<Event> {
-        let node = self.nodes.iter_mut().find(|(known, _)| *known == addr(at)).map(|(_, node)| node);
+        let node =
+            self.nodes.iter_mut().find(|(known, _)| *known == addr(at)).map(|(_, node)| node);
         let node = node.expect("it runs");
         std::iter::from_fn(|| node.poll_event()).collect()
     }
@@ -78,13 +82,21 @@ impl Net {
 
 /// The same name, on another machine with an empty disk.
 fn copy_of(number: u8, incarnation: Incarnation) -> Identity {
-    Identity { storage: StorageId([99; 16]), boot: BootId([99; 16]), incarnation, ..identity(number) }
+    Identity {
+        storage: StorageId([99; 16]),
+        boot: BootId([99; 16]),
+        incarnation,
+        ..identity(number)
+    }
 }
 
-/// The copy may start with any incarnation, from a refusal or from its clock. A cluster of twelve is no full mesh.
+/// The copy may start with any incarnation, from a refusal or from its clock. A cluster of twelve
+/// is no full mesh.
 #[test]
 fn a_copied_configuration_ends_no_running_node() {
-    for (count, incarnation) in [(3, Incarnation::FIRST), (3, Incarnation::MAX), (12, Incarnation::MAX)] {
+    for (count, incarnation) in
+        [(3, Incarnation::FIRST), (3, Incarnation::MAX), (12, Incarnation::MAX)]
+    {
         let mut net = Net::of(count);
         net.pass(Duration::from_secs(20));
         (1..=count).for_each(|at| drop(net.events(at)));
@@ -97,21 +109,32 @@ fn a_copied_configuration_ends_no_running_node() {
         // The copy's seeds, which include the running node.
         for at in 1..=3 {
             let events = net.events(at);
-            let conflict =
-                |event: &&Event| matches!(event, Event::NameConflict { other, .. } if *other == copy.boot);
-            assert_eq!(events.iter().filter(conflict).count(), 1, "node {at} reports it once: {events:?}");
+            let conflict = |event: &&Event| {
+                matches!(
+                    event, Event::NameConflict { other, .. } if *other == copy.boot
+                )
+            };
+            assert_eq!(
+                events.iter().filter(conflict).count(),
+                1,
+                "node {at} reports it once: {events:?}"
+            );
         }
         let refused = net.events(99);
-        let conflict = |event: &Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
+        let conflict =
+            |event: &Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
         assert!(refused.iter().any(conflict));
-        assert!(net.nodes.iter().all(|(_, node)| node.must_rejoin().is_none() && !node.is_stopped()));
+        assert!(
+            net.nodes.iter().all(|(_, node)| node.must_rejoin().is_none() && !node.is_stopped())
+        );
     }
 }
 
 /// The driver starts an incarnation above the one in the refusal.
 #[test]
 fn a_rebuilt_node_rejoins_once_its_previous_incarnation_is_silent() {
-    // At its old address, which no other process can have, or at another once the others suspect its previous incarnation.
+    // At its old address, which no other process can have, or at another once the others suspect
+    // its previous incarnation.
     for (at, count) in [(2, 2), (99, 2), (2, 3), (99, 3), (99, 12)] {
         let mut net = Net::of(count);
         net.pass(Duration::from_secs(60));
@@ -121,7 +144,8 @@ fn a_rebuilt_node_rejoins_once_its_previous_incarnation_is_silent() {
         net.pass(Duration::from_secs(10));
         let refusals = net.events(at);
         let over = net.nodes.last().and_then(|(_, node)| node.must_rejoin());
-        let over = over.unwrap_or_else(|| panic!("{at} of {count} got {refusals:?}; {:?}", net.events(1)));
+        let over =
+            over.unwrap_or_else(|| panic!("{at} of {count} got {refusals:?}; {:?}", net.events(1)));
         net.nodes.pop();
         let again = copy_of(2, over.highest.next());
         net.start(at, again.clone(), None);
@@ -139,18 +163,32 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
     net.pass(Duration::from_secs(60));
     assert!(!net.knows(1, &identity(2)) && !net.knows(2, &identity(1)));
     let known = [1, 2].map(|at| net.knows(at, &identity(3)));
-    assert!(known[0] != known[1], "the third belongs to one of them: {known:?}, {:?}", net.events(3));
-    let genesis: Vec<ClusterId> =
-        net.nodes.iter().filter_map(|(_, node)| node.quorum().view().map(|view| view.genesis)).collect();
+    assert!(
+        known[0] != known[1],
+        "the third belongs to one of them: {known:?}, {:?}",
+        net.events(3)
+    );
+    let genesis: Vec<ClusterId> = net
+        .nodes
+        .iter()
+        .filter_map(|(_, node)| node.quorum().view().map(|view| view.genesis))
+        .collect();
     assert_eq!(genesis.len(), 3);
     for (at, other) in [(1, 1), (2, 0)] {
-        let named = |event: &Event| matches!(event, Event::Refused { reason: Refusal::OtherCluster { genesis: of }, .. } if *of == genesis[other]);
+        let named = |event: &Event| {
+            matches!(
+                event,
+                Event::Refused { reason: Refusal::OtherCluster { genesis: of }, .. }
+                    if *of == genesis[other]
+            )
+        };
         let events = net.events(at);
         assert!(events.iter().any(named), "node {at}: {events:?}");
     }
 }
 
-/// The seed runs, but the joining node cannot decode its datagrams. Silence alone would not show the cause.
+/// The seed runs, but the joining node cannot decode its datagrams. Silence alone would not show
+/// the cause.
 #[test]
 fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
     let mut net = Net::of(2);
@@ -165,8 +203,11 @@ fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
     };
     net.nodes.push((addr(9), Node::new(Now::from(net.now), setup)));
     net.pass(Duration::from_secs(20));
-    let foreign =
-        |event: &&Event| matches!(event, Event::SeedOfOtherCluster { addr: seed } if *seed == addr(1));
+    let foreign = |event: &&Event| {
+        matches!(
+            event, Event::SeedOfOtherCluster { addr: seed } if *seed == addr(1)
+        )
+    };
     assert_eq!(net.events(9).iter().filter(foreign).count(), 1);
     assert!(!net.events(1).iter().any(|event| matches!(event, Event::SeedOfOtherCluster { .. })));
     // The two do not go on answering each other.

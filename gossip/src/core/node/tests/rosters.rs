@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use crate::config::Config;
 use crate::core::quorum::Durable;
-use crate::core::types::identity::{BootId, Identity, Incarnation, Key, NodeId, StorageId, Version};
+use crate::core::types::identity::{
+    BootId, Identity, Incarnation, Key, NodeId, StorageId, Version,
+};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
@@ -58,7 +60,8 @@ fn known(node: &Node) -> Vec<Identity> {
 fn a_roster_introduces_its_members_as_one_by_one() {
     let mut expected = node(100);
     expected.introduce(Now::from(NOW), (1..40).map(|number| record(number, 1)));
-    // The roster lists the node in its current, an earlier or a later incarnation. In the last case, the node knows another member.
+    // The roster lists the node in its current, an earlier or a later incarnation. In the last
+    // case, the node knows another member.
     for (own, acquainted) in [(2, false), (1, false), (3, false), (2, true)] {
         let mut node = node(100);
         if acquainted {
@@ -81,8 +84,13 @@ fn an_evicted_node_is_introduced_only_in_a_later_incarnation() {
         let mut voters = Voters::default();
         assert!(voters.insert(StorageId([9; 16]), NodeId::new("v").expect("a name")));
         let mut view =
-            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
-        let gone = Tombstone { incarnation: Incarnation::FIRST, cause: Cause::Dead, epoch: Epoch::GENESIS };
+            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }
+                .view();
+        let gone = Tombstone {
+            incarnation: Incarnation::FIRST,
+            cause: Cause::Dead,
+            epoch: Epoch::GENESIS,
+        };
         assert!(view.gone.insert(record(7, 1).identity.id.clone(), gone));
         setup.durable = Durable { view: Some(view.into()), ..Durable::default() };
         let mut node = Node::new(Now::from(NOW), setup);
@@ -109,7 +117,8 @@ fn a_roster_does_not_undo_a_leave() {
     assert_eq!(node.membership.members.len(), 39, "all but the one that has left");
 }
 
-/// The node keeps its own record. Otherwise its next version could be one that others have already seen.
+/// The node keeps its own record. Otherwise its next version could be one that others have already
+/// seen.
 #[test]
 fn a_roster_does_not_replace_the_own_record() {
     let mut node = node(100);
@@ -129,9 +138,15 @@ fn what_one_node_learns_the_others_that_share_a_roster_do_not() {
     one.introduce_all(Now::from(NOW), &roster);
     other.introduce_all(Now::from(NOW), &roster);
     one.introduce(Now::from(NOW), [record(7, 2), record(50, 1)]);
-    assert_eq!((one.membership.members.len(), other.membership.members.len(), roster.len()), (41, 40, 40));
+    assert_eq!(
+        (one.membership.members.len(), other.membership.members.len(), roster.len()),
+        (41, 40, 40)
+    );
     let instance = |node: &Node| {
-        node.membership.members.record(record(7, 1).identity.id.key()).map(|r| r.identity.incarnation)
+        node.membership
+            .members
+            .record(record(7, 1).identity.id.key())
+            .map(|r| r.identity.incarnation)
     };
     assert!(instance(&one) > instance(&other));
     assert_ne!(digest(&one), digest(&other));

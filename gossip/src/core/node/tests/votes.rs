@@ -123,7 +123,8 @@ impl Voter {
         assert!(self.node.counters().heartbeats > 0);
     }
 
-    /// Delivers a message in the names of voters 2 and 3, sent by the nodes in `by`. Returns whether the voter then begins a ballot.
+    /// Delivers a message in the names of voters 2 and 3, sent by the nodes in `by`. Returns
+    /// whether the voter then begins a ballot.
     fn begins(&mut self, message: &Message, by: [u8; 2]) -> bool {
         for (author, by) in [2, 3].into_iter().zip(by) {
             let envelope = Envelope {
@@ -132,8 +133,12 @@ impl Voter {
                 message: message.clone(),
             };
             let (from, to) = (identity(by).instance_id(), self.node.cx.instance.tag());
-            let frame =
-                Frame { from, to, reads: Minor::OURS, head: Head::Quorum(Box::new(envelope.clone())) };
+            let frame = Frame {
+                from,
+                to,
+                reads: Minor::OURS,
+                head: Head::Quorum(Box::new(envelope.clone())),
+            };
             self.node.on_quorum(addr(by), &frame, &envelope, &[]);
         }
         let said = self.wait(Duration::from_millis(20));
@@ -141,28 +146,40 @@ impl Voter {
     }
 }
 
-/// E2: an observer reports only on an incarnation that it has heard, not on one known from gossip or from hearing an earlier one.
+/// E2: an observer reports only on an incarnation that it has heard, not on one known from gossip
+/// or from hearing an earlier one.
 #[test]
 fn an_observer_says_nothing_of_an_incarnation_that_it_never_heard() {
     let mut observer = Voter::new();
     let instance = |incarnation| Subject { id: identity(4).id, incarnation };
-    assert_eq!(observer.poll_reply(instance(Incarnation::FIRST)), None, "it knows of it, and no more");
+    assert_eq!(
+        observer.poll_reply(instance(Incarnation::FIRST)),
+        None,
+        "it knows of it, and no more"
+    );
     observer.hear(4);
     assert_eq!(observer.poll_reply(instance(Incarnation::FIRST)), Some(Opinion::Trust));
-    assert_eq!(observer.poll_reply(instance(Incarnation::FIRST.next())), None, "another machine, perhaps");
+    assert_eq!(
+        observer.poll_reply(instance(Incarnation::FIRST.next())),
+        None,
+        "another machine, perhaps"
+    );
 }
 
-/// D1: two voters are a majority of three. Their messages count only if they send them themselves, not if another node forwards them.
+/// D1: two voters are a majority of three. Their messages count only if they send them themselves,
+/// not if another node forwards them.
 #[test]
 fn an_answer_and_a_certificate_count_only_from_their_author() {
     let subject = Subject { id: identity(Voter::SUBJECT).id, incarnation: Incarnation::FIRST };
     for certificate in [false, true] {
         let mut voter = Voter::new();
-        let asked = voter.wait(Duration::from_millis(200)).into_iter().find_map(|message| match message {
-            Message::Ask { question, subject: of } if of == subject => Some(question),
-            _ => None,
-        });
-        let (question, subject) = (asked.expect("a suspended node has a suspicion round"), subject.clone());
+        let asked =
+            voter.wait(Duration::from_millis(200)).into_iter().find_map(|message| match message {
+                Message::Ask { question, subject: of } if of == subject => Some(question),
+                _ => None,
+            });
+        let (question, subject) =
+            (asked.expect("a suspended node has a suspicion round"), subject.clone());
         let message = match certificate {
             true => Message::Certificate { subject, since: voter.view.epoch },
             false => Message::Answer { question, subject, opinion: Opinion::Trust },

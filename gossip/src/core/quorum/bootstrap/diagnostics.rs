@@ -9,22 +9,26 @@ use crate::core::quorum::message::{Message, Recipient};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{InitialVoters, LeaseLength, Names};
 
-/// The time between two checks: long enough for nodes that are started together, by hand or by a supervisor.
-/// A longer time would leave the operator without an explanation. The value is a round figure.
+/// The time between two checks: long enough for nodes that are started together, by hand or by a
+/// supervisor. A longer time would leave the operator without an explanation. The value is a round
+/// figure.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
-/// Conflicts with at most this many storage ids are reported, so that the reports end. It is a round figure above the number of voters.
+/// Conflicts with at most this many storage ids are reported, so that the reports end. It is a
+/// round figure above the number of voters.
 const CONFLICTS_MAX: usize = 16;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Diagnostics {
     next_check: Duration,
-    /// The initial voters that were missing at the last check. `None` if the node was not waiting for any.
+    /// The initial voters that were missing at the last check. `None` if the node was not waiting
+    /// for any.
     missing: Option<Vec<NodeId>>,
     /// The missing names that were last reported.
     reported: Option<Vec<NodeId>>,
     /// At how many consecutive checks the node was waiting for the view of an existing cluster.
     view_awaited: u8,
-    /// The storage ids whose different lists were reported, and whether the report included the lease length.
+    /// The storage ids whose different lists were reported, and whether the report included the
+    /// lease length.
     conflicts: BTreeMap<StorageId, bool>,
 }
 
@@ -83,7 +87,8 @@ impl Diagnostics {
         let (mut ours, our_lease) = expected(cx);
         theirs.sort_unstable();
         ours.sort_unstable();
-        // A report of names alone explains nothing if the names agree, so another follows once the whole list is known.
+        // A report of names alone explains nothing if the names agree, so another follows once the
+        // whole list is known.
         let due = match self.conflicts.get(&by) {
             None => self.conflicts.len() < CONFLICTS_MAX,
             Some(whole) => !whole && their_lease.is_some() && theirs == ours,
@@ -101,7 +106,8 @@ impl Diagnostics {
     }
 }
 
-/// The names and the lease length that this node has agreed to or, before that, was configured with.
+/// The names and the lease length that this node has agreed to or, before that, was configured
+/// with.
 fn expected(cx: &Context) -> (Vec<NodeId>, LeaseLength) {
     match &cx.hard_state.newest().founders {
         Some(agreed) => (agreed.names(), agreed.vouch_for),

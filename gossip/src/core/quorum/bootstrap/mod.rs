@@ -1,4 +1,5 @@
-//! Bootstrapping a cluster: all initial voters must persist the same list before any of them votes (I1).
+//! Bootstrapping a cluster: all initial voters must persist the same list before any of them votes
+//! (I1).
 
 mod diagnostics;
 
@@ -15,10 +16,12 @@ use super::output::Output;
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{ClusterId, Epoch, InitialVoters, Names, View, Voters};
 
-/// For how many intervals a sole initial voter listens for an existing cluster before it creates one (I5).
-/// The voters of such a cluster contact it every five intervals, so this allows for one lost request. It delays every first start.
+/// For how many intervals a sole initial voter listens for an existing cluster before it creates
+/// one (I5). The voters of such a cluster contact it every five intervals, so this allows for one
+/// lost request. It delays every first start.
 const LISTEN_INTERVALS: u32 = 10;
-/// The number of intervals between two announcements of the list. It is a round figure, which sets what a lost one costs.
+/// The number of intervals between two announcements of the list. It is a round figure, which sets
+/// what a lost one costs.
 const ANNOUNCE_INTERVALS: u32 = 2;
 
 #[derive(Debug, Clone, Default)]
@@ -31,7 +34,8 @@ pub(super) struct Bootstrap {
     cluster_exists: bool,
     /// Whether this node still waits for its seeds, which may know of a cluster.
     waiting: bool,
-    /// Set if this node's list is void: the other cluster id that a storage id on the list is bound to.
+    /// Set if this node's list is void: the other cluster id that a storage id on the list is bound
+    /// to.
     void: Option<ClusterId>,
     diagnostics: Diagnostics,
 }
@@ -50,9 +54,13 @@ impl Bootstrap {
         cx.newest_view().is_some() || cx.hard_state.is_broken() || self.void.is_some()
     }
 
-    /// Until there is a cluster: persists the list of initial voters, and announces it to the others.
+    /// Until there is a cluster: persists the list of initial voters, and announces it to the
+    /// others.
     pub(super) fn handle_timeout(&mut self, cx: &mut Context, observations: &dyn Observations) {
-        if self.is_over(cx) || cx.settings.founders.is_empty() || cx.now.boot < self.next_announcement {
+        if self.is_over(cx)
+            || cx.settings.founders.is_empty()
+            || cx.now.boot < self.next_announcement
+        {
             return;
         }
         if cx.settings.founders.len() == 1
@@ -62,7 +70,8 @@ impl Bootstrap {
         }
         self.next_announcement = cx.now.boot + ANNOUNCE_INTERVALS * cx.settings.interval;
         if own_list(cx).is_none() {
-            // An existing cluster has priority, and a seed that has not answered yet may know of one (I1).
+            // An existing cluster has priority, and a seed that has not answered yet may know of
+            // one (I1).
             if self.cluster_exists || self.waiting {
                 return;
             }
@@ -80,10 +89,12 @@ impl Bootstrap {
         self.agreed.clear();
     }
 
-    /// Marks this node's list as void if a storage id on it is bound to another list or cluster (I1).
+    /// Marks this node's list as void if a storage id on it is bound to another list or cluster
+    /// (I1).
     ///
-    /// No storage id agrees to a second list, so this one can never become complete. Nor was it complete before: a node
-    /// that follows a cluster without having agreed to its list has agreed to none, or to a void one.
+    /// No storage id agrees to a second list, so this one can never become complete. Nor was it
+    /// complete before: a node that follows a cluster without having agreed to its list has agreed
+    /// to none, or to a void one.
     pub(super) fn note_other_cluster(&mut self, cx: &Context, envelope: &Envelope) {
         let Some(ours) = own_list(cx) else { return };
         let bound_to = match &envelope.message {
@@ -95,8 +106,8 @@ impl Bootstrap {
         }
     }
 
-    /// The only cluster that this node may follow, if it has agreed to a list: that of the list or, if the list is
-    /// void, the one that made it void.
+    /// The only cluster that this node may follow, if it has agreed to a list: that of the list or,
+    /// if the list is void, the one that made it void.
     pub(super) fn bound_cluster(&self, cx: &Context) -> Option<ClusterId> {
         let list = own_list(cx)?;
         Some(self.void.unwrap_or_else(|| list.id()))
@@ -132,7 +143,8 @@ impl Bootstrap {
         }
         if own_list(cx).is_none() {
             if self.cluster_exists {
-                // The sender does not know of the existing cluster. This node follows that cluster instead.
+                // The sender does not know of the existing cluster. This node follows that cluster
+                // instead.
                 return;
             }
             self.agree(cx, list.clone());
@@ -152,13 +164,14 @@ impl Bootstrap {
         }
     }
 
-    /// Whether this node has bootstrapped a cluster alone and is still its only voter, while the cluster `other`, which
-    /// has these voters, lists its name too (I5). It has then most likely lost its storage and started with its old
-    /// options.
+    /// Whether this node has bootstrapped a cluster alone and is still its only voter, while the
+    /// cluster `other`, which has these voters, lists its name too (I5). It has then most likely
+    /// lost its storage and started with its old options.
     pub(super) fn is_duplicate(cx: &Context, other: ClusterId, voters: &Names) -> bool {
         let (Some(view), Some(list)) = (cx.voting(), own_list(cx)) else { return false };
-        let alone =
-            list.id() == view.genesis && list.voters.len() == 1 && view.electorate.voters == list.voters;
+        let alone = list.id() == view.genesis
+            && list.voters.len() == 1
+            && view.electorate.voters == list.voters;
         alone && other != view.genesis && other != ClusterId(0) && voters.contains(&cx.identity.id)
     }
 
@@ -170,7 +183,11 @@ impl Bootstrap {
         let Some(list) = own_list(cx) else { return };
         // This node's own agreement counts once it is persisted.
         let stored = cx.hard_state.stored().founders.as_ref() == Some(list);
-        if !list.voters.keys().all(|id| *id == cx.identity.storage && stored || self.agreed.contains(id)) {
+        if !list
+            .voters
+            .keys()
+            .all(|id| *id == cx.identity.storage && stored || self.agreed.contains(id))
+        {
             return;
         }
         let view = Arc::new(list.view());
@@ -183,8 +200,8 @@ impl Bootstrap {
         announce(cx, None);
     }
 
-    /// Periodically tells the user what the bootstrap is waiting for. `has_requests` says whether this node needs
-    /// voters.
+    /// Periodically tells the user what the bootstrap is waiting for. `has_requests` says whether
+    /// this node needs voters.
     pub(super) fn report_missing(
         &mut self,
         cx: &mut Context,
@@ -193,12 +210,16 @@ impl Bootstrap {
     ) {
         if self.diagnostics.is_due(cx) {
             let awaits_view = self.cluster_exists && cx.newest_view().is_none() && !cx.outdated;
-            self.diagnostics.report_missing(cx, self.missing(cx, observations, has_requests), awaits_view);
+            self.diagnostics.report_missing(
+                cx,
+                self.missing(cx, observations, has_requests),
+                awaits_view,
+            );
         }
     }
 
-    /// The initial voters that the bootstrap waits for. `None` if there is a cluster, if something else prevents one,
-    /// or if this node does not need one.
+    /// The initial voters that the bootstrap waits for. `None` if there is a cluster, if something
+    /// else prevents one, or if this node does not need one.
     fn missing(
         &self,
         cx: &Context,
@@ -220,7 +241,10 @@ impl Bootstrap {
         } else if configured.contains(&own.id) {
             for name in configured {
                 // A node without storage cannot vote, so it is as good as missing.
-                if observations.identity(name).is_none_or(|heard| heard.storage == StorageId::default()) {
+                if observations
+                    .identity(name)
+                    .is_none_or(|heard| heard.storage == StorageId::default())
+                {
                     names.push(name.clone());
                 }
             }
@@ -241,19 +265,22 @@ fn own_list(cx: &Context) -> Option<&InitialVoters> {
     cx.hard_state.newest().founders.as_ref()
 }
 
-/// The list of initial voters, once this node has heard each of them directly and so knows their storage ids.
+/// The list of initial voters, once this node has heard each of them directly and so knows their
+/// storage ids.
 fn gather(cx: &Context, observations: &dyn Observations) -> Option<InitialVoters> {
     let own = &cx.identity;
     let configured = &cx.settings.founders;
     let mut voters = Voters::default();
     for name in configured {
-        let storage = if *name == own.id { own.storage } else { observations.identity(name)?.storage };
+        let storage =
+            if *name == own.id { own.storage } else { observations.identity(name)?.storage };
         let fits = voters.insert(storage, name.clone());
         if !fits || storage == StorageId::default() {
             return None;
         }
     }
-    // The list is shorter if two names have the same storage id, as after a data directory was copied.
+    // The list is shorter if two names have the same storage id, as after a data directory was
+    // copied.
     let complete = configured.contains(&own.id) && voters.len() == configured.len();
     complete.then_some(InitialVoters { voters, vouch_for: cx.settings.vouch_for })
 }

@@ -7,13 +7,15 @@ use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::view::Epoch;
 
-/// How long a snapshot is kept after the last request for a part of it.
-/// It is a round figure, far above the pauses of a reader that loses datagrams. After it, a reader has to start again.
+/// How long a snapshot is kept after the last request for a part of it. It is a round figure, far
+/// above the pauses of a reader that loses datagrams. After it, a reader has to start again.
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(30);
-/// After how many ballot timeouts without a new part a download may be replaced by another.
-/// That allows for several lost fetches. With fewer, two servers could keep displacing each other. With more, a dead one blocks for longer.
+/// After how many ballot timeouts without a new part a download may be replaced by another. That
+/// allows for several lost fetches. With fewer, two servers could keep displacing each other. With
+/// more, a dead one blocks for longer.
 const STALLED_TIMEOUTS: u32 = 4;
-/// The size of the largest accepted snapshot, in bytes. Every view is smaller, and a false size can take no more memory than this.
+/// The size of the largest accepted snapshot, in bytes. Every view is smaller, and a false size can
+/// take no more memory than this.
 const SIZE_MAX: u32 = 1 << 17;
 
 /// The epoch, the hash and the size of a snapshot.
@@ -22,7 +24,8 @@ pub(super) type Header = (Epoch, u64, u32);
 #[derive(Debug, Clone, Default)]
 pub(super) struct Snapshots {
     download: Option<Download>,
-    /// The snapshot being served. It is kept while nodes read it, until a new reader needs a later one.
+    /// The snapshot being served. It is kept while nodes read it, until a new reader needs a later
+    /// one.
     upload: Option<Upload>,
 }
 
@@ -55,8 +58,8 @@ impl Snapshots {
         if Some(epoch) <= cx.hard_state.newest_epoch() || len > SIZE_MAX {
             return false;
         }
-        // Do not start another download while this one makes progress: several nodes may serve different snapshots, and
-        // their replies may cross.
+        // Do not start another download while this one makes progress: several nodes may serve
+        // different snapshots, and their replies may cross.
         let may_start = self.download.as_ref().is_none_or(|old| {
             let stalled = now >= old.last_part_at + STALLED_TIMEOUTS * cx.settings.ballot_timeout;
             stalled && (old.header.0, old.header.1) != (epoch, hash)
@@ -86,7 +89,8 @@ impl Snapshots {
         self.upload.as_ref().is_some_and(|upload| upload.epoch == epoch)
     }
 
-    /// Sends the part at offset `at` to a node whose newest view is `after`. The log keeps `kept` decisions.
+    /// Sends the part at offset `at` to a node whose newest view is `after`. The log keeps `kept`
+    /// decisions.
     pub(super) fn send_part(
         &mut self,
         cx: &mut Context,
@@ -97,8 +101,9 @@ impl Snapshots {
     ) {
         let Some(view) = cx.view() else { return };
         let now = cx.now.boot;
-        // A new reader needs a later view than its own, and a recent one, so that the log continues from it. A snapshot
-        // that is being read stays the same to its end; otherwise no download could finish while views change quickly.
+        // A new reader needs a later view than its own, and a recent one, so that the log continues
+        // from it. A snapshot that is being read stays the same to its end; otherwise no download
+        // could finish while views change quickly.
         if let Some(old) = &self.upload {
             // The other half of the log is for the views that are decided during the download.
             let recent = view.epoch.get().saturating_sub(old.epoch.get()) < kept as u64 / 2;

@@ -1,5 +1,5 @@
-//! Certificates: a voter's statement that all its vouchers for a subject have expired. A certificate is bound to one
-//! suspension, and is valid for as long as that suspension lasts.
+//! Certificates: a voter's statement that all its vouchers for a subject have expired. A
+//! certificate is bound to one suspension, and is valid for as long as that suspension lasts.
 
 use std::time::Duration;
 
@@ -12,8 +12,9 @@ use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::view::{Delta, Epoch, Subject, View, majority};
 
-/// How long after the expiry of a voucher the voter checks it. A voucher has expired only once both clocks are past its end, so a
-/// timer for that very moment would be too early. Any more would delay the eviction.
+/// How long after the expiry of a voucher the voter checks it. A voucher has expired only once both
+/// clocks are past its end, so a timer for that very moment would be too early. Any more would
+/// delay the eviction.
 const EXPIRY_SLACK: Duration = Duration::from_millis(1);
 
 impl Eviction {
@@ -21,11 +22,13 @@ impl Eviction {
     ///
     /// - this voter observes it and still suspects it;
     /// - if silence is the reason, the silence has lasted for a full lease length (D7);
-    /// - every voucher that this voter gave it has expired on both clocks, or is void after an exit notice (X3).
+    /// - every voucher that this voter gave it has expired on both clocks, or is void after an exit
+    ///   notice (X3).
     pub(crate) fn certify(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
         let Some(view) = cx.voting().cloned() else { return };
         for (subject, round) in &mut self.rounds {
-            // This runs after each message, and a backlog has hundreds of rounds, so skip needless look-ups.
+            // This runs after each message, and a backlog has hundreds of rounds, so skip needless
+            // look-ups.
             if round.certifiable.is_some() && subject.suspended_exactly(&view).is_none() {
                 round.certifiable = None;
             }
@@ -36,10 +39,12 @@ impl Eviction {
             }
             let now = cx.now;
             let until = evidence.vouchers.given().until(&subject);
-            // A suspended subject gets no vouchers, but may still have been heard, so check its silence as well.
+            // A suspended subject gets no vouchers, but may still have been heard, so check its
+            // silence as well.
             let long_enough = match evidence.observations.sight(&subject) {
                 Some(observed)
-                    if observed.is_only_silent() && !cx.exits.covers(&subject, evidence.observations) =>
+                    if observed.is_only_silent()
+                        && !cx.exits.covers(&subject, evidence.observations) =>
                 {
                     observed.heard + view.vouch_for.get()
                 }
@@ -47,8 +52,10 @@ impl Eviction {
             };
             let expired = until.passed_on_both(now.into()) && now.boot >= long_enough;
             // Timers use the boot clock. If the raw clock lags, there will be another check.
-            let check_at = until.boot.max(now.boot + until.raw.saturating_sub(now.raw)) + EXPIRY_SLACK;
-            self.round(&subject, now.boot).certifiable = (!expired).then_some(check_at.max(long_enough));
+            let check_at =
+                until.boot.max(now.boot + until.raw.saturating_sub(now.raw)) + EXPIRY_SLACK;
+            self.round(&subject, now.boot).certifiable =
+                (!expired).then_some(check_at.max(long_enough));
             // A subject that only others observe is certified when their poll concludes.
             if expired && evidence.opinion(cx, &view, &subject) == Some(Opinion::Suspect) {
                 self.issue(cx, evidence.vouchers, &view, &subject, since);
@@ -56,8 +63,14 @@ impl Eviction {
         }
     }
 
-    /// Certifies a subject that a poll has found dead, if it is suspended and its vouchers have expired.
-    pub(super) fn certify_polled(&mut self, cx: &mut Context, vouchers: &Vouchers, subject: &Subject) {
+    /// Certifies a subject that a poll has found dead, if it is suspended and its vouchers have
+    /// expired.
+    pub(super) fn certify_polled(
+        &mut self,
+        cx: &mut Context,
+        vouchers: &Vouchers,
+        subject: &Subject,
+    ) {
         if let Some(view) = cx.voting().cloned()
             && let Some(since) = subject.suspended_exactly(&view)
             && vouchers.given().until(subject).passed_on_both(cx.now.into())
@@ -66,7 +79,14 @@ impl Eviction {
         }
     }
 
-    fn issue(&mut self, cx: &mut Context, vouchers: &Vouchers, view: &View, subject: &Subject, since: Epoch) {
+    fn issue(
+        &mut self,
+        cx: &mut Context,
+        vouchers: &Vouchers,
+        view: &View,
+        subject: &Subject,
+        since: Epoch,
+    ) {
         debug_assert!(
             vouchers.given().until(subject).passed_on_both(cx.now.into()),
             "a certificate is issued only after all vouchers have expired on both clocks (V6, S4)"
@@ -81,9 +101,15 @@ impl Eviction {
         cx.send_voters(view, &Message::Certificate { subject: subject.clone(), since });
     }
 
-    pub(crate) fn on_certificate(&mut self, cx: &Context, from: StorageId, subject: &Subject, since: Epoch) {
-        // A certificate for a suspension that this voter does not know yet is dropped. The answer to a query repeats
-        // it.
+    pub(crate) fn on_certificate(
+        &mut self,
+        cx: &Context,
+        from: StorageId,
+        subject: &Subject,
+        since: Epoch,
+    ) {
+        // A certificate for a suspension that this voter does not know yet is dropped. The answer
+        // to a query repeats it.
         if let Some(view) = cx.voting()
             && view.electorate.votes(&from)
             && subject.suspended_exactly(view).is_some()
@@ -94,7 +120,8 @@ impl Eviction {
         }
     }
 
-    /// The eviction of all subjects whose current suspension a majority has certified, once it is this voter's turn.
+    /// The eviction of all subjects whose current suspension a majority has certified, once it is
+    /// this voter's turn.
     pub(crate) fn next_eviction(
         &mut self,
         cx: &Context,
@@ -104,9 +131,11 @@ impl Eviction {
         let mut dead = Vec::new();
         for (subject, since) in suspended(view) {
             let Some(round) = self.rounds.get(&subject) else { continue };
-            // Silences at different times do not add up: a voter that has heard the subject since does not count (D7).
-            let counts =
-                |id: &StorageId| round.certificates.get(id) == Some(&since) && !round.is_heard_by(id);
+            // Silences at different times do not add up: a voter that has heard the subject since
+            // does not count (D7).
+            let counts = |id: &StorageId| {
+                round.certificates.get(id) == Some(&since) && !round.is_heard_by(id)
+            };
             // A voter that hears the subject leaves its eviction to others.
             if evidence.allows(cx, view, &subject, Opinion::Suspect)
                 && majority(&view.electorate.voters, counts)

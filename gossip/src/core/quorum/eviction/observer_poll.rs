@@ -1,8 +1,8 @@
 //! Observer polls, for clusters that are too large for the voters to observe every node.
 //!
-//! A voter that is queried about a subject it does not observe polls the nodes that do, and retries those that do not
-//! reply. If fewer than half of them reply (they may have died together), or if they disagree, the voter probes the
-//! subject directly (E1).
+//! A voter that is queried about a subject it does not observe polls the nodes that do, and retries
+//! those that do not reply. If fewer than half of them reply (they may have died together), or if
+//! they disagree, the voter probes the subject directly (E1).
 
 use std::time::Duration;
 
@@ -15,11 +15,13 @@ use crate::core::types::identity::{Incarnation, NodeId};
 use crate::core::types::opinion::Opinion;
 use crate::core::view::{Subject, VOTERS_MAX};
 
-/// How often the observers are polled within one ballot timeout, and the subject probed within another, so that one
-/// lost datagram does not change the outcome. More tries would mostly repeat requests whose replies are still on their way.
+/// How often the observers are polled within one ballot timeout, and the subject probed within
+/// another, so that one lost datagram does not change the outcome. More tries would mostly repeat
+/// requests whose replies are still on their way.
 const TRIES: u32 = 3;
-/// A query that waits for the minimum silence (D7) comes an interval divided by this later. Without a margin the silence could
-/// fall just short, which costs another poll. A larger one delays the eviction.
+/// A query that waits for the minimum silence (D7) comes an interval divided by this later. Without
+/// a margin the silence could fall just short, which costs another poll. A larger one delays the
+/// eviction.
 const SILENCE_MARGIN_DIVISOR: u32 = 8;
 
 impl Eviction {
@@ -32,7 +34,8 @@ impl Eviction {
         of: &Subject,
     ) {
         if let Some(poll) = self.polls.get_mut(of) {
-            // The outcome answers only each voter's first query. For a later one, the replies may be too old (D1).
+            // The outcome answers only each voter's first query. For a later one, the replies may
+            // be too old (D1).
             if poll.askers.iter().all(|(to, _)| *to != by.0) && poll.askers.len() < VOTERS_MAX {
                 poll.askers.push(by);
             }
@@ -60,7 +63,8 @@ impl Eviction {
         reply: (Opinion, Duration),
     ) {
         if let Recipient::Member(observer) = from
-            && let Some((subject, poll)) = self.polls.iter_mut().find(|(_, poll)| poll.number == number)
+            && let Some((subject, poll)) =
+                self.polls.iter_mut().find(|(_, poll)| poll.number == number)
             && poll.observers.contains(&observer)
         {
             poll.replies.insert(observer, reply);
@@ -79,11 +83,13 @@ impl Eviction {
         id: &NodeId,
         incarnation: Incarnation,
     ) {
-        let probed = self.polls.iter().find(|(subject, poll)| poll.has_probed(number) && subject.id == *id);
+        let probed =
+            self.polls.iter().find(|(subject, poll)| poll.has_probed(number) && subject.id == *id);
         let Some((subject, _)) = probed else { return };
         let subject = subject.clone();
         if incarnation > subject.incarnation {
-            // A later incarnation has replied, so this one has ended. There is no silence to wait for.
+            // A later incarnation has replied, so this one has ended. There is no silence to wait
+            // for.
             self.conclude(cx, &subject, Opinion::Suspect);
             self.certify_polled(cx, vouchers, &subject);
         } else if incarnation == subject.incarnation {
@@ -97,8 +103,8 @@ impl Eviction {
         }
     }
 
-    /// Takes the next step in each poll whose timer is due: polls the observers again, probes the subject, or
-    /// concludes. A subject without observers is probed at once.
+    /// Takes the next step in each poll whose timer is due: polls the observers again, probes the
+    /// subject, or concludes. A subject without observers is probed at once.
     pub(crate) fn advance_polls(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
         let now = cx.now.boot;
         // Concluding a poll removes it, so the subjects are collected first.
@@ -109,7 +115,8 @@ impl Eviction {
             }
         }
         for subject in due {
-            // This voter may have begun to observe the subject itself. Its own opinion is then the answer.
+            // This voter may have begun to observe the subject itself. Its own opinion is then the
+            // answer.
             if let Some(view) = cx.voting()
                 && let Some(own) = evidence.opinion(cx, view, &subject)
             {
@@ -119,9 +126,11 @@ impl Eviction {
             let has_backlog = self.has_backlog();
             let Some(poll) = self.polls.get_mut(&subject) else { continue };
             let polled = poll.tries >= TRIES || poll.observers.is_empty();
-            // An eviction needs probes of its own: a suspended node may have come back between those of the sweep.
+            // An eviction needs probes of its own: a suspended node may have come back between
+            // those of the sweep.
             let suspended = cx.voting().is_some_and(|view| subject.suspended_since(view).is_some());
-            // With a backlog, the unanswered probes of the sweep replace those that would end the poll (M2).
+            // With a backlog, the unanswered probes of the sweep replace those that would end the
+            // poll (M2).
             let all_asked = polled || poll.replies.len() >= poll.observers.len();
             let probed = poll.probes >= TRIES
                 || (all_asked
@@ -131,8 +140,11 @@ impl Eviction {
             let mut outcome = if polled { poll.unanimous() } else { None };
             if outcome.is_none() && probed {
                 outcome = Some(match poll.after_failed_probes() {
-                    // No probe was sent: this voter has just started, and does not know the members yet.
-                    Opinion::Suspect if poll.address_unknown && now < cx.started + cx.deaf_after() => {
+                    // No probe was sent: this voter has just started, and does not know the members
+                    // yet.
+                    Opinion::Suspect
+                        if poll.address_unknown && now < cx.started + cx.deaf_after() =>
+                    {
                         Opinion::Unsure
                     }
                     opinion => opinion,
@@ -150,7 +162,8 @@ impl Eviction {
                 cx.outputs.push(Output::Call { member: subject.id.key(), question }, 0);
             } else {
                 poll.tries += 1;
-                for &observer in poll.observers.iter().filter(|key| !poll.replies.contains_key(key)) {
+                for &observer in poll.observers.iter().filter(|key| !poll.replies.contains_key(key))
+                {
                     cx.send(
                         Recipient::Member(observer),
                         Message::Inquire { question, subject: subject.clone() },
@@ -162,9 +175,9 @@ impl Eviction {
 
     /// Concludes a poll whose outcome may rest on silence.
     ///
-    /// While this voter is recovering from a partition, silence proves nothing, since the observers may have been cut
-    /// off as well (D6). A silence is certified only after a full lease length, whether or not this voter gave a
-    /// voucher (D7).
+    /// While this voter is recovering from a partition, silence proves nothing, since the observers
+    /// may have been cut off as well (D6). A silence is certified only after a full lease length,
+    /// whether or not this voter gave a voucher (D7).
     fn conclude_from_silence(
         &mut self,
         cx: &mut Context,
@@ -197,7 +210,8 @@ impl Eviction {
         if now >= long_enough {
             self.certify_polled(cx, evidence.vouchers, subject);
         } else if subject.suspended_since(&view).is_some() {
-            // Query again when the silence is long enough, with a margin because the next reply may take longer.
+            // Query again when the silence is long enough, with a margin because the next reply may
+            // take longer.
             round.next_query =
                 round.next_query.min(long_enough + cx.settings.interval / SILENCE_MARGIN_DIVISOR);
         }

@@ -1,8 +1,9 @@
-//! Suspicion rounds: a voter queries all voters about a suspect, and proposes to suspend or restore it.
+//! Suspicion rounds: a voter queries all voters about a suspect, and proposes to suspend or restore
+//! it.
 //!
-//! Only answers to this voter's own queries count, and only while they are fresh (D1). Silence does not count while a
-//! majority depends on voters that have only just come back (D6). Every voter keeps a round for a suspended node until
-//! it is restored or evicted (D4).
+//! Only answers to this voter's own queries count, and only while they are fresh (D1). Silence does
+//! not count while a majority depends on voters that have only just come back (D6). Every voter
+//! keeps a round for a suspended node until it is restored or evicted (D4).
 
 use std::collections::BTreeSet;
 
@@ -16,23 +17,28 @@ use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::view::{Delta, Grant, SUSPENDED_MAX, Subject, View};
 
-/// The number of intervals between two queries in a new round.
-/// Opinions change with heartbeats, so faster queries would mostly get the same answers. Slower ones would delay a verdict.
+/// The number of intervals between two queries in a new round. Opinions change with heartbeats, so
+/// faster queries would mostly get the same answers. Slower ones would delay a verdict.
 const QUERY_INTERVALS: u32 = 2;
-/// The age, in intervals, from which a round is old.
-/// It is a round figure, well above the time that a verdict takes. Until then the round holds back grants (D2).
+/// The age, in intervals, from which a round is old. It is a round figure, well above the time that
+/// a verdict takes. Until then the round holds back grants (D2).
 const OLD_INTERVALS: u32 = 100;
-/// How many queries a round remembers. An answer to an earlier one is ignored.
-/// Queries are normally at least a ballot timeout apart and an answer counts for four, so an earlier one would be too old anyway (D1).
+/// How many queries a round remembers. An answer to an earlier one is ignored. Queries are normally
+/// at least a ballot timeout apart and an answer counts for four, so an earlier one would be too
+/// old anyway (D1).
 const QUERIES_MAX: usize = 4;
 
 impl Eviction {
     /// Opens and closes rounds, and sends the queries that are due.
     pub(crate) fn update_rounds(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
         let Some(view) = cx.voting().cloned() else { return self.rounds.clear() };
-        let mut subjects: BTreeSet<Subject> = suspended(&view).map(|(subject, _)| subject).collect();
-        let suspects =
-            evidence.observations.suspects().into_iter().chain(unheard_owners(&view, evidence.observations));
+        let mut subjects: BTreeSet<Subject> =
+            suspended(&view).map(|(subject, _)| subject).collect();
+        let suspects = evidence
+            .observations
+            .suspects()
+            .into_iter()
+            .chain(unheard_owners(&view, evidence.observations));
         for subject in suspects {
             if view.is_good(&subject.id, subject.incarnation)
                 && evidence.allows(cx, &view, &subject, Opinion::Suspect)
@@ -47,7 +53,8 @@ impl Eviction {
         self.rounds.retain(|subject, _| subjects.contains(subject));
         let rank = cx.rank(&view, evidence.observations);
         for (subject, round) in &mut self.rounds {
-            // Query at once about a suspended node that is heard again: it may hold a lease that is about to expire.
+            // Query at once about a suspended node that is heard again: it may hold a lease that is
+            // about to expire.
             if round.suspected
                 && subject.suspended_since(&view).is_some()
                 && let Some(observed) = evidence.observations.sight(subject)
@@ -60,7 +67,8 @@ impl Eviction {
         }
         let mut subjects = Vec::from_iter(subjects);
         if self.overloaded {
-            // A voter that gets too many queries at once answers only the first ones, so start at a random subject.
+            // A voter that gets too many queries at once answers only the first ones, so start at a
+            // random subject.
             let first = cx.rng.below(subjects.len());
             subjects.rotate_left(first);
         }
@@ -73,9 +81,14 @@ impl Eviction {
         );
     }
 
-    /// Chooses subjects when there are too few rounds for all: those that are suspended (D4), those whose turn
-    /// continues, and as many others as fit, in rotation (L1).
-    fn take_turns(&mut self, cx: &Context, view: &View, subjects: BTreeSet<Subject>) -> BTreeSet<Subject> {
+    /// Chooses subjects when there are too few rounds for all: those that are suspended (D4), those
+    /// whose turn continues, and as many others as fit, in rotation (L1).
+    fn take_turns(
+        &mut self,
+        cx: &Context,
+        view: &View,
+        subjects: BTreeSet<Subject>,
+    ) -> BTreeSet<Subject> {
         let mut chosen = BTreeSet::new();
         let mut open = Vec::new();
         let mut waiting = Vec::new();
@@ -87,13 +100,15 @@ impl Eviction {
                     || cx.now.boot < round.next_query
                     || round.has_majority(cx, view, Opinion::Suspect))
             {
-                // A turn ends when the next query is due, unless a majority suspects the subject (D4).
+                // A turn ends when the next query is due, unless a majority suspects the subject
+                // (D4).
                 open.push(subject);
             } else {
                 waiting.push(subject);
             }
         }
-        // The rotation continues after the last subject that got a round. The sort is stable, so it keeps that order.
+        // The rotation continues after the last subject that got a round. The sort is stable, so it
+        // keeps that order.
         let next = waiting.partition_point(|subject| Some(subject) <= self.cursor.as_ref());
         waiting.rotate_left(next);
         waiting.sort_by_cached_key(|subject| !is_urgent(view, subject));
@@ -157,7 +172,9 @@ impl Eviction {
             opinion => opinion,
         };
         match answer {
-            Some(opinion) => cx.send(sender, Message::Answer { question, subject: subject.clone(), opinion }),
+            Some(opinion) => {
+                cx.send(sender, Message::Answer { question, subject: subject.clone(), opinion });
+            }
             None => self.start_poll(cx, evidence, (sender, question), subject),
         }
         // The sender may have missed this voter's certificate.
@@ -193,7 +210,8 @@ impl Eviction {
         evidence: Evidence<'_>,
         view: &View,
     ) -> Option<Delta> {
-        // This voter does not act on the answers of others if its own current opinion contradicts them.
+        // This voter does not act on the answers of others if its own current opinion contradicts
+        // them.
         for (subject, round) in &self.rounds {
             if subject.suspended_exactly(view).is_some()
                 && round.has_majority(cx, view, Opinion::Trust)
@@ -205,7 +223,8 @@ impl Eviction {
         let room = SUSPENDED_MAX - view.suspended.len();
         let mut suspects = Vec::new();
         for (subject, round) in &self.rounds {
-            // A previous incarnation must be evicted or restored first (D5), so no current suspension is replaced.
+            // A previous incarnation must be evicted or restored first (D5), so no current
+            // suspension is replaced.
             if room > 0
                 && !view.suspended.contains(&subject.id)
                 && view.is_good(&subject.id, subject.incarnation)
@@ -217,16 +236,18 @@ impl Eviction {
         }
         let now = cx.now.boot;
         let rank = cx.rank(view, evidence.observations);
-        // A voter that is suspended or has a tombstone itself leaves suspensions to the others, which see more, unless
-        // its rank is 0. A voter that is recovering from a partition proposes none (D6).
+        // A voter that is suspended or has a tombstone itself leaves suspensions to the others,
+        // which see more, unless its rank is 0. A voter that is recovering from a partition
+        // proposes none (D6).
         let may_suspend = view.is_good(&cx.identity.id, cx.identity.incarnation) || rank == 0;
         // While verdicts follow each other, the first voter has a head start for the next.
         let is_own_turn = self.last_verdict.is_none_or(|at| now >= at + cx.rank_delay(rank));
         if suspects.is_empty() || !may_suspend || !is_own_turn || evidence.is_recovering(cx, view) {
             return None;
         }
-        // A few suspects are proposed at once: voters query in rank order, so the first voter knows first. In a mass
-        // failure all know at about the same time and must not compete, and each delta should be as full as possible.
+        // A few suspects are proposed at once: voters query in rank order, so the first voter knows
+        // first. In a mass failure all know at about the same time and must not compete, and each
+        // delta should be as full as possible.
         let turn = if self.has_backlog() {
             (*self.suspension_ready.get_or_insert(now), rank)
         } else {
@@ -236,8 +257,8 @@ impl Eviction {
         self.next_batch(cx, view, suspects, room, turn).map(Delta::Suspend)
     }
 
-    /// Whether this voter knows of a verdict in progress (D2). An old round counts only if its subject is suspended,
-    /// because a single broken link may keep a round open indefinitely.
+    /// Whether this voter knows of a verdict in progress (D2). An old round counts only if its
+    /// subject is suspended, because a single broken link may keep a round open indefinitely.
     pub(crate) fn is_pending(&self, cx: &Context, view: &View) -> bool {
         let recently = cx.now.boot.saturating_sub(OLD_INTERVALS * cx.settings.interval);
         self.rounds.iter().any(|(subject, round)| {
@@ -253,7 +274,10 @@ fn unheard_owners(view: &View, observations: &dyn Observations) -> BTreeSet<Subj
     // This runs once an interval, and allocates nothing while all owners are heard.
     let mut unheard = BTreeSet::new();
     for (_, Grant { owner, .. }) in view.leases.iter() {
-        if observations.identity(&owner.id).is_none_or(|heard| heard.incarnation > owner.incarnation) {
+        if observations
+            .identity(&owner.id)
+            .is_none_or(|heard| heard.incarnation > owner.incarnation)
+        {
             unheard.insert(subject_of(owner));
         }
     }

@@ -21,7 +21,8 @@ pub(super) struct ObserverPoll {
     pub(super) tries: u32,
     /// How often the subject has been probed, because too few observers replied or they disagreed.
     pub(super) probes: u32,
-    /// Whether those probes could not be sent, because this voter does not know the subject's address.
+    /// Whether those probes could not be sent, because this voter does not know the subject's
+    /// address.
     pub(super) address_unknown: bool,
 }
 
@@ -34,23 +35,29 @@ impl ObserverPoll {
         self.replies.values().filter(|(reply, _)| *reply == opinion).count()
     }
 
-    /// The opinion of more than half of all observers, if so many agree. Missing replies cannot change it.
+    /// The opinion of more than half of all observers, if so many agree. Missing replies cannot
+    /// change it.
     pub(super) fn majority(&self) -> Option<Opinion> {
-        [Opinion::Suspect, Opinion::Trust].into_iter().find(|&it| 2 * self.count(it) > self.observers.len())
+        [Opinion::Suspect, Opinion::Trust]
+            .into_iter()
+            .find(|&it| 2 * self.count(it) > self.observers.len())
     }
 
     /// The observers' opinion, if at least half of them have replied and all replies agree.
     ///
-    /// *Unsure* counts as a reply. If some observers hear the subject and others do not, the subject's own reply to a
-    /// probe is better evidence, and a single observer must not tip the outcome.
+    /// *Unsure* counts as a reply. If some observers hear the subject and others do not, the
+    /// subject's own reply to a probe is better evidence, and a single observer must not tip the
+    /// outcome.
     pub(super) fn unanimous(&self) -> Option<Opinion> {
         let all = self.replies.len();
         let enough = all > 0 && 2 * all >= self.observers.len();
-        [Opinion::Suspect, Opinion::Trust].into_iter().find(|&opinion| enough && self.count(opinion) == all)
+        [Opinion::Suspect, Opinion::Trust]
+            .into_iter()
+            .find(|&opinion| enough && self.count(opinion) == all)
     }
 
-    /// For how long no observer that suspects the subject has heard it. `None` if the observers are inconclusive, so
-    /// that failed probes are the only evidence against the subject.
+    /// For how long no observer that suspects the subject has heard it. `None` if the observers are
+    /// inconclusive, so that failed probes are the only evidence against the subject.
     pub(super) fn silence(&self) -> Option<Duration> {
         if self.majority().or(self.unanimous()) != Some(Opinion::Suspect) {
             return None;
@@ -59,8 +66,8 @@ impl ObserverPoll {
         suspecting.map(|(_, silent)| *silent).min()
     }
 
-    /// The outcome if the subject has not answered this voter's probes either. A probe or its reply may have been lost,
-    /// so this does not break a tie between the observers.
+    /// The outcome if the subject has not answered this voter's probes either. A probe or its reply
+    /// may have been lost, so this does not break a tie between the observers.
     pub(super) fn after_failed_probes(&self) -> Opinion {
         let suspect = self.count(Opinion::Suspect);
         let trust = self.count(Opinion::Trust);

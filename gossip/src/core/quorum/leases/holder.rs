@@ -1,7 +1,8 @@
 //! This node's own leases, and its other pending requests to the voters.
 //!
-//! A lease has two parts (T1). The entry in the view is removed only by a release, an eviction or a graceful leave. The
-//! handle in this process becomes invalid as soon as no majority vouches for the node, and never becomes valid again.
+//! A lease has two parts (T1). The entry in the view is removed only by a release, an eviction or a
+//! graceful leave. The handle in this process becomes invalid as soon as no majority vouches for
+//! the node, and never becomes valid again.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -15,17 +16,19 @@ use crate::core::types::identity::Identity;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, View, Voters};
 
-/// A request for other voters or for a higher cluster version expires after this time, so that it cannot take effect
-/// when the operator no longer expects it.
-/// It is a round figure that leaves time for a candidate to start, or for a voter to restart.
+/// A request for other voters or for a higher cluster version expires after this time, so that it
+/// cannot take effect when the operator no longer expects it. It is a round figure that leaves time
+/// for a candidate to start, or for a voter to restart.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// How often a node tells all voters that it waits for a held lease, so that one lost datagram does not cost its place.
-/// Each further announcement would cost a datagram to every voter from every waiter (T5).
+/// How often a node tells all voters that it waits for a held lease, so that one lost datagram does
+/// not cost its place. Each further announcement would cost a datagram to every voter from every
+/// waiter (T5).
 const ANNOUNCEMENTS: u8 = 3;
 
-/// After how many ballot timeouts a node repeats its requests, to the next voter. That allows one for each phase of a ballot.
-/// With fewer, two voters would compete for one request. With more, a dead voter would delay it for longer (L3).
+/// After how many ballot timeouts a node repeats its requests, to the next voter. That allows one
+/// for each phase of a ballot. With fewer, two voters would compete for one request. With more, a
+/// dead voter would delay it for longer (L3).
 const RETRY_TIMEOUTS: u32 = 2;
 
 /// The local state of a lease.
@@ -53,17 +56,19 @@ pub enum Wanted {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Leases {
     wanted: BTreeMap<LeaseName, Wanted>,
-    /// The requests that are not about a lease: to leave, to change the voters (or abort a change), to change the lease
-    /// length, and to raise the cluster version. There is at most one of each.
+    /// The requests that are not about a lease: to leave, to change the voters (or abort a change),
+    /// to change the lease length, and to raise the cluster version. There is at most one of each.
     pending: Vec<PendingRequest>,
-    /// For each recently requested lease: how many announcements are left, and the earliest time of the next.
+    /// For each recently requested lease: how many announcements are left, and the earliest time of
+    /// the next.
     announcements: BTreeMap<LeaseName, (u8, Duration)>,
     last_number: u64,
     /// When to send the requests again.
     due: Option<Duration>,
     /// The position of the voter that gets requests first.
     first_voter: usize,
-    /// How many voters have been tried without success, and since when the current one has been tried.
+    /// How many voters have been tried without success, and since when the current one has been
+    /// tried.
     tries: usize,
     tried_since: Option<Duration>,
 }
@@ -79,12 +84,18 @@ struct PendingRequest {
 
 /// Commands and queries.
 impl Leases {
-    /// Request numbers start at a random value, so that a denial for a previous incarnation matches no request.
+    /// Request numbers start at a random value, so that a denial for a previous incarnation matches
+    /// no request.
     pub(crate) fn new(last_number: u64) -> Self {
         Self { last_number, ..Self::default() }
     }
 
-    pub(crate) fn acquire(&mut self, cx: &mut Context, status: QuorumStatus, lease: &LeaseName) -> bool {
+    pub(crate) fn acquire(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        lease: &LeaseName,
+    ) -> bool {
         let full = self.wanted.len() >= LEASES_MAX;
         match self.wanted.get_mut(lease) {
             Some(Wanted::Return { again: again @ false, .. }) => {
@@ -100,9 +111,15 @@ impl Leases {
         }
     }
 
-    pub(crate) fn release(&mut self, cx: &mut Context, status: QuorumStatus, lease: &LeaseName) -> bool {
+    pub(crate) fn release(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        lease: &LeaseName,
+    ) -> bool {
         match self.wanted.get_mut(lease) {
-            // If the lease is granted after all, the grant matches no request and is released at once.
+            // If the lease is granted after all, the grant matches no request and is released at
+            // once.
             Some(Wanted::Grant { .. }) => {
                 self.wanted.remove(lease);
                 true
@@ -126,12 +143,18 @@ impl Leases {
         self.pending.clear();
     }
 
-    pub(crate) fn set_length(&mut self, cx: &mut Context, status: QuorumStatus, length: LeaseLength) {
-        // A request for the current length would never complete, since no view follows from it. It would stay pending
-        // and undo a later change by another node.
+    pub(crate) fn set_length(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        length: LeaseLength,
+    ) {
+        // A request for the current length would never complete, since no view follows from it. It
+        // would stay pending and undo a later change by another node.
         if cx.view().is_some_and(|view| view.vouch_for == length) {
-            self.pending
-                .retain(|p| !matches!(p.kind, RequestKind::SetVouch { .. }) || p.kind.raises_to().is_some());
+            self.pending.retain(|p| {
+                !matches!(p.kind, RequestKind::SetVouch { .. }) || p.kind.raises_to().is_some()
+            });
             cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
         } else {
             self.submit(cx, status, RequestKind::SetVouch { length });
@@ -204,9 +227,11 @@ impl Leases {
 
 /// The effects of the quorum status and of new views.
 impl Leases {
-    /// Handles a change of the quorum status. Outside the quorum, all handles become invalid for good.
+    /// Handles a change of the quorum status. Outside the quorum, all handles become invalid for
+    /// good.
     pub(crate) fn on_status(&mut self, cx: &mut Context, status: QuorumStatus) {
-        // A change can make a request due: a release outside the quorum, or a request for a lease in it.
+        // A change can make a request due: a release outside the quorum, or a request for a lease
+        // in it.
         self.due = Some(cx.now.boot);
         let how = match status {
             QuorumStatus::InQuorum => return,
@@ -226,13 +251,16 @@ impl Leases {
         for (lease, wanted) in self.iter() {
             let Wanted::Held { token } = wanted else { continue };
             match remaining {
-                Some(remaining) => report(cx, lease, Some(token), LeaseState::Endangered { remaining }),
+                Some(remaining) => {
+                    report(cx, lease, Some(token), LeaseState::Endangered { remaining });
+                }
                 None => cx.emit(Event::LeaseSafe { lease: lease.clone(), token }),
             }
         }
     }
 
-    /// Applies a newly stored view, which may grant, revoke or release leases, and complete other requests.
+    /// Applies a newly stored view, which may grant, revoke or release leases, and complete other
+    /// requests.
     pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, status: QuorumStatus) {
         let own = cx.identity.clone();
         for (lease, grant) in view.leases.iter() {
@@ -271,14 +299,22 @@ impl Leases {
         if self.is_idle() {
             self.reset_voter();
         } else {
-            // The view may have removed an obstacle, so retry. Keep the current voter: otherwise every decision would
-            // send this node back to the first voter, even if that one is unreachable (L3).
+            // The view may have removed an obstacle, so retry. Keep the current voter: otherwise
+            // every decision would send this node back to the first voter, even if that one is
+            // unreachable (L3).
             self.due = Some(cx.now.boot);
         }
     }
 
-    /// Handles a lease that the view grants to this process. Any grant but the requested one is released at once.
-    fn on_grant(&mut self, cx: &mut Context, status: QuorumStatus, lease: &LeaseName, grant: &Grant) {
+    /// Handles a lease that the view grants to this process. Any grant but the requested one is
+    /// released at once.
+    fn on_grant(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        lease: &LeaseName,
+        grant: &Grant,
+    ) {
         let token = grant.token;
         let next = match self.wanted.get(lease) {
             Some(&Wanted::Grant { request })
@@ -287,9 +323,13 @@ impl Leases {
                 report(cx, lease, Some(token), LeaseState::Granted);
                 Wanted::Held { token }
             }
-            Some(Wanted::Held { token } | Wanted::Return { token, .. }) if *token == grant.token => return,
-            // The grant came too late to be used, or answers an earlier request. Request the lease again if it is
-            // wanted.
+            Some(Wanted::Held { token } | Wanted::Return { token, .. })
+                if *token == grant.token =>
+            {
+                return;
+            }
+            // The grant came too late to be used, or answers an earlier request. Request the lease
+            // again if it is wanted.
             Some(Wanted::Grant { .. } | Wanted::Return { again: true, .. }) => {
                 Wanted::Return { token, again: true }
             }
@@ -307,7 +347,12 @@ impl Leases {
     }
 
     /// Drops the pending requests that match, and reports the reason if there were any.
-    fn deny(&mut self, cx: &mut Context, reason: Denial, matches: impl Fn(&PendingRequest) -> bool) {
+    fn deny(
+        &mut self,
+        cx: &mut Context,
+        reason: Denial,
+        matches: impl Fn(&PendingRequest) -> bool,
+    ) {
         let before = self.pending.len();
         self.pending.retain(|request| !matches(request));
         if self.pending.len() < before {
@@ -315,9 +360,12 @@ impl Leases {
         }
     }
 
-    /// Drops a request for other voters once the voters have changed in another way. The newest decision stands.
+    /// Drops a request for other voters once the voters have changed in another way. The newest
+    /// decision stands.
     fn drop_superseded(&mut self, cx: &mut Context, view: &View) {
-        let Some(request) = self.pending.iter_mut().find(|request| request.changes_voters()) else { return };
+        let Some(request) = self.pending.iter_mut().find(|request| request.changes_voters()) else {
+            return;
+        };
         // A request that was made before the first view refers to the voters of that view.
         let voters = request.voters.get_or_insert_with(|| view.electorate.voters.clone());
         if view.electorate.next.is_none() && *voters != view.electorate.voters {
@@ -325,13 +373,18 @@ impl Leases {
         }
     }
 
-    /// Drops expired requests for a higher cluster version, and for other voters unless the change is in progress.
+    /// Drops expired requests for a higher cluster version, and for other voters unless the change
+    /// is in progress.
     fn drop_expired(&mut self, cx: &mut Context) {
         let now = cx.now.boot;
         let joint = cx.is_joint();
         let expired = |request: &PendingRequest| now >= request.since + REQUEST_TIMEOUT;
-        self.deny(cx, Denial::Lapsed, |request| !joint && request.changes_voters() && expired(request));
-        self.deny(cx, Denial::Lapsed, |request| request.kind.raises_to().is_some() && expired(request));
+        self.deny(cx, Denial::Lapsed, |request| {
+            !joint && request.changes_voters() && expired(request)
+        });
+        self.deny(cx, Denial::Lapsed, |request| {
+            request.kind.raises_to().is_some() && expired(request)
+        });
     }
 }
 
@@ -366,7 +419,8 @@ impl Leases {
             return;
         }
         self.due = Some(now + timeout);
-        // Each new view makes the requests due too, so a timer of its own says when to try the next voter (L3).
+        // Each new view makes the requests due too, so a timer of its own says when to try the next
+        // voter (L3).
         let tried_since = *self.tried_since.get_or_insert(now);
         if tried_since + timeout <= now {
             self.tries += 1;
@@ -385,11 +439,15 @@ impl Leases {
         }
     }
 
-    /// Sends the request for a lease that another node holds to all voters, which record its place in the queue (T5).
+    /// Sends the request for a lease that another node holds to all voters, which record its place
+    /// in the queue (T5).
     fn announce(&mut self, cx: &mut Context, status: QuorumStatus) {
         self.announcements.retain(|lease, (left, not_before)| {
-            let Some(&Wanted::Grant { request: number }) = self.wanted.get(lease) else { return false };
-            // The lease may be free by the time that the request arrives, and a grant outside the quorum is lost.
+            let Some(&Wanted::Grant { request: number }) = self.wanted.get(lease) else {
+                return false;
+            };
+            // The lease may be free by the time that the request arrives, and a grant outside the
+            // quorum is lost.
             let due = status == QuorumStatus::InQuorum && cx.now.boot >= *not_before;
             if due
                 && let Some(view) = cx.view()
@@ -397,7 +455,10 @@ impl Leases {
             {
                 let view = view.clone();
                 let kind = RequestKind::Acquire { lease: lease.clone() };
-                cx.send_voters(&view, &Message::Request { owner: cx.identity.clone(), number, wish: kind });
+                cx.send_voters(
+                    &view,
+                    &Message::Request { owner: cx.identity.clone(), number, wish: kind },
+                );
                 *left -= 1;
                 *not_before = cx.now.boot + cx.settings.ballot_timeout;
             }
@@ -409,7 +470,8 @@ impl Leases {
         let mut requests = Vec::new();
         for (lease, wanted) in self.iter() {
             match wanted {
-                // Request only a free lease, and only in quorum: a grant that arrives outside the quorum is lost.
+                // Request only a free lease, and only in quorum: a grant that arrives outside the
+                // quorum is lost.
                 Wanted::Grant { request }
                     if status == QuorumStatus::InQuorum && !view.leases.contains(lease) =>
                 {
@@ -422,14 +484,16 @@ impl Leases {
                 Wanted::Grant { .. } | Wanted::Held { .. } => {}
             }
         }
-        // Name the current voter configuration each time, since a request may outlive the one that it began under.
+        // Name the current voter configuration each time, since a request may outlive the one that
+        // it began under.
         for request in &self.pending {
             requests.push((request.number, request.kind.clone().bound_to(view.electorate.since)));
         }
         requests
     }
 
-    /// Chooses the voter that gets requests first: the first that this node trusts and that is not suspended, as in D4.
+    /// Chooses the voter that gets requests first: the first that this node trusts and that is not
+    /// suspended, as in D4.
     pub(crate) fn choose_first_voter(&mut self, cx: &Context, observations: &dyn Observations) {
         // Changing the order during an attempt could skip a voter again and again (L3).
         if self.tried_since.is_some() {
@@ -443,7 +507,8 @@ impl Leases {
         self.first_voter = first_up.unwrap_or_default();
     }
 
-    /// Sends the next request to the first voter again, which so receives the requests of all nodes.
+    /// Sends the next request to the first voter again, which so receives the requests of all
+    /// nodes.
     fn reset_voter(&mut self) {
         self.tries = 0;
         self.tried_since = None;
@@ -464,7 +529,8 @@ impl PendingRequest {
                 None => view.vouch_for == *length,
             },
             RequestKind::Unseal { .. } => config.next.is_none(),
-            // The same names may stand for new storage ids, so the ids must have changed. An abort changes neither.
+            // The same names may stand for new storage ids, so the ids must have changed. An abort
+            // changes neither.
             RequestKind::Change { voters, .. } => {
                 self.voters.as_ref() != Some(&config.voters)
                     && config.next.is_none()
@@ -482,7 +548,9 @@ fn replaces(later: &RequestKind, earlier: &RequestKind) -> bool {
     match (later, earlier) {
         (Change { .. } | Unseal { .. }, Change { .. } | Unseal { .. }) => true,
         // This kind stands for two requests: another lease length, and a higher cluster version.
-        (SetVouch { .. }, SetVouch { .. }) => later.raises_to().is_some() == earlier.raises_to().is_some(),
+        (SetVouch { .. }, SetVouch { .. }) => {
+            later.raises_to().is_some() == earlier.raises_to().is_some()
+        }
         _ => std::mem::discriminant(later) == std::mem::discriminant(earlier),
     }
 }

@@ -1,4 +1,5 @@
-//! Leases and other requests to the voters: the requesting node's side (`holder`) and the voter's side (`requests`).
+//! Leases and other requests to the voters: the requesting node's side (`holder`) and the voter's
+//! side (`requests`).
 
 pub(super) mod holder;
 pub(super) mod requests;

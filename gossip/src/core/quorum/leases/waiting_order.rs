@@ -8,8 +8,8 @@ use crate::core::view::{Grant, LeaseName, View};
 
 /// Nodes that have requested a lease and have not been granted it since.
 ///
-/// All waiters repeat their requests at about the same time when the lease becomes free, so without this record the
-/// nearest one would always win.
+/// All waiters repeat their requests at about the same time when the lease becomes free, so without
+/// this record the nearest one would always win.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Waiters {
     asked: BTreeMap<(LeaseName, NodeId), Waiter>,
@@ -35,12 +35,19 @@ struct Waiter {
 }
 
 impl Waiters {
-    /// The maximum size of each map. Beyond that, the oldest entry is dropped, which costs a node its place but not its grant (T5).
-    /// It matches the length of the request queue, and bounds the scan for each view.
+    /// The maximum size of each map. Beyond that, the oldest entry is dropped, which costs a node
+    /// its place but not its grant (T5). It matches the length of the request queue, and bounds the
+    /// scan for each view.
     const MAX: usize = 256;
 
     /// Records a request for a lease. A new request of the same node goes to the end of the queue.
-    pub(super) fn enqueue(&mut self, lease: &LeaseName, owner: &Identity, number: u64, now: Duration) {
+    pub(super) fn enqueue(
+        &mut self,
+        lease: &LeaseName,
+        owner: &Identity,
+        number: u64,
+        now: Duration,
+    ) {
         let new = Waiter { request: (owner.incarnation, number), first: now, last: now };
         let known = self.asked.entry((lease.clone(), owner.id.clone())).or_insert(new);
         if new.request > known.request {
@@ -55,13 +62,13 @@ impl Waiters {
         }
     }
 
-    /// Records the leases that a new view grants or frees, and drops the waiters that it has a tombstone for.
+    /// Records the leases that a new view grants or frees, and drops the waiters that it has a
+    /// tombstone for.
     pub(super) fn adopt(&mut self, before: Option<&View>, view: &View, now: Duration) {
         self.asked.retain(|(lease, id), Waiter { request: (incarnation, _), .. }| {
-            let is_granted = view
-                .leases
-                .get(lease)
-                .is_some_and(|Grant { owner, .. }| owner.id == *id && owner.incarnation >= *incarnation);
+            let is_granted = view.leases.get(lease).is_some_and(|Grant { owner, .. }| {
+                owner.id == *id && owner.incarnation >= *incarnation
+            });
             !is_granted && !view.is_gone(id, *incarnation)
         });
         self.freed.retain(|lease, _| !view.leases.contains(lease));
@@ -98,8 +105,8 @@ impl Waiters {
         self.asked.get(&(lease.clone(), owner.clone())).map_or(Duration::MAX, |waiter| waiter.first)
     }
 
-    /// Until when a free lease is reserved for nodes that have waited since before `since` and have not repeated their
-    /// request yet. They have `grace` to learn that the lease is free.
+    /// Until when a free lease is reserved for nodes that have waited since before `since` and have
+    /// not repeated their request yet. They have `grace` to learn that the lease is free.
     pub(super) fn reserved(
         &mut self,
         lease: &LeaseName,
@@ -109,10 +116,12 @@ impl Waiters {
     ) -> Option<Duration> {
         let freed = self.freed.get_mut(lease)?;
         let freed_at = freed.at;
-        // If the first voter is down, all requests reach this one late, so the time counts from the first of them.
+        // If the first voter is down, all requests reach this one late, so the time counts from the
+        // first of them.
         let grantable = *freed.grantable.get_or_insert(now);
         let until = grantable + grace;
-        // A waiter that has asked again since the lease became free is in the request queue, and needs no reservation.
+        // A waiter that has asked again since the lease became free is in the request queue, and
+        // needs no reservation.
         let expected = |(of, _): &(LeaseName, NodeId), waiter: &Waiter| {
             of == lease && waiter.first < since && waiter.last <= freed_at
         };
@@ -143,7 +152,9 @@ mod tests {
             boot: BootId([1; 16]),
             storage: StorageId([1; 16]),
         };
-        let free = InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }.view();
+        let free =
+            InitialVoters { voters, vouch_for: LeaseLength::clamped(Duration::from_secs(1)) }
+                .view();
         let mut waiters = Waiters::default();
         for job in 0..1_000_u64 {
             let lease = NodeId::new(format!("job-{job}")).expect("a name");

@@ -1,8 +1,9 @@
-//! Replacing voters in two steps: enter a joint configuration (`Delta::Seal`), then switch (`Delta::Change`).
+//! Replacing voters in two steps: enter a joint configuration (`Delta::Seal`), then switch
+//! (`Delta::Change`).
 //!
-//! In a joint configuration, leases need majorities of both the old and the new voters. The switch follows once a
-//! majority of the new voters has stored the joint configuration, and a majority of the old voters has had it stored
-//! for so long that all their earlier vouchers have expired.
+//! In a joint configuration, leases need majorities of both the old and the new voters. The switch
+//! follows once a majority of the new voters has stored the joint configuration, and a majority of
+//! the old voters has had it stored for so long that all their earlier vouchers have expired.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -17,22 +18,28 @@ use crate::core::types::quorum_status::Denial;
 use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, Names, View, Voters, majority};
 
-/// A joint configuration is aborted if no switch follows within this many lease lengths.
-/// The switch needs about one, so this round figure leaves room for restarts. While it lasts, leases depend on two majorities.
+/// A joint configuration is aborted if no switch follows within this many lease lengths. The switch
+/// needs about one, so this round figure leaves room for restarts. While it lasts, leases depend on
+/// two majorities.
 const ABORT_AFTER_LEASES: u32 = 20;
-/// A new voter counts towards the switch if it has reported its progress within this many intervals.
-/// That allows for one lost report. With more, the switch would be prepared for voters that have died.
+/// A new voter counts towards the switch if it has reported its progress within this many
+/// intervals. That allows for one lost report. With more, the switch would be prepared for voters
+/// that have died.
 const FRESH_INTERVALS: u32 = 5;
-/// A new voter is lost if it is not heard and has sent no report for this many intervals. With fewer, a few lost
-/// reports would abort the change. With more, no node would be in quorum for longer after most new voters have died.
+/// A new voter is lost if it is not heard and has sent no report for this many intervals. With
+/// fewer, a few lost reports would abort the change. With more, no node would be in quorum for
+/// longer after most new voters have died.
 const LOST_INTERVALS: u32 = 10;
-/// The number of intervals between two reports. Two must fit in [`FRESH_INTERVALS`], and each goes to all old and new voters.
+/// The number of intervals between two reports. Two must fit in [`FRESH_INTERVALS`], and each goes
+/// to all old and new voters.
 const REPORT_INTERVALS: u32 = 2;
-/// For how many ballot timeouts a voter collects the storage ids of candidates. It is a round figure: enough for a slow reply,
-/// and short enough that a repeated request soon asks again after a lost one.
+/// For how many ballot timeouts a voter collects the storage ids of candidates. It is a round
+/// figure: enough for a slow reply, and short enough that a repeated request soon asks again after
+/// a lost one.
 const ENLIST_TIMEOUTS: u32 = 8;
-/// How often in a ballot timeout the new voters are probed before the switch. Replies count only until the next probe, so a higher
-/// rate would miss distant voters, and a lower one would count voters that have died since.
+/// How often in a ballot timeout the new voters are probed before the switch. Replies count only
+/// until the next probe, so a higher rate would miss distant voters, and a lower one would count
+/// voters that have died since.
 const PROBES_PER_TIMEOUT: u32 = 2;
 
 /// This node's part in a change of voters. It is reset with each voter configuration.
@@ -42,7 +49,8 @@ pub(super) struct Reconfig {
     stored_at: Moment,
     /// When all vouchers that it gave before then expire.
     vouchers_expire: Moment,
-    /// Each voter's latest report: its newest stored epoch, and the joint configuration that it certifies.
+    /// Each voter's latest report: its newest stored epoch, and the joint configuration that it
+    /// certifies.
     progress: BTreeMap<StorageId, (Epoch, Option<Epoch>)>,
     reported_at: BTreeMap<StorageId, Duration>,
     /// When to repeat this node's own report.
@@ -61,7 +69,8 @@ struct Candidates {
     names: Names,
     found: Voters,
     until: Duration,
-    /// The node that requested the change, and the number of its request. `None` if this voter chose them itself.
+    /// The node that requested the change, and the number of its request. `None` if this voter
+    /// chose them itself.
     requester: Option<(Recipient, u64)>,
 }
 
@@ -91,7 +100,9 @@ impl Reconfig {
             return cx.send(to, Message::Denied { number, reason: Denial::Voters });
         }
         // The requester repeats its request, which must not discard the replies so far.
-        if view.electorate.next.is_some() || self.candidates.as_ref().is_some_and(|c| c.names == *names) {
+        if view.electorate.next.is_some()
+            || self.candidates.as_ref().is_some_and(|c| c.names == *names)
+        {
             return;
         }
         let until = cx.now.boot + ENLIST_TIMEOUTS * cx.settings.ballot_timeout;
@@ -106,8 +117,8 @@ impl Reconfig {
         }
     }
 
-    /// On a voter: collects the storage ids of the voters that it has chosen itself, and asks again for those that are missing.
-    /// A node's request has priority.
+    /// On a voter: collects the storage ids of the voters that it has chosen itself, and asks again
+    /// for those that are missing. A node's request has priority.
     pub(super) fn on_choice(&mut self, cx: &mut Context, names: Option<&Names>) {
         if let Some(earlier) = &self.candidates
             && earlier.requester.is_none()
@@ -133,7 +144,8 @@ impl Reconfig {
 
     /// The storage id with which a candidate has replied.
     pub(super) fn enlisted(&self, name: &NodeId) -> Option<&StorageId> {
-        let (storage, _) = self.candidates.as_ref()?.found.iter().find(|(_, found)| *found == name)?;
+        let (storage, _) =
+            self.candidates.as_ref()?.found.iter().find(|(_, found)| *found == name)?;
         Some(storage)
     }
 
@@ -168,12 +180,15 @@ impl Reconfig {
         observations: &dyn Observations,
         view: &View,
     ) -> Option<Delta> {
-        let Some(next) = &view.electorate.next else { return self.enter_joint(cx, observations, view) };
+        let Some(next) = &view.electorate.next else {
+            return self.enter_joint(cx, observations, view);
+        };
         let now = cx.now.boot;
         let joint = view.electorate.since;
         let ago = |intervals: u32| now.saturating_sub(intervals * cx.settings.interval);
-        let reported =
-            |voter: &StorageId, within| self.reported_at.get(voter).is_some_and(|at| *at >= ago(within));
+        let reported = |voter: &StorageId, within| {
+            self.reported_at.get(voter).is_some_and(|at| *at >= ago(within))
+        };
         let certified =
             |voter: &StorageId| self.progress.get(voter).is_some_and(|(_, of)| *of == Some(joint));
         // The vote must not pass to nodes that have died since they stored the joint configuration.
@@ -216,8 +231,9 @@ impl Reconfig {
             self.candidates = None;
             return None;
         }
-        // A reply may be a late duplicate from lost storage, or from before the cluster version was raised. Drop it if
-        // the process heard under that name has another storage id, or does not support the version.
+        // A reply may be a late duplicate from lost storage, or from before the cluster version was
+        // raised. Drop it if the process heard under that name has another storage id, or does not
+        // support the version.
         found.retain(|storage, name| {
             let Some(heard) = observations.identity(name) else { return true };
             heard.storage == *storage && Minor::announced(heard.boot) >= view.cluster_version()
@@ -228,7 +244,8 @@ impl Reconfig {
         if *found != view.electorate.voters {
             return Some(Delta::Seal(found.clone()));
         }
-        // Without a denial the requester would keep retrying, and undo the next change that another node requests.
+        // Without a denial the requester would keep retrying, and undo the next change that another
+        // node requests.
         if let Some((to, number)) = *requester {
             cx.send(to, Message::Denied { number, reason: Denial::Unchanged });
         }
@@ -236,11 +253,14 @@ impl Reconfig {
         None
     }
 
-    /// Probes the new voters right before the switch. The vote can then pass to dead nodes only if they die during the
-    /// ballot itself, which is indistinguishable from dying right after it.
+    /// Probes the new voters right before the switch. The vote can then pass to dead nodes only if
+    /// they die during the ballot itself, which is indistinguishable from dying right after it.
     fn probe_next_voters(&mut self, cx: &mut Context, next: &Voters) {
         let now = cx.now.boot;
-        if self.probed_at.is_some_and(|at| now <= at + cx.settings.ballot_timeout / PROBES_PER_TIMEOUT) {
+        if self
+            .probed_at
+            .is_some_and(|at| now <= at + cx.settings.ballot_timeout / PROBES_PER_TIMEOUT)
+        {
             return;
         }
         self.probed_at = Some(now);
@@ -254,8 +274,8 @@ impl Reconfig {
         }
     }
 
-    /// Reports to all old and new voters which view this node has stored, and whether its earlier vouchers have
-    /// expired.
+    /// Reports to all old and new voters which view this node has stored, and whether its earlier
+    /// vouchers have expired.
     pub(super) fn announce_progress(&mut self, cx: &mut Context) {
         let now = cx.now.boot;
         let own = cx.identity.storage;
@@ -272,16 +292,24 @@ impl Reconfig {
             return;
         }
         self.due = Some(now + REPORT_INTERVALS * cx.settings.interval);
-        // Only the old voters certify, because only their vouchers can date from before the joint configuration.
+        // Only the old voters certify, because only their vouchers can date from before the joint
+        // configuration.
         let certifies = self.vouchers_expire.passed_on_both(cx.now.into()) && config.votes(&own);
-        let message = Message::Sealed { epoch: view.epoch, certified: certifies.then_some(config.since) };
+        let message =
+            Message::Sealed { epoch: view.epoch, certified: certifies.then_some(config.since) };
         // A voter may be in both sets, and gets one report.
         for voter in config.voters.keys().chain(next.keys()).copied().collect::<BTreeSet<_>>() {
             cx.send(Recipient::Voter(voter), message.clone());
         }
     }
 
-    pub(super) fn on_progress(&mut self, cx: &Context, from: StorageId, at: Epoch, certified: Option<Epoch>) {
+    pub(super) fn on_progress(
+        &mut self,
+        cx: &Context,
+        from: StorageId,
+        at: Epoch,
+        certified: Option<Epoch>,
+    ) {
         if let Some(view) = cx.view()
             && view.electorate.next.is_some()
             && view.electorate.vouches(&from)

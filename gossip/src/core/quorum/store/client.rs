@@ -10,20 +10,25 @@ use crate::core::types::store::{StoreCounters, StoreError, StoreReply, StoreRequ
 use crate::core::types::time::Moment;
 use crate::core::view::View;
 
-/// The delay after a first error, which doubles with each further one. It is a round figure: a store that fails at once is not
-/// asked in a tight loop, and a single error hardly delays a decision.
+/// The delay after a first error, which doubles with each further one. It is a round figure: a
+/// store that fails at once is not asked in a tight loop, and a single error hardly delays a
+/// decision.
 const BACKOFF_MIN: Duration = Duration::from_millis(100);
-/// The longest such delay. It comes off the outage that leases outlast, while a shorter one would burden a store that is recovering.
+/// The longest such delay. It comes off the outage that leases outlast, while a shorter one would
+/// burden a store that is recovering.
 const BACKOFF_MAX: Duration = Duration::from_secs(1);
-/// The fraction of that delay that is random, so that nodes which failed together do not retry together. The rest is always waited.
+/// The fraction of that delay that is random, so that nodes which failed together do not retry
+/// together. The rest is always waited.
 const BACKOFF_SPREAD: f64 = 0.5;
-/// The longest delay that the store can ask for. It is half the default grace period, so that one such reply ends no lease.
+/// The longest delay that the store can ask for. It is half the default grace period, so that one
+/// such reply ends no lease.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(30);
-/// How many swaps in a row may conflict before the node backs off. A few conflicts are normal when several voters act at once, and
-/// must not delay a failover. The value is a round figure.
+/// How many swaps in a row may conflict before the node backs off. A few conflicts are normal when
+/// several voters act at once, and must not delay a failover. The value is a round figure.
 const CONFLICTS_WITHOUT_BACKOFF: u64 = 4;
-/// For how long a failed write counts as the store's state, although reads succeed. It spans several retries, so that the state does
-/// not flap between them. A longer time would report an error that is over.
+/// For how long a failed write counts as the store's state, although reads succeed. It spans
+/// several retries, so that the state does not flap between them. A longer time would report an
+/// error that is over.
 const WRITE_ERROR_KEPT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Default)]
@@ -84,7 +89,8 @@ impl Client {
     fn begin(&mut self, cx: &Context, request: StoreRequest, written: Option<Record>) {
         debug_assert!(
             self.pending.is_none(),
-            "a node makes one request at a time, so each reply has the time of its own request (K2)"
+            "a node makes one request at a time, so each reply has the time of its own request \
+             (K2)"
         );
         self.unsent = Some(request);
         self.pending = Some(Pending { sent: cx.now.into(), view: cx.view().cloned(), written });
@@ -119,7 +125,9 @@ impl Client {
                 return None;
             }
             (StoreReply::Failed(error), _) => Err(error),
-            _ => Err(StoreError::new("the driver has answered another kind of request than it was given")),
+            _ => Err(StoreError::new(
+                "the driver has answered another kind of request than it was given",
+            )),
         };
         match found {
             Ok(found) => {
@@ -133,7 +141,8 @@ impl Client {
         }
     }
 
-    /// A conflict usually means that another node has made progress, so this one reads at once. A long series gets a backoff.
+    /// A conflict usually means that another node has made progress, so this one reads at once. A
+    /// long series gets a backoff.
     fn on_conflict(&mut self, cx: &mut Context) {
         self.counters.conflicts += 1;
         self.conflicts += 1;
@@ -142,7 +151,8 @@ impl Client {
         }
     }
 
-    /// A read that succeeds does not end a series of failed writes, as with a missing permission or a full store.
+    /// A read that succeeds does not end a series of failed writes, as with a missing permission or
+    /// a full store.
     fn on_success(&mut self, cx: &mut Context, wrote: bool) {
         self.last_success = Some(cx.now.boot);
         if wrote {
@@ -180,7 +190,8 @@ fn decode(cluster: &str, bytes: &[u8]) -> Result<Record, StoreError> {
     let record = Record::decode(bytes).map_err(StoreError::new)?;
     match &record.cluster {
         Some(other) if other.as_str() != cluster => Err(StoreError::new(format_args!(
-            "the record in the store belongs to cluster {:?}, not {cluster:?}: correct the name, or use another key or object",
+            "the record in the store belongs to cluster {:?}, not {cluster:?}: correct the name, \
+             or use another key or object",
             other.as_str()
         ))),
         _ => Ok(record),

@@ -1,14 +1,16 @@
 //! Whether the store is that of the cluster which this node has joined (K8).
 //!
-//! A node learns its view over UDP, and a missing record looks the same whether it was deleted or the node looks in the wrong place.
-//! Only a process that has seen the cluster id in this store knows that it belongs there.
+//! A node learns its view over UDP, and a missing record looks the same whether it was deleted or
+//! the node looks in the wrong place. Only a process that has seen the cluster id in this store
+//! knows that it belongs there.
 
 use std::time::Duration;
 
 use crate::core::view::{ClusterId, View};
 
-/// The longest time for which a node waits for the voters to write a deleted record again.
-/// Running voters read ten times or more in that time. A longer wait would keep a misconfigured node running (K8).
+/// The longest time for which a node waits for the voters to write a deleted record again. Running
+/// voters read ten times or more in that time. A longer wait would keep a misconfigured node
+/// running (K8).
 const WAIT_MAX: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Clone, Default)]

@@ -6,14 +6,16 @@ use crate::core::types::time::Moment;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Confirmation {
-    /// When this node made the latest request that showed it a record with its registration and without a claim.
+    /// When this node made the latest request that showed it a record with its registration and
+    /// without a claim.
     sent: Option<Moment>,
     /// Set once this node has stopped vouching for good: when its last voucher expires.
     last_voucher: Option<Moment>,
 }
 
 impl Confirmation {
-    /// The time counts from the request, not from the reply: a claim may have been written right after the store served it.
+    /// The time counts from the request, not from the reply: a claim may have been written right
+    /// after the store served it.
     pub(super) fn confirm(&mut self, sent: Moment) {
         self.sent = Some(sent);
     }

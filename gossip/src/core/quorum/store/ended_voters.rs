@@ -1,6 +1,7 @@
 //! Voters that are known to have ended, by an operator's word or by an exit file (K9).
 //!
-//! Their vouchers outlive them, and so do commands that rely on those. So each kind of knowledge counts only after a lease length.
+//! Their vouchers outlive them, and so do commands that rely on those. So each kind of knowledge
+//! counts only after a lease length.
 
 use std::time::Duration;
 
@@ -11,13 +12,14 @@ use crate::core::types::identity::StorageId;
 use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LeaseLength};
 
-/// An operator's order expires this long after its wait, so that it cannot take effect unexpectedly.
-/// It is a round figure that outlasts a few failed requests to the store (K9).
+/// An operator's order expires this long after its wait, so that it cannot take effect
+/// unexpectedly. It is a round figure that outlasts a few failed requests to the store (K9).
 const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct EndedVoters {
-    /// An operator's order to take over: the voter configuration that it is about, and when it was given.
+    /// An operator's order to take over: the voter configuration that it is about, and when it was
+    /// given.
     order: Option<(Option<Epoch>, Moment)>,
     /// This node's previous process, and when its end was proved.
     predecessor: Option<(StorageId, Moment)>,
@@ -36,7 +38,12 @@ impl EndedVoters {
     }
 
     /// Drops the order if it has expired, or if the voters are no longer those of `configuration`.
-    pub(super) fn review_order(&mut self, cx: &Context, record: &Record, configuration: Option<Epoch>) {
+    pub(super) fn review_order(
+        &mut self,
+        cx: &Context,
+        record: &Record,
+        configuration: Option<Epoch>,
+    ) {
         let has_expired =
             self.order_due(cx, record).is_some_and(|due| cx.now.boot >= due.boot + ORDER_TIMEOUT);
         if let Some((of, _)) = self.order
@@ -61,8 +68,13 @@ impl EndedVoters {
         Some(storage)
     }
 
-    /// The retired registration of the previous process, if it still counts as a voter and its vouchers have expired.
-    pub(super) fn retirement(&self, cx: &Context, record: &Record) -> Option<(StorageId, Registration)> {
+    /// The retired registration of the previous process, if it still counts as a voter and its
+    /// vouchers have expired.
+    pub(super) fn retirement(
+        &self,
+        cx: &Context,
+        record: &Record,
+    ) -> Option<(StorageId, Registration)> {
         let (storage, proved) = self.predecessor?;
         let registration = record.voters.get(&storage)?;
         if registration.retired {
@@ -70,8 +82,10 @@ impl EndedVoters {
         }
         let votes = record.view.as_ref()?.electorate.vouches(&storage);
         // A lost record may lack views with longer leases.
-        let is_due = !record.is_lost() && vouchers_expire(cx, record, proved).passed_on_both(cx.now.into());
-        (votes && is_due).then_some((storage, Registration { retired: true, ..registration.clone() }))
+        let is_due =
+            !record.is_lost() && vouchers_expire(cx, record, proved).passed_on_both(cx.now.into());
+        (votes && is_due)
+            .then_some((storage, Registration { retired: true, ..registration.clone() }))
     }
 }
 

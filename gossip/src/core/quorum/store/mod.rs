@@ -1,8 +1,9 @@
-//! The engine that decides views by compare-and-swap on one record in an external store (the rules of
-//! `docs/store-protocol.md`).
+//! The engine that decides views by compare-and-swap on one record in an external store (the rules
+//! of `docs/store-protocol.md`).
 //!
-//! The engine keeps the latest record that it has seen. Whenever no request is in progress, it derives from that record what to
-//! write next, if anything. It remembers no proposal, so a conflict or a lost reply only causes a read.
+//! The engine keeps the latest record that it has seen. Whenever no request is in progress, it
+//! derives from that record what to write next, if anything. It remembers no proposal, so a
+//! conflict or a lost reply only causes a read.
 
 mod client;
 mod cluster_check;
@@ -36,13 +37,14 @@ use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, View};
 
 /// A voter that was not confirmed for half a grace period, or for this long, asks to be replaced.
-/// The replacement must be done while it can still vouch, but a short outage should not change the voters. This limit is half the
-/// default grace period, and applies to longer ones (K6).
+/// The replacement must be done while it can still vouch, but a short outage should not change the
+/// voters. This limit is half the default grace period, and applies to longer ones (K6).
 const UNCONFIRMED_MAX: Duration = Duration::from_secs(30);
-/// The largest fraction by which a read comes early, at random, so that voters do not read in step. More would only add reads.
+/// The largest fraction by which a read comes early, at random, so that voters do not read in step.
+/// More would only add reads.
 const READ_SPREAD: f64 = 0.1;
-/// After a reply, the next read waits at least the read period divided by this. Without a gap, a voter with a slow store could
-/// never propose. A longer one would make its confirmations older.
+/// After a reply, the next read waits at least the read period divided by this. Without a gap, a
+/// voter with a slow store could never propose. A longer one would make its confirmations older.
 const READ_GAP_DIVISOR: u32 = 4;
 
 /// The state of one process. It continues across incarnations.
@@ -52,7 +54,8 @@ pub(crate) struct StoreEngine {
     grace: Duration,
     situation: Situation,
     client: Client,
-    /// The latest record that this node has seen, and what a swap needs if that record may still be current.
+    /// The latest record that this node has seen, and what a swap needs if that record may still be
+    /// current.
     record: Record,
     current: Option<Current>,
     /// When the next periodic read is due. Zero makes any node read at once.
@@ -65,7 +68,8 @@ pub(crate) struct StoreEngine {
     cluster_check: ClusterCheck,
     /// Once this is set, the engine does nothing more.
     mismatch: Option<Mismatch>,
-    /// The latest reading of the wall clock, and of the `boot` clock at that time. Any single reading may lack the wall clock.
+    /// The latest reading of the wall clock, and of the `boot` clock at that time. Any single
+    /// reading may lack the wall clock.
     wall: Option<(Duration, Duration)>,
 }
 
@@ -77,7 +81,8 @@ pub(crate) struct Situation {
     pub(crate) willing: bool,
     /// Whether it has heard no majority of willing voters for some time (K3).
     pub(crate) lacks_voters: bool,
-    /// The most that a node without a vote adds to the time between two reads. It grows with the cluster.
+    /// The most that a node without a vote adds to the time between two reads. It grows with the
+    /// cluster.
     pub(crate) jitter: Duration,
 }
 
@@ -99,7 +104,12 @@ impl StoreEngine {
         Self {
             cluster,
             grace,
-            situation: Situation { addr, willing: false, lacks_voters: false, jitter: Duration::ZERO },
+            situation: Situation {
+                addr,
+                willing: false,
+                lacks_voters: false,
+                jitter: Duration::ZERO,
+            },
             client: Client::default(),
             record: Record::default(),
             current: None,
@@ -154,8 +164,8 @@ impl StoreEngine {
         self.confirmation.retire(last_voucher);
     }
 
-    /// A voter replies at once. A candidate first registers, which confirms it, so that it can vouch as soon as it is chosen even
-    /// if the store is away by then (K6).
+    /// A voter replies at once. A candidate first registers, which confirms it, so that it can
+    /// vouch as soon as it is chosen even if the store is away by then (K6).
     pub(super) fn on_enlist(&mut self, cx: &mut Context, sender: Recipient) {
         if is_voter(cx) && !self.confirmation.is_retiring() {
             cx.send(sender, Message::Enlisted { name: cx.identity.id.clone() });
@@ -175,16 +185,17 @@ impl StoreEngine {
         self.client.poll()
     }
 
-    /// Handles the outcome of a request. If the record fits, the caller adopts its view and then calls
-    /// [`confirm`](Self::confirm).
+    /// Handles the outcome of a request. If the record fits, the caller adopts its view and then
+    /// calls [`confirm`](Self::confirm).
     pub(super) fn on_reply(&mut self, cx: &mut Context, reply: StoreReply) -> Option<Fitting> {
-        // After a conflict or an error the version is not used again. A usable reply overrides this below.
+        // After a conflict or an error the version is not used again. A usable reply overrides this
+        // below.
         self.read_again();
         let errors = self.client.counters.errors;
         let observed = self.client.on_reply(cx, self.cluster.as_str(), reply);
         if self.client.counters.errors > errors && !is_voter(cx) {
-            // In a long outage all nodes turn to the store, and must not overload it when it returns. A voter that still
-            // wants this candidate asks again.
+            // In a long outage all nodes turn to the store, and must not overload it when it
+            // returns. A voter that still wants this candidate asks again.
             self.enlisted_by = None;
             self.read_due = cx.now.boot + self.situation.jitter.mul_f64(cx.rng.unit());
         }
@@ -197,16 +208,24 @@ impl StoreEngine {
             return None;
         }
         if own.is_none() && theirs.is_some() {
-            // This node has only now learnt where the voters are. With a slow store it would claim before it has tried them.
+            // This node has only now learnt where the voters are. With a slow store it would claim
+            // before it has tried them.
             self.set_situation(Situation { lacks_voters: false, ..self.situation });
         }
-        // The record is compared with the view at the time of the request. A later one may have arrived over UDP since.
+        // The record is compared with the view at the time of the request. A later one may have
+        // arrived over UDP since.
         let lost = record.as_ref().is_none_or(|record| !fits(record, view.as_deref()));
         let epoch = theirs.map(|view| view.epoch).max(view.map(|view| view.epoch));
-        self.current = Some(Current { version, epoch, expires: cx.now.boot + READ_PERIOD_MAX, lost });
+        self.current =
+            Some(Current { version, epoch, expires: cx.now.boot + READ_PERIOD_MAX, lost });
         let period = read_period(self.grace).mul_f64(1.0 - READ_SPREAD * cx.rng.unit());
-        let jitter = if is_voter(cx) { Duration::ZERO } else { self.situation.jitter.mul_f64(cx.rng.unit()) };
-        // If a request takes longer than the period, reads must still leave a gap in which a voter can propose.
+        let jitter = if is_voter(cx) {
+            Duration::ZERO
+        } else {
+            self.situation.jitter.mul_f64(cx.rng.unit())
+        };
+        // If a request takes longer than the period, reads must still leave a gap in which a voter
+        // can propose.
         self.read_due = (sent.boot + period).max(cx.now.boot + period / READ_GAP_DIVISOR) + jitter;
 
         let mut record = record.unwrap_or_default();
@@ -226,7 +245,10 @@ impl StoreEngine {
     fn count(&mut self, cx: &mut Context, before: &Record, written: bool) {
         let Some(view) = &self.record.view else { return };
         let is_new = cx.epoch() < Some(view.epoch);
-        if is_new && view.epoch == self.record.last_takeover && view.electorate.votes(&cx.identity.storage) {
+        if is_new
+            && view.epoch == self.record.last_takeover
+            && view.electorate.votes(&cx.identity.storage)
+        {
             self.client.counters.takeovers += 1;
             cx.emit(Event::TakenOver { epoch: view.epoch });
         } else if written && before.claim.is_some() && self.record.claim.is_none() {
@@ -237,8 +259,10 @@ impl StoreEngine {
     /// Extends the time for which this node may vouch, if the record allows that (K2).
     pub(super) fn confirm(&mut self, cx: &Context, Fitting { record, sent, .. }: &Fitting) {
         let stored = cx.epoch() >= record.epoch();
-        // A claim states the registered grace periods, so a takeover would not wait for a longer one (K3).
-        let registered = record.voters.get(&cx.identity.storage).is_some_and(|own| own.grace >= self.grace);
+        // A claim states the registered grace periods, so a takeover would not wait for a longer
+        // one (K3).
+        let registered =
+            record.voters.get(&cx.identity.storage).is_some_and(|own| own.grace >= self.grace);
         if stored && registered && record.claim.is_none() {
             self.confirmation.confirm(*sent);
         }
@@ -260,15 +284,18 @@ impl Fitting {
     }
 
     /// The deltas that lead from `view` to the record's view, if it has all of them.
-    pub(super) fn deltas_after(&self, view: &View) -> Option<impl Iterator<Item = &Delta> + use<'_>> {
+    pub(super) fn deltas_after(
+        &self,
+        view: &View,
+    ) -> Option<impl Iterator<Item = &Delta> + use<'_>> {
         let decisions = self.record.decisions_after(view)?;
         let (before, _) = decisions.first()?;
         (*before == view.hash()).then_some(decisions.iter().map(|(_, delta)| delta))
     }
 }
 
-/// Whether a record has `own` or a later view, as far as its decisions show. A record that is known to be lost only has to be
-/// as new, because nothing is decided on it.
+/// Whether a record has `own` or a later view, as far as its decisions show. A record that is known
+/// to be lost only has to be as new, because nothing is decided on it.
 fn fits(record: &Record, own: Option<&View>) -> bool {
     let Some(own) = own else { return true };
     let Some(view) = record.view.as_deref() else { return false };
@@ -289,7 +316,8 @@ fn is_voter(cx: &Context) -> bool {
 
 /// Requests.
 impl StoreEngine {
-    /// Makes the request that is due, if any. `decides` says whether this node is a voter that hears a majority of the voters.
+    /// Makes the request that is due, if any. `decides` says whether this node is a voter that
+    /// hears a majority of the voters.
     pub(super) fn run(&mut self, cx: &mut Context, decides: bool) {
         let now = cx.now.boot;
         self.note_wall_clock(cx.now.wall, now);
@@ -329,7 +357,8 @@ impl StoreEngine {
 
     fn wants_to_read(&self, cx: &Context) -> bool {
         let now = Moment::from(cx.now);
-        // Other nodes learn views over UDP and do not poll, so an idle cluster puts almost no load on the store.
+        // Other nodes learn views over UDP and do not poll, so an idle cluster puts almost no load
+        // on the store.
         let polls = is_voter(cx)
             || self.situation.lacks_voters
             || self.claim.is_pending()
@@ -345,8 +374,9 @@ impl StoreEngine {
         due || (must_write && self.current.is_none())
     }
 
-    /// The record to write in place of one that was deleted or rolled back: the newest view known, with a claim that no voter
-    /// can remove (K3). Other nodes may have stored later views, so nothing may be decided on it.
+    /// The record to write in place of one that was deleted or rolled back: the newest view known,
+    /// with a claim that no voter can remove (K3). Other nodes may have stored later views, so
+    /// nothing may be decided on it.
     fn mark_lost(&self, cx: &mut Context) -> Record {
         let grace = self.grace.max(self.record.longest_grace());
         let claim = match &self.record.claim {
@@ -373,24 +403,27 @@ impl StoreEngine {
         let now = Moment::from(cx.now);
         let storage = cx.identity.storage;
         let Situation { addr, willing, lacks_voters, .. } = self.situation;
-        let own = Registration { addr, grace: self.grace, retired: self.confirmation.has_retired(now) };
+        let own =
+            Registration { addr, grace: self.grace, retired: self.confirmation.has_retired(now) };
         let removes_claim = decides && !record.is_lost() && !record.is_vacant();
         // A voter that hears a majority cancels a takeover, however long the claim has stood (K3).
         let waited = self.claim.has_waited(now) && !removes_claim;
         if self.is_order_due(cx) || (willing && (record.is_vacant() || waited)) {
             let view = self.newest_view(cx).cloned();
-            // The wall clock may be unreadable just now, so it counts on from the latest reading (K4).
+            // The wall clock may be unreadable just now, so it counts on from the latest reading
+            // (K4).
             let wall = self.wall.map(|(wall, at)| wall + now.boot.saturating_sub(at));
             return Some(takeover::take_over(cx, self.cluster.clone(), view.as_deref(), own, wall));
         }
         if let Some((predecessor, retired)) = self.ended.retirement(cx, record) {
             return Some(record.with_voter(predecessor, retired));
         }
-        let registers =
-            (is_voter(cx) || self.enlisted_by.is_some()) && record.voters.get(&storage) != Some(&own);
+        let registers = (is_voter(cx) || self.enlisted_by.is_some())
+            && record.voters.get(&storage) != Some(&own);
         match &record.claim {
             _ if record.view.is_none() => None,
-            // A retirement is recorded even under a claim, because it can spare the others the wait (K5).
+            // A retirement is recorded even under a claim, because it can spare the others the wait
+            // (K5).
             _ if registers && own.retired => Some(record.with_voter(storage, own)),
             Some(_) if removes_claim => Some(Record { claim: None, ..record.clone() }),
             None if registers => Some(record.with_voter(storage, own)),
@@ -414,18 +447,21 @@ impl StoreEngine {
         cx.view().into_iter().chain(&self.record.view).max_by_key(|view| view.epoch)
     }
 
-    /// Whether a delta may be proposed. Next voters must be registered, so that a takeover waits for their grace periods.
+    /// Whether a delta may be proposed. Next voters must be registered, so that a takeover waits
+    /// for their grace periods.
     pub(super) fn allows(&self, delta: &Delta) -> bool {
         let Delta::Seal(next) = delta else { return true };
-        // Without a current record, proposing only causes a read, after which this is checked again.
+        // Without a current record, proposing only causes a read, after which this is checked
+        // again.
         self.current.is_none() || next.keys().all(|voter| self.is_registered(voter))
     }
 
-    /// Swaps in the view that follows from `delta` (K1), or reads if the record may have changed. The quorum proposes again after
-    /// the reply, if the delta is still justified.
+    /// Swaps in the view that follows from `delta` (K1), or reads if the record may have changed.
+    /// The quorum proposes again after the reply, if the delta is still justified.
     pub(super) fn propose(&mut self, cx: &Context, delta: Delta) {
         let Some(current) = &self.current else { return self.client.read(cx) };
-        // The delta was justified for the stored view, and nothing is decided while a claim stands (K1).
+        // The delta was justified for the stored view, and nothing is decided while a claim stands
+        // (K1).
         if self.record.epoch() == cx.epoch()
             && self.record.claim.is_none()
             && let Some(record) = self.record.after(cx.hash, delta)
@@ -474,15 +510,21 @@ impl StoreEngine {
         self.situation.lacks_voters
     }
 
-    /// The addresses in the record: those of the registered processes, and that of the node that wrote the claim.
+    /// The addresses in the record: those of the registered processes, and that of the node that
+    /// wrote the claim.
     pub(crate) fn addrs(&self) -> impl Iterator<Item = SocketAddr> {
-        let voters =
-            self.record.voters.iter().filter(|(_, voter)| !voter.retired).map(|(_, voter)| voter.addr);
+        let voters = self
+            .record
+            .voters
+            .iter()
+            .filter(|(_, voter)| !voter.retired)
+            .map(|(_, voter)| voter.addr);
         voters.chain(self.record.claim.iter().map(|Claim { addr, .. }| *addr))
     }
 
     pub(super) fn status(&self, cx: &Context, now: Duration) -> StoreStatus {
-        // The last voucher must end within the grace period, so vouching stops a lease length earlier (K2).
+        // The last voucher must end within the grace period, so vouching stops a lease length
+        // earlier (K2).
         let until = match self.confirmation.until(self.grace) {
             _ if !is_voter(cx) => None,
             Some(until) => finite(until.boot),
@@ -490,13 +532,19 @@ impl StoreEngine {
         };
         StoreStatus {
             grace: finite(self.grace),
-            error: self.client.error.clone().or_else(|| self.lacks_own_cluster().then(lacks_cluster)),
+            error: self
+                .client
+                .error
+                .clone()
+                .or_else(|| self.lacks_own_cluster().then(lacks_cluster)),
             last_success: self.client.last_success.map(|at| now.saturating_sub(at)),
             voter: is_voter(cx),
             vouches_for: until.map(|until| until.saturating_sub(now + cx.lease_length())),
             takeover: self.pending_takeover(cx, now),
             voters_lost: self.are_voters_lost(),
-            voters_unheard: self.situation.lacks_voters && !self.record.is_vacant() && !self.record.is_lost(),
+            voters_unheard: self.situation.lacks_voters
+                && !self.record.is_vacant()
+                && !self.record.is_lost(),
             record_len: self.client.record_len,
             counters: self.client.counters,
         }
@@ -513,11 +561,13 @@ impl StoreEngine {
         takeovers.min_by_key(|takeover| takeover.remaining.unwrap_or(Duration::MAX))
     }
 
-    /// Whether the store shows that no majority of the voters runs, as opposed to one that this node cannot reach.
+    /// Whether the store shows that no majority of the voters runs, as opposed to one that this
+    /// node cannot reach.
     fn are_voters_lost(&self) -> bool {
         let predecessor = self.ended.predecessor();
-        let have_ended =
-            predecessor.is_some() && self.record.view.is_some() && self.record.is_vacant_without(predecessor);
+        let have_ended = predecessor.is_some()
+            && self.record.view.is_some()
+            && self.record.is_vacant_without(predecessor);
         // Voters that have written a deleted record again cannot remove its claim.
         let is_unopposed =
             self.claim.is_unopposed() && !(self.record.is_lost() && self.record.view.is_some());
@@ -527,7 +577,7 @@ impl StoreEngine {
 
 fn lacks_cluster() -> StoreError {
     StoreError::new(
-        "the store has no record of the cluster that this node has joined, so the node stops unless the voters write one: compare \
-         its store and key with theirs",
+        "the store has no record of the cluster that this node has joined, so the node stops \
+         unless the voters write one: compare its store and key with theirs",
     )
 }

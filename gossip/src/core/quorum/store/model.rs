@@ -1,9 +1,11 @@
-//! Explores the real engine under every order of requests, replies, timeouts and clock ticks, within small bounds.
+//! Explores the real engine under every order of requests, replies, timeouts and clock ticks,
+//! within small bounds.
 //!
-//! One process is the only voter, and others have lost contact with it and want to take over. Any request may be served late, and
-//! even after its caller has timed out. The record may be deleted, the voter may retire or be killed, and a process may
-//! use the wrong store. Clocks are exact. A mutant changes
-//! what a process is told, so the code under test stays as it is. `GOSSIP_MODEL=full` raises the bounds.
+//! One process is the only voter, and others have lost contact with it and want to take over. Any
+//! request may be served late, and even after its caller has timed out. The record may be deleted,
+//! the voter may retire or be killed, and a process may use the wrong store. Clocks are exact. A
+//! mutant changes what a process is told, so the code under test stays as it is.
+//! `GOSSIP_MODEL=full` raises the bounds.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 use std::collections::{HashSet, VecDeque};
@@ -24,7 +26,8 @@ use crate::core::view::View;
 
 /// A tick outlasts every backoff, the time between two reads, and the use of a version.
 const TICK: Duration = Duration::from_secs(7);
-/// A voucher that is given one tick after the confirmation ends exactly with the grace period, and the wait is over a tick later.
+/// A voucher that is given one tick after the confirmation ends exactly with the grace period, and
+/// the wait is over a tick later.
 const GRACE: Duration = Duration::from_secs(13);
 const LEASE: Duration = Duration::from_secs(6);
 const VOTER: usize = 0;
@@ -37,7 +40,8 @@ enum Mutant {
     ClaimConfirms,
     /// The process with the wrong store has been shown the cluster's record once.
     WrongStoreShowsCluster,
-    /// The successor of a killed voter is told of its end a tick early, so that it does not wait for the vouchers.
+    /// The successor of a killed voter is told of its end a tick early, so that it does not wait
+    /// for the vouchers.
     EndsEarly,
 }
 
@@ -194,7 +198,8 @@ impl State {
         actions.extend((replays || matches!(self.late, Call::Sent(..))).then_some(Action::Late));
         actions.extend((bounds.deletes && self.record.is_some()).then_some(Action::Delete));
         actions.extend(
-            (bounds.retires && !self.engine(VOTER).confirmation.is_retiring()).then_some(Action::Retire),
+            (bounds.retires && !self.engine(VOTER).confirmation.is_retiring())
+                .then_some(Action::Retire),
         );
         actions.extend((bounds.kills && !self.is_killed).then_some(Action::Kill));
         actions
@@ -218,8 +223,9 @@ impl State {
             }
             Action::Serve(at) => {
                 if let Call::Sent(request, age) = self.processes[at].1.clone() {
-                    let reply =
-                        self.in_store_of(at, |state| state.serve(request, mutant.filter(|_| at == VOTER)));
+                    let reply = self.in_store_of(at, |state| {
+                        state.serve(request, mutant.filter(|_| at == VOTER))
+                    });
                     self.processes[at].1 = Call::Served(reply, age);
                 }
             }
@@ -231,7 +237,9 @@ impl State {
             Action::TimeOut(at) => {
                 self.timeouts += 1;
                 match self.processes[at].1.clone() {
-                    Call::Sent(swap @ StoreRequest::Swap { .. }, _) => self.late = Call::Sent(swap, 0),
+                    Call::Sent(swap @ StoreRequest::Swap { .. }, _) => {
+                        self.late = Call::Sent(swap, 0);
+                    }
                     Call::Served(read @ StoreReply::Read(_), _) if mutant.is_some() => {
                         self.late = Call::Served(read, 0);
                     }
@@ -251,14 +259,19 @@ impl State {
                 let early = if mutant == Some(Mutant::EndsEarly) { TICK } else { Duration::ZERO };
                 let (voter, ended) =
                     (self.processes[VOTER].0.cx.identity.storage, Now::from(self.now - early));
-                let successor = self.processes.last_mut().and_then(|(quorum, _)| quorum.store_mut());
+                let successor =
+                    self.processes.last_mut().and_then(|(quorum, _)| quorum.store_mut());
                 successor.expect("it has one").note_predecessor(voter, ended.into());
             }
         }
     }
 
     /// Runs `serve` while `record` is that of the store which this process uses.
-    fn in_store_of(&mut self, at: usize, serve: impl FnOnce(&mut Self) -> StoreReply) -> StoreReply {
+    fn in_store_of(
+        &mut self,
+        at: usize,
+        serve: impl FnOnce(&mut Self) -> StoreReply,
+    ) -> StoreReply {
         if self.misconfigured != Some(at) {
             return serve(self);
         }
@@ -321,8 +334,11 @@ impl State {
             *call = Call::Sent(request, 0);
         }
         if quorum.vouch(&identity(9), now.into()).is_some() {
-            self.is_violated |=
-                self.vouched.iter().enumerate().any(|(other, until)| other != at && *until > self.now);
+            self.is_violated |= self
+                .vouched
+                .iter()
+                .enumerate()
+                .any(|(other, until)| other != at && *until > self.now);
             self.vouched[at] = self.now + LEASE;
         }
     }
@@ -335,20 +351,31 @@ impl State {
             Call::Sent(request, age) => (1, request, age).hash(hasher),
             Call::Served(reply, age) => (2, reply, age).hash(hasher),
         };
-        (&self.record, &self.wrong_record, self.is_killed, self.writes, self.timeouts).hash(&mut hasher);
+        (&self.record, &self.wrong_record, self.is_killed, self.writes, self.timeouts)
+            .hash(&mut hasher);
         hash_call(&self.late, &mut hasher);
         for (at, (quorum, call)) in self.processes.iter().enumerate() {
             let engine = self.engine(at);
             hash_call(call, &mut hasher);
-            (quorum.cx.hash, engine.record.encode(), engine.is_busy(self.now), self.vouched[at] > self.now)
+            (
+                quorum.cx.hash,
+                engine.record.encode(),
+                engine.is_busy(self.now),
+                self.vouched[at] > self.now,
+            )
                 .hash(&mut hasher);
-            engine.current.as_ref().map(|current| (&current.version, current.lost)).hash(&mut hasher);
+            engine
+                .current
+                .as_ref()
+                .map(|current| (&current.version, current.lost))
+                .hash(&mut hasher);
             engine
                 .confirmation
                 .until(GRACE)
                 .map(|until| until.boot.saturating_sub(self.now))
                 .hash(&mut hasher);
-            (engine.confirmation.is_retiring(), engine.confirmation.has_retired(now)).hash(&mut hasher);
+            (engine.confirmation.is_retiring(), engine.confirmation.has_retired(now))
+                .hash(&mut hasher);
             let waited = |since: Duration| self.now.saturating_sub(since).min(2 * TICK);
             (
                 engine.cluster_check.lacking_since().map(waited),
@@ -361,12 +388,13 @@ impl State {
     }
 }
 
-/// Searches breadth first. Returns the shortest way to two processes with unexpired vouchers, if there is one. Each is the
-/// only voter of its view, so they could vouch for two holders.
+/// Searches breadth first. Returns the shortest way to two processes with unexpired vouchers, if
+/// there is one. Each is the only voter of its view, so they could vouch for two holders.
 fn explore(bounds: Bounds, mutant: Option<Mutant>) -> Option<Vec<Action>> {
     let start = State::new(bounds, mutant);
     let (limit, mut takeovers) = (start.writes + bounds.writes, 0);
-    let (mut seen, mut queue) = (HashSet::from([start.key()]), VecDeque::from([(start, Vec::new())]));
+    let (mut seen, mut queue) =
+        (HashSet::from([start.key()]), VecDeque::from([(start, Vec::new())]));
     while let Some((state, path)) = queue.pop_front() {
         for action in state.actions(bounds, mutant) {
             let mut next = state.clone();
@@ -400,7 +428,8 @@ const BRIEF: Bounds = Bounds { writes: 2, timeouts: 0, ..SMALL };
 #[test]
 #[ignore = "slow: .ci/run runs it"]
 fn no_voucher_outlasts_a_takeover() {
-    let mut scopes = vec![SMALL, Bounds { deletes: true, ..BRIEF }, Bounds { retires: true, ..BRIEF }];
+    let mut scopes =
+        vec![SMALL, Bounds { deletes: true, ..BRIEF }, Bounds { retires: true, ..BRIEF }];
     if std::env::var("GOSSIP_MODEL").is_ok_and(|form| form == "full") {
         scopes.push(Bounds { writes: 4, ..SMALL });
         scopes.push(Bounds { deletes: true, ..SMALL });
@@ -414,7 +443,8 @@ fn no_voucher_outlasts_a_takeover() {
 #[test]
 fn the_model_catches_mutants_of_the_takeover_rule() {
     for mutant in [Mutant::CountsFromReply, Mutant::ClaimConfirms] {
-        let path = explore(SMALL, Some(mutant)).unwrap_or_else(|| panic!("{mutant:?} went unnoticed"));
+        let path =
+            explore(SMALL, Some(mutant)).unwrap_or_else(|| panic!("{mutant:?} went unnoticed"));
         println!("{mutant:?}: {path:?}");
     }
 }

@@ -13,17 +13,18 @@ use crate::core::types::store::PendingTakeover;
 use crate::core::types::time::Moment;
 use crate::core::view::{ClusterId, Epoch, Table, View, VoterConfig, Voters};
 
-/// How often voters read in a grace period. The time between two reads comes off the outage that leases outlast, while more reads
-/// burden the store.
+/// How often voters read in a grace period. The time between two reads comes off the outage that
+/// leases outlast, while more reads burden the store.
 const READS_PER_GRACE: u32 = 10;
-/// The longest time between two reads, which is that of the default grace period. With a longer one, voters would be slow to notice
-/// a claim or a deleted record.
+/// The longest time between two reads, which is that of the default grace period. With a longer
+/// one, voters would be slow to notice a claim or a deleted record.
 pub(super) const READ_PERIOD_MAX: Duration = Duration::from_secs(6);
-/// After how many of the voters' read periods a claim counts as unopposed. They need one to see it, and some time to remove it.
-/// More would only delay the report that they are lost.
+/// After how many of the voters' read periods a claim counts as unopposed. They need one to see it,
+/// and some time to remove it. More would only delay the report that they are lost.
 const UNOPPOSED_PERIODS: u32 = 2;
-/// The longest time for which a node makes no claim after it has seen one removed.
-/// It is the default grace period. Less would let a node that is cut off write more often, and more would delay a real takeover (K3).
+/// The longest time for which a node makes no claim after it has seen one removed. It is the
+/// default grace period. Less would let a node that is cut off write more often, and more would
+/// delay a real takeover (K3).
 const CLAIM_PAUSE_MAX: Duration = Duration::from_secs(60);
 /// The highest epoch that a wall clock can cause, so that a wrong clock leaves half of the range.
 const CLOCK_EPOCH_MAX: u64 = Epoch::MAX.get() / 2;
@@ -44,8 +45,8 @@ pub(super) struct ClaimWatch {
 }
 
 impl ClaimWatch {
-    /// Notes the claim of a record that the store has just returned. The wait counts from this reply, not from the request,
-    /// because a write may take effect at any time between the two.
+    /// Notes the claim of a record that the store has just returned. The wait counts from this
+    /// reply, not from the request, because a write may take effect at any time between the two.
     pub(super) fn observe(
         &mut self,
         cx: &mut Context,
@@ -54,8 +55,11 @@ impl ClaimWatch {
         (before, record): (&Record, &Record),
     ) {
         self.last_asked = sent;
-        // The wait continues only for the very same claim. Voters may have been confirmed between two different ones (K4).
-        if self.seen.as_ref().map(|(claim, _)| claim.id) == record.claim.as_ref().map(|claim| claim.id) {
+        // The wait continues only for the very same claim. Voters may have been confirmed between
+        // two different ones (K4).
+        if self.seen.as_ref().map(|(claim, _)| claim.id)
+            == record.claim.as_ref().map(|claim| claim.id)
+        {
             return;
         }
         let earlier = self.seen.take();
@@ -82,7 +86,8 @@ impl ClaimWatch {
         self.seen.is_some()
     }
 
-    /// Whether the claim has stood for two of the voters' read periods. Running voters would have removed it by then.
+    /// Whether the claim has stood for two of the voters' read periods. Running voters would have
+    /// removed it by then.
     pub(super) fn is_unopposed(&self) -> bool {
         let Some((claim, _)) = &self.seen else { return false };
         self.last_asked >= self.first_seen + UNOPPOSED_PERIODS * read_period(claim.grace)
@@ -101,7 +106,8 @@ impl ClaimWatch {
         now >= self.pause_until
     }
 
-    /// Lifts the pause, because this node hears the voters, so that it does not delay the recovery from their loss.
+    /// Lifts the pause, because this node hears the voters, so that it does not delay the recovery
+    /// from their loss.
     pub(super) fn end_pause(&mut self) {
         self.pause_until = Duration::ZERO;
     }
@@ -121,9 +127,11 @@ pub(crate) fn read_period(grace: Duration) -> Duration {
     (grace / READS_PER_GRACE).min(READ_PERIOD_MAX)
 }
 
-/// How long one clock must run so that `length` has passed on any other, if both err by a rate of `rho`.
+/// How long one clock must run so that `length` has passed on any other, if both err by a rate of
+/// `rho`.
 pub(super) fn with_drift(length: Duration, rho: f64) -> Duration {
-    Duration::try_from_secs_f64(length.as_secs_f64() * (1.0 + rho) / (1.0 - rho)).unwrap_or(Duration::MAX)
+    Duration::try_from_secs_f64(length.as_secs_f64() * (1.0 + rho) / (1.0 - rho))
+        .unwrap_or(Duration::MAX)
 }
 
 /// `None` for the value that stands for "never".
@@ -132,13 +140,19 @@ pub(super) fn finite(length: Duration) -> Option<Duration> {
 }
 
 /// A new claim by this node.
-pub(super) fn claim(cx: &mut Context, addr: SocketAddr, grace: Duration, record_lost: bool) -> Claim {
+pub(super) fn claim(
+    cx: &mut Context,
+    addr: SocketAddr,
+    grace: Duration,
+    record_lost: bool,
+) -> Claim {
     Claim { id: cx.rng.word(), by: cx.identity.id.clone(), addr, grace, record_lost }
 }
 
 /// The record in which this node is the only voter, and no node holds a lease or is suspended.
 ///
-/// The epoch jumps to the `wall` clock in milliseconds, so that tokens also exceed those of views that a restore has lost.
+/// The epoch jumps to the `wall` clock in milliseconds, so that tokens also exceed those of views
+/// that a restore has lost.
 pub(super) fn take_over(
     cx: &mut Context,
     cluster: NodeId,
@@ -157,7 +171,11 @@ pub(super) fn take_over(
         View::genesis(id, Voters::default(), cx.settings.vouch_for.at(Minor::LEVEL))
     });
     let clock = wall.map_or(0, |wall| wall.as_millis().min(CLOCK_EPOCH_MAX.into()) as u64);
-    let epoch = before.epoch.next().max(Epoch::try_from(clock).unwrap_or_default()).max(Epoch::TAKEOVER_MIN);
+    let epoch = before
+        .epoch
+        .next()
+        .max(Epoch::try_from(clock).unwrap_or_default())
+        .max(Epoch::TAKEOVER_MIN);
     debug_assert!(
         epoch >= before.epoch.next() && epoch.is_from_store(),
         "a takeover continues above all earlier epochs, so tokens never go down (K4, S5)"

@@ -24,10 +24,17 @@ impl Vouching {
         Self { until: BTreeMap::new(), amnesty: start.plus(longest.unwrap_or_default()) }
     }
 
-    /// Vouches for an incarnation whose heartbeat was received at `receipt`, if the stored view allows it.
+    /// Vouches for an incarnation whose heartbeat was received at `receipt`, if the stored view
+    /// allows it.
     ///
     /// Only the stored view decides (V2), because a restart would lose any other state.
-    pub fn vouch(&mut self, view: &View, own: &StorageId, whom: &Identity, receipt: Moment) -> bool {
+    pub fn vouch(
+        &mut self,
+        view: &View,
+        own: &StorageId,
+        whom: &Identity,
+        receipt: Moment,
+    ) -> bool {
         if !view.electorate.vouches(own) || !view.is_good(&whom.id, whom.incarnation) {
             return false;
         }
@@ -42,7 +49,8 @@ impl Vouching {
         true
     }
 
-    /// When the last voucher for the subject, or for a lower incarnation of it, expires on both clocks.
+    /// When the last voucher for the subject, or for a lower incarnation of it, expires on both
+    /// clocks.
     pub fn until(&self, subject: &Subject) -> Moment {
         let first = (subject.id.clone(), Incarnation::FIRST, BootId([0; 16]));
         let last = (subject.id.clone(), subject.incarnation, BootId([u8::MAX; 16]));
@@ -54,7 +62,8 @@ impl Vouching {
         self.until.values().fold(self.amnesty, |last, until| last.latest(*until))
     }
 
-    /// Forgets the vouchers of one process, which has ended. Those of other processes of its name remain (X3).
+    /// Forgets the vouchers of one process, which has ended. Those of other processes of its name
+    /// remain (X3).
     pub(crate) fn void(&mut self, process: &Identity) {
         self.until.remove(&key(process));
     }

@@ -13,20 +13,21 @@ pub(crate) struct Lifecycle {
     ended: bool,
     /// The epoch of the view that evicts this incarnation, whether or not it is stored yet.
     evicted_in: Option<Epoch>,
-    /// Whether this incarnation, which was never in quorum, may be at or below the low-water mark: it was evicted and
-    /// its tombstone dropped, or it started too low.
+    /// Whether this incarnation, which was never in quorum, may be at or below the low-water mark:
+    /// it was evicted and its tombstone dropped, or it started too low.
     below_floor: bool,
     /// Whether a majority has ever vouched for this incarnation.
     was_in_quorum: bool,
-    /// Whether this incarnation has stored a view whose floor is below it, so that it did not start too low.
+    /// Whether this incarnation has stored a view whose floor is below it, so that it did not start
+    /// too low.
     above_floor: bool,
     /// The epoch of the first view stored here that has the current floor.
     floor_since: Option<Epoch>,
 }
 
 impl Lifecycle {
-    /// Records whether a view that is about to be written evicts this incarnation. A later view without the tombstone
-    /// may replace it before the write.
+    /// Records whether a view that is about to be written evicts this incarnation. A later view
+    /// without the tombstone may replace it before the write.
     pub(super) fn on_learned(&mut self, own: &Identity, view: &View) {
         if let Some(tombstone) = view.gone.get(&own.id)
             && tombstone.cause == Cause::Dead
@@ -36,8 +37,8 @@ impl Lifecycle {
         }
     }
 
-    /// Tracks the floor, and ends this incarnation if the stored view or an earlier one evicts it. An eviction is
-    /// final, even if its tombstone has been dropped since (S2).
+    /// Tracks the floor, and ends this incarnation if the stored view or an earlier one evicts it.
+    /// An eviction is final, even if its tombstone has been dropped since (S2).
     pub(super) fn on_stored(&mut self, own: &Identity, before: Option<&View>, view: &View) {
         self.ended |= self.evicted_in.is_some_and(|epoch| epoch <= view.epoch);
         if before.is_none_or(|before| before.floor != view.floor) {
@@ -73,8 +74,8 @@ impl Lifecycle {
         self.floor_since.unwrap_or(Epoch::GENESIS)
     }
 
-    /// The incarnation must have been in quorum or above a floor before. Views decide every eviction and leave, so it
-    /// would then have noticed its own.
+    /// The incarnation must have been in quorum or above a floor before. Views decide every
+    /// eviction and leave, so it would then have noticed its own.
     pub(crate) fn outlives_floor(&self, cx: &Context, floor: Incarnation) -> bool {
         let Identity { id, incarnation, .. } = &cx.identity;
         let Some(view) = cx.view() else { return false };
@@ -82,14 +83,16 @@ impl Lifecycle {
         !self.ended && !self.below_floor && (self.was_in_quorum || self.above_floor) && outlived
     }
 
-    /// Whether this incarnation may wait for the views that lead to a floor which it has not seen yet.
+    /// Whether this incarnation may wait for the views that lead to a floor which it has not seen
+    /// yet.
     pub(crate) fn may_await_floor(&self, status: QuorumStatus) -> bool {
         let started_above = self.above_floor && !self.ended && !self.below_floor;
         status == QuorumStatus::InQuorum || (status == QuorumStatus::Unvoted && started_above)
     }
 
     pub(super) fn hash_state(&self, cx: &Context, into: &mut impl Hasher) {
-        (self.ended, self.evicted_in, self.below_floor, self.above_floor, self.was_in_quorum).hash(into);
+        (self.ended, self.evicted_in, self.below_floor, self.above_floor, self.was_in_quorum)
+            .hash(into);
         // `floor_since` is irrelevant while there is no floor.
         cx.view().and_then(|view| view.floor).map(|_| self.floor_since).hash(into);
     }

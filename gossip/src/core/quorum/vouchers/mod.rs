@@ -1,5 +1,5 @@
-//! Vouchers, which are the voters' liveness leases, and the quorum status that follows from them by this node's own
-//! clocks.
+//! Vouchers, which are the voters' liveness leases, and the quorum status that follows from them by
+//! this node's own clocks.
 
 pub(super) mod given;
 mod lifecycle;
@@ -21,8 +21,9 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LeaseLength, View};
 
-/// After how many lease lengths in quorum a voter's voucher counts as missing. A majority is enough to enter the quorum, so the
-/// other voters need some time to follow. A longer wait would only hide a voter that does not vouch. The value is a round figure.
+/// After how many lease lengths in quorum a voter's voucher counts as missing. A majority is enough
+/// to enter the quorum, so the other voters need some time to follow. A longer wait would only hide
+/// a voter that does not vouch. The value is a round figure.
 const MISSING_AFTER_LEASES: u32 = 2;
 
 #[derive(Debug, Clone)]
@@ -30,7 +31,8 @@ pub(crate) struct Vouchers {
     given: Vouching,
     received: Vouched,
     lifecycle: Lifecycle,
-    /// Whether this node always exchanges heartbeats with the voters, not only while it needs a lease.
+    /// Whether this node always exchanges heartbeats with the voters, not only while it needs a
+    /// lease.
     renews: bool,
     /// The status at the last update, and since when it has been the same.
     status: QuorumStatus,
@@ -44,7 +46,10 @@ pub(crate) struct Vouchers {
 impl Vouchers {
     pub(super) fn new(cx: &Context) -> Self {
         let mut vouchers = Self {
-            given: Vouching::new(cx.now.into(), cx.hard_state.stored().vouch_for_max.map(LeaseLength::get)),
+            given: Vouching::new(
+                cx.now.into(),
+                cx.hard_state.stored().vouch_for_max.map(LeaseLength::get),
+            ),
             received: Vouched::default(),
             lifecycle: Lifecycle::default(),
             renews: true,
@@ -96,12 +101,17 @@ impl Vouchers {
     }
 
     pub(super) fn in_quorum_until(&self) -> Moment {
-        if self.status == QuorumStatus::InQuorum { self.received.until() } else { Moment::default() }
+        if self.status == QuorumStatus::InQuorum {
+            self.received.until()
+        } else {
+            Moment::default()
+        }
     }
 
     /// Whether this node has been in quorum for this long.
     pub(super) fn in_quorum_for(&self, cx: &Context, length: Duration) -> bool {
-        self.status == QuorumStatus::InQuorum && self.since.plus(length).passed_on_both(cx.now.into())
+        self.status == QuorumStatus::InQuorum
+            && self.since.plus(length).passed_on_both(cx.now.into())
     }
 
     pub(super) fn warns_by(&self, then: Duration) -> bool {
@@ -123,12 +133,14 @@ impl Vouchers {
         receipt: Moment,
     ) -> Option<(Epoch, LeaseLength)> {
         let view = cx.view()?;
-        // A voter whose storage has failed could forget a suspension (V2). A process that has ended gets no more vouchers (X3).
+        // A voter whose storage has failed could forget a suspension (V2). A process that has ended
+        // gets no more vouchers (X3).
         if cx.hard_state.is_broken() || cx.duplicate || cx.exits.freed_at(to).is_some() {
             return None;
         }
         let given = self.given.vouch(view, &cx.identity.storage, to, receipt);
-        // A node that does not support the cluster version still gets vouchers, and must be able to decode them.
+        // A node that does not support the cluster version still gets vouchers, and must be able to
+        // decode them.
         given.then_some((view.electorate.since, view.vouch_for.at(Minor::FIRST)))
     }
 
@@ -151,7 +163,8 @@ impl Vouchers {
         self.given.forget(now);
     }
 
-    /// Drops vouchers that will not be renewed. A lease granted on the basis of them could expire at once.
+    /// Drops vouchers that will not be renewed. A lease granted on the basis of them could expire
+    /// at once.
     pub(super) fn drop_unrenewed(&mut self, cx: &mut Context, leases: &mut Leases) {
         if !self.are_expected(leases) {
             self.drop_received(cx, leases);
@@ -182,11 +195,11 @@ impl Vouchers {
         self.update_status(cx, leases);
     }
 
-    /// Records that a skipped view may have evicted this incarnation, and that its tombstone may have been dropped
-    /// since.
+    /// Records that a skipped view may have evicted this incarnation, and that its tombstone may
+    /// have been dropped since.
     ///
-    /// An incarnation that was in quorum treats itself as evicted. Any other never enters the quorum, and the node must
-    /// restart above the floor; the result is true then.
+    /// An incarnation that was in quorum treats itself as evicted. Any other never enters the
+    /// quorum, and the node must restart above the floor; the result is true then.
     pub(super) fn on_floor_passed_unseen(&mut self, cx: &mut Context, leases: &mut Leases) -> bool {
         self.on_refused(cx, leases);
         self.lifecycle.on_floor_passed();

@@ -12,8 +12,8 @@ use crate::core::view::{Epoch, VOTERS_MAX, View, VoterConfig, Voters};
 #[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Vouched {
-    /// The expiry of each voucher, counted from when this node sent the heartbeat, by voter and voter configuration. A
-    /// voucher under a later configuration does not revoke an earlier one.
+    /// The expiry of each voucher, counted from when this node sent the heartbeat, by voter and
+    /// voter configuration. A voucher under a later configuration does not revoke an earlier one.
     vouchers: BTreeMap<(StorageId, Epoch), Voucher>,
     /// The voter configurations whose vouchers may still count, newest last.
     voter_configs: Vec<VoterConfig>,
@@ -31,14 +31,17 @@ struct Voucher {
     length: Duration,
 }
 
-/// [`Vouched`] in a handover: the voter configurations, and each voucher's key, expiry on both clocks and length.
+/// [`Vouched`] in a handover: the voter configurations, and each voucher's key, expiry on both
+/// clocks and length.
 pub(crate) type Exported = (Vec<VoterConfig>, Vec<((StorageId, Epoch), [Duration; 3])>);
 
 impl Vouched {
-    /// The maximum number of configurations kept. The vouchers of earlier ones have expired.
-    /// A change of voters passes through three. Dropping one too early is safe, but can end a lease. Each costs time with every voucher.
+    /// The maximum number of configurations kept. The vouchers of earlier ones have expired. A
+    /// change of voters passes through three. Dropping one too early is safe, but can end a lease.
+    /// Each costs time with every voucher.
     const VOTER_CONFIGS_MAX: usize = 4;
-    /// The maximum number of vouchers kept: enough for two full joint configurations. With fewer, a voucher that a majority needs could be dropped.
+    /// The maximum number of vouchers kept: enough for two full joint configurations. With fewer, a
+    /// voucher that a majority needs could be dropped.
     const VOUCHERS_MAX: usize = 4 * VOTERS_MAX;
 
     /// Records the voter configuration of a newly stored view.
@@ -59,7 +62,8 @@ impl Vouched {
         let until = sent.plus(lease);
         if self.vouchers.len() >= Self::VOUCHERS_MAX
             && !self.vouchers.contains_key(&key)
-            && let Some((&oldest, _)) = self.vouchers.iter().min_by_key(|(_, voucher)| voucher.until)
+            && let Some((&oldest, _)) =
+                self.vouchers.iter().min_by_key(|(_, voucher)| voucher.until)
         {
             // Dropping a voucher is safe, because it can only shorten the time in quorum.
             self.vouchers.remove(&oldest);
@@ -83,13 +87,14 @@ impl Vouched {
         self.length
     }
 
-    /// Until when a majority vouches for this node if no more vouchers come. In the past if none does.
+    /// Until when a majority vouches for this node if no more vouchers come. In the past if none
+    /// does.
     pub fn until(&self) -> Moment {
         self.until
     }
 
-    /// Until when some configuration has a majority of vouchers that are bound to it or to an earlier one (V5). A joint
-    /// configuration also needs a majority of the new voters.
+    /// Until when some configuration has a majority of vouchers that are bound to it or to an
+    /// earlier one (V5). A joint configuration also needs a majority of the new voters.
     fn compute_until(&self) -> Moment {
         let mut latest = Moment::default();
         for config in &self.voter_configs {
@@ -118,8 +123,8 @@ impl Vouched {
         if count < needed {
             return Moment::default();
         }
-        // The same vouchers must be valid on both clocks. Choose those that last longest on one clock, and take their
-        // earliest expiry on the other.
+        // The same vouchers must be valid on both clocks. Choose those that last longest on one
+        // clock, and take their earliest expiry on the other.
         until.sort_unstable_by(|a, b| b.cmp(a));
         let chosen = &until[..needed];
         let raw = chosen.iter().map(|until| until.raw).min().unwrap_or_default();
@@ -140,7 +145,8 @@ impl Vouched {
     }
 
     pub(crate) fn export(&self) -> Exported {
-        let vouchers = self.vouchers.iter().map(|(key, v)| (*key, [v.until.boot, v.until.raw, v.length]));
+        let vouchers =
+            self.vouchers.iter().map(|(key, v)| (*key, [v.until.boot, v.until.raw, v.length]));
         (self.voter_configs.clone(), vouchers.collect())
     }
 

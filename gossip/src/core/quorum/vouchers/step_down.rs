@@ -1,4 +1,5 @@
-//! The quorum status that follows from the vouchers. A lease holder steps down here when they expire by its own clocks.
+//! The quorum status that follows from the vouchers. A lease holder steps down here when they
+//! expire by its own clocks.
 
 use std::time::Duration;
 
@@ -11,19 +12,22 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
 use crate::core::view::{Cause, Epoch};
 
-/// The user is warned when the vouchers' length divided by this is left. An earlier warning would follow ordinary losses of
-/// heartbeats, and a later one would leave little time to finish work.
+/// The user is warned when the vouchers' length divided by this is left. An earlier warning would
+/// follow ordinary losses of heartbeats, and a later one would leave little time to finish work.
 const WARNING_DIVISOR: u32 = 3;
 
 impl Vouchers {
-    /// Recomputes the quorum status. Reports a change, and ends this node's leases if it is no longer in quorum.
+    /// Recomputes the quorum status. Reports a change, and ends this node's leases if it is no
+    /// longer in quorum.
     pub(in crate::core::quorum) fn update_status(&mut self, cx: &mut Context, leases: &mut Leases) {
         let now = Moment::from(cx.now);
         let status = self.current_status(cx, leases);
         if status != self.status {
             debug_assert!(
                 status != QuorumStatus::InQuorum
-                    || cx.view().is_some_and(|view| !view.is_gone(&cx.identity.id, cx.identity.incarnation)),
+                    || cx.view().is_some_and(
+                        |view| !view.is_gone(&cx.identity.id, cx.identity.incarnation)
+                    ),
                 "a node with a tombstone never enters the quorum (V5, S2)"
             );
             self.status = status;
@@ -34,14 +38,20 @@ impl Vouchers {
             }
             // The handles end before the user hears of the new status (T1).
             leases.on_status(cx, status);
-            cx.emit(Event::Standing { standing: status, epoch: cx.epoch().unwrap_or(Epoch::GENESIS) });
+            cx.emit(Event::Standing {
+                standing: status,
+                epoch: cx.epoch().unwrap_or(Epoch::GENESIS),
+            });
         }
         self.due = None;
         if status == QuorumStatus::InQuorum {
-            // Just after the lease length was increased, the length of the vouchers at hand is what counts.
-            let decided = cx.view().map_or(Duration::ZERO, |view| usable_length(cx, view.vouch_for));
+            // Just after the lease length was increased, the length of the vouchers at hand is what
+            // counts.
+            let decided =
+                cx.view().map_or(Duration::ZERO, |view| usable_length(cx, view.vouch_for));
             let until = self.received.until().boot;
-            let warn_at = until.saturating_sub(decided.min(self.received.length()) / WARNING_DIVISOR);
+            let warn_at =
+                until.saturating_sub(decided.min(self.received.length()) / WARNING_DIVISOR);
             let endangered = now.boot >= warn_at;
             if self.warned != endangered {
                 self.warned = endangered;
@@ -71,8 +81,8 @@ impl Vouchers {
                 QuorumStatus::Unvoted
             };
         }
-        // The vouchers of a suspended node stay valid: it is not evicted, and its leases are not freed, before a
-        // majority has seen them expire (V5).
+        // The vouchers of a suspended node stay valid: it is not evicted, and its leases are not
+        // freed, before a majority has seen them expire (V5).
         if !self.received.until().passed_on_either(cx.now.into()) {
             return QuorumStatus::InQuorum;
         }

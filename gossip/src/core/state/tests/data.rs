@@ -43,15 +43,21 @@ fn a_table_agrees_with_a_map_and_old_copies_do_not_change() {
             assert!(before.keys().all(|key| state.get(key) == model.get(key).map(Vec::as_slice)));
             for prefix in ["", "é", "shard/1", "shard/12", "t", "ÿ"] {
                 let expected = model.iter().filter(|(key, _)| key.starts_with(prefix));
-                assert!(state.with_prefix(prefix).eq(expected.map(|(key, value)| (&**key, &**value))));
+                assert!(
+                    state.with_prefix(prefix).eq(expected.map(|(key, value)| (&**key, &**value)))
+                );
             }
             copies.push((state, model.clone()));
         }
-        assert!(copies.iter().all(|(state, model)| model_of(&state.table) == *model), "seed {seed}");
+        assert!(
+            copies.iter().all(|(state, model)| model_of(&state.table) == *model),
+            "seed {seed}"
+        );
     }
 }
 
-/// Copies update each other in any order, after absences that are shorter and longer than tombstones last.
+/// Copies update each other in any order, after absences that are shorter and longer than
+/// tombstones last.
 #[test]
 fn every_copy_is_a_state_that_the_owner_had() {
     for seed in 0..20 {
@@ -72,7 +78,11 @@ fn every_copy_is_a_state_that_the_owner_had() {
                 let delta = delta(&replicas[from], replicas[to].version);
                 apply(&mut replicas[to], &delta).expect("valid");
                 assert_eq!(replicas[to].version, replicas[from].version);
-                assert_eq!(model_of(&replicas[to].table), history[&replicas[to].version], "seed {seed}");
+                assert_eq!(
+                    model_of(&replicas[to].table),
+                    history[&replicas[to].version],
+                    "seed {seed}"
+                );
             }
         }
     }
@@ -82,7 +92,10 @@ fn every_copy_is_a_state_that_the_owner_had() {
 fn a_delta_never_changes_and_names_only_new_keys() {
     let mut replica = Replica::default();
     replica.write(&Batch::new().set("ab", "1").set("ac", "2"), 1000).expect("fits");
-    assert_eq!(delta(&replica, 0), b"\x02\x46\x01\x00\x02\x00\x00\x02ab\x011\x02\x00\x01\x01c\x012");
+    assert_eq!(
+        delta(&replica, 0),
+        b"\x02\x46\x01\x00\x02\x00\x00\x02ab\x011\x02\x00\x01\x01c\x012"
+    );
     replica.write(&Batch::new().set("ab", "3").remove("ac"), 1000).expect("fits");
     assert_eq!(delta(&replica, 2), b"\x03\x23\x00\x01\x02\x03\x00\x013");
     let mut block = Vec::new();
@@ -108,7 +121,9 @@ fn a_write_beyond_a_limit_changes_nothing() {
         assert_eq!(replica.write(&batch, max), Err(error));
         assert_eq!((replica.version, replica.table.size()), (1, max));
     }
-    replica.write(&Batch::new().set("a", "fits after the removal").remove(longest), max).expect("fits");
+    replica
+        .write(&Batch::new().set("a", "fits after the removal").remove(longest), max)
+        .expect("fits");
 }
 
 #[test]
@@ -129,7 +144,10 @@ fn a_damaged_delta_is_refused_whole_or_gives_a_valid_table() {
             }
             if apply(&mut copy, &damaged).is_none() {
                 refused += 1;
-                assert_eq!((copy.version, model_of(&copy.table)), (old.version, model_of(&old.table)));
+                assert_eq!(
+                    (copy.version, model_of(&copy.table)),
+                    (old.version, model_of(&old.table))
+                );
             } else {
                 assert!(copy.table.rows_from("").is_sorted_by(|a, b| a.key < b.key));
                 // It can be passed on.
@@ -164,9 +182,11 @@ fn blocks_expand_only_to_the_limit() {
 #[test]
 fn the_changes_of_a_cursor_add_up_to_the_snapshot() {
     for (seed, prefix) in (0..12).zip(["", "shard/", "é/1"].into_iter().cycle()) {
-        let (mut rng, mut cursor, mut latest) = (Rng::new(seed), Cursor::new(prefix), Snapshot::default());
+        let (mut rng, mut cursor, mut latest) =
+            (Rng::new(seed), Cursor::new(prefix), Snapshot::default());
         let mut replicas = vec![Replica::default(); 3];
-        let (mut keys, mut statuses) = (std::collections::BTreeMap::new(), std::collections::BTreeMap::new());
+        let (mut keys, mut statuses) =
+            (std::collections::BTreeMap::new(), std::collections::BTreeMap::new());
         for round in (0..60).rev() {
             let at = rng.below(3);
             let id = NodeId::new(format!("n{at}")).expect("a name");
@@ -176,7 +196,8 @@ fn the_changes_of_a_cursor_add_up_to_the_snapshot() {
             let status = [Status::Live, Status::Live, Status::Stale, Status::Gone][rng.below(4)];
             match rng.below(8) {
                 0 => Arc::make_mut(&mut latest.0).remove(&id),
-                _ => Arc::make_mut(&mut latest.0).insert(id, MemberState { status, ..state(&replicas[at]) }),
+                _ => Arc::make_mut(&mut latest.0)
+                    .insert(id, MemberState { status, ..state(&replicas[at]) }),
             };
             let count = if round == 0 { usize::MAX } else { rng.below(40) };
             for change in std::iter::from_fn(|| cursor.next(&latest)).take(count) {
@@ -189,7 +210,9 @@ fn the_changes_of_a_cursor_add_up_to_the_snapshot() {
                             "nothing has changed"
                         );
                     }
-                    Change::Removed { member, key } => assert!(keys.remove(&(member, key)).is_some()),
+                    Change::Removed { member, key } => {
+                        assert!(keys.remove(&(member, key)).is_some());
+                    }
                     Change::Status { member, status } => _ = statuses.insert(member, status),
                 }
             }
@@ -197,9 +220,14 @@ fn the_changes_of_a_cursor_add_up_to_the_snapshot() {
         let all = latest
             .iter()
             .flat_map(|(id, of)| of.with_prefix(prefix).map(move |(key, value)| (id, key, value)));
-        assert!(keys.iter().map(|((id, key), value)| (id, &**key, &**value)).eq(all), "seed {seed}");
         assert!(
-            statuses.iter().all(|(id, status)| *status == latest.of(id).map_or(Status::Gone, |of| of.status))
+            keys.iter().map(|((id, key), value)| (id, &**key, &**value)).eq(all),
+            "seed {seed}"
+        );
+        assert!(
+            statuses
+                .iter()
+                .all(|(id, status)| *status == latest.of(id).map_or(Status::Gone, |of| of.status))
         );
     }
 }
@@ -207,8 +235,9 @@ fn the_changes_of_a_cursor_add_up_to_the_snapshot() {
 #[test]
 fn a_cursor_copies_no_large_value_and_holds_no_changes() {
     let mut replica = Replica::default();
-    let batch = (0..1000)
-        .fold(Batch::new().set("blob", vec![7; 5000]), |all, key| all.set(format!("k{key}"), "value"));
+    let batch = (0..1000).fold(Batch::new().set("blob", vec![7; 5000]), |all, key| {
+        all.set(format!("k{key}"), "value")
+    });
     replica.write(&batch, usize::MAX).expect("no limit");
     let latest = Snapshot(Arc::new([(NodeId::new("n0").expect("a name"), state(&replica))].into()));
     let mut cursor = Cursor::new("");

@@ -21,7 +21,8 @@ fn random_bytes(rng: &mut Rng, len: usize) -> Vec<u8> {
     (0..len.div_ceil(8)).flat_map(|_| rng.word().to_le_bytes()).take(len).collect()
 }
 
-/// A batch over `keys` keys that share prefixes, some within a character. It is also applied to `model`.
+/// A batch over `keys` keys that share prefixes, some within a character. It is also applied to
+/// `model`.
 fn random_batch(rng: &mut Rng, keys: usize, model: &mut Model) -> Batch {
     let (count, removals) = ([1, 3, keys][rng.below(3)], [1, 3, 9][rng.below(3)]);
     (0..=rng.below(count)).fold(Batch::new(), |batch, _| {

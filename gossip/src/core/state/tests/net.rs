@@ -1,4 +1,5 @@
-//! Replicators on virtual time, with a network that loses and delays, and a bottleneck in front of each receiver.
+//! Replicators on virtual time, with a network that loses and delays, and a bottleneck in front of
+//! each receiver.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -56,14 +57,16 @@ pub(super) struct Net {
     pub(super) jitter: Duration,
     /// The share of messages of which a copy with a changed byte arrives too.
     pub(super) damage: f64,
-    /// Bytes per second into each node, and how long a datagram may queue there before it is dropped.
+    /// Bytes per second into each node, and how long a datagram may queue there before it is
+    /// dropped.
     pub(super) bottleneck: Option<(u32, Duration)>,
     /// Nothing passes to or from this node.
     pub(super) isolated: Option<usize>,
     pub(super) messages: u64,
     pub(super) dropped: u64,
     pub(super) queued_max: Duration,
-    /// The most bytes of copies that a node has replaced without a pause. Its heartbeats would wait for as long as that takes.
+    /// The most bytes of copies that a node has replaced without a pause. Its heartbeats would wait
+    /// for as long as that takes.
     pub(super) step_max: usize,
     /// What each node held after its last step.
     held: Vec<Snapshot>,
@@ -90,13 +93,16 @@ impl Net {
             (0..count as u8).map(identity).map(|it| (it.id.key(), (it, true))).collect();
         let view = |own: usize| View {
             members: members.clone(),
-            neighbours: (0..count).filter(|other| (1..=reach).contains(&other.abs_diff(own))).collect(),
+            neighbours: (0..count)
+                .filter(|other| (1..=reach).contains(&other.abs_diff(own)))
+                .collect(),
             revision: 0,
             round_trip: 2 * delay,
         };
         let views: Vec<View> = (0..count).map(view).collect();
-        let node =
-            |at: usize| Replicator::new(&config, &identity(at as u8), seed << 8 | at as u64, &views[at]);
+        let node = |at: usize| {
+            Replicator::new(&config, &identity(at as u8), seed << 8 | at as u64, &views[at])
+        };
         Self {
             now: Duration::ZERO,
             nodes: (0..count).map(node).collect(),
@@ -134,14 +140,16 @@ impl Net {
     pub(super) fn list(&mut self, at: usize, owner: &Identity, reachable: Option<bool>) {
         let view = &mut self.views[at];
         view.members.remove(&owner.id.key());
-        view.members.extend(reachable.map(|reachable| (owner.id.key(), (owner.clone(), reachable))));
+        view.members
+            .extend(reachable.map(|reachable| (owner.id.key(), (owner.clone(), reachable))));
         view.revision += 1;
     }
 
     pub(super) fn has_converged(&self) -> bool {
         let version = |at, owner| self.copy(at, owner).map(MemberState::version);
-        (0..self.nodes.len())
-            .all(|owner| (0..self.nodes.len()).all(|at| version(at, owner) == version(owner, owner)))
+        (0..self.nodes.len()).all(|owner| {
+            (0..self.nodes.len()).all(|at| version(at, owner) == version(owner, owner))
+        })
     }
 
     /// Runs until all copies are current, and returns how long that took.
@@ -159,11 +167,16 @@ impl Net {
         loop {
             let arrival = self.on_the_way.first_key_value().map(|((at, _), _)| *at);
             let timeouts = self.nodes.iter().filter_map(Replicator::poll_timeout);
-            self.now = timeouts.chain(arrival).fold(self.next_tick.min(until), Duration::min).max(self.now);
+            self.now = timeouts
+                .chain(arrival)
+                .fold(self.next_tick.min(until), Duration::min)
+                .max(self.now);
             if self.now == until {
                 return;
             }
-            if let Some(entry) = self.on_the_way.first_entry().filter(|entry| entry.key().0 <= self.now) {
+            if let Some(entry) =
+                self.on_the_way.first_entry().filter(|entry| entry.key().0 <= self.now)
+            {
                 let (from, to, input) = entry.remove();
                 let from = InstanceId(from as u64);
                 match input {
@@ -186,7 +199,10 @@ impl Net {
                     }
                 }
                 self.drain(at);
-                assert!(self.nodes[at].poll_timeout().is_none_or(|due| due > self.now), "a timer stays due");
+                assert!(
+                    self.nodes[at].poll_timeout().is_none_or(|due| due > self.now),
+                    "a timer stays due"
+                );
             }
         }
     }
@@ -214,7 +230,9 @@ impl Net {
     }
 
     fn send(&mut self, from: usize, to: usize, len: usize, input: Input) {
-        if self.rng.unit() < self.loss || self.isolated.is_some_and(|node| node == from || node == to) {
+        if self.rng.unit() < self.loss
+            || self.isolated.is_some_and(|node| node == from || node == to)
+        {
             return;
         }
         let mut leaves = self.now;
@@ -229,8 +247,11 @@ impl Net {
             self.busy_until[to] = leaves;
         }
         let at = leaves + self.delay + self.jitter.mul_f64(self.rng.unit());
-        let order =
-            self.on_the_way.range((at, 0)..=(at, u64::MAX)).next_back().map_or(0, |((_, n), _)| n + 1);
+        let order = self
+            .on_the_way
+            .range((at, 0)..=(at, u64::MAX))
+            .next_back()
+            .map_or(0, |((_, n), _)| n + 1);
         self.on_the_way.insert((at, order), (from, to, input));
     }
 }

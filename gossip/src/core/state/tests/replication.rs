@@ -41,7 +41,11 @@ fn copies_converge_through_states_that_their_owners_had() {
             let pause = 100 * MS * net.rng.below(3) as u32;
             net.run(pause);
             for (at, copy) in (0..5).filter_map(|at| Some((at, net.copy(at, owner)?))) {
-                assert_eq!(model_of(&copy.table), history[&(owner, copy.version())], "n{at}, seed {seed}");
+                assert_eq!(
+                    model_of(&copy.table),
+                    history[&(owner, copy.version())],
+                    "n{at}, seed {seed}"
+                );
             }
         }
         net.converge();
@@ -71,13 +75,15 @@ fn a_newcomer_gets_many_small_states_in_few_messages() {
     let newcomer = net.nodes[1].clone();
     for owner in (2..102).map(identity) {
         (net.nodes[1], net.isolated) = (Replicator::new(&built, &owner, 0, &net.views[1]), None);
-        net.nodes[0] =
-            *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
+        net.nodes[0] = *Box::new(net.nodes[0].clone())
+            .rejoin(net.now, &identity(0))
+            .expect("the same process");
         net.write(1, &Batch::new().set("role", "search"));
         net.run(10 * MS);
     }
     (net.nodes[1], net.messages) = (newcomer, 0);
-    net.nodes[0] = *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
+    net.nodes[0] =
+        *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
     net.run(200 * MS);
     assert_eq!(net.nodes[1].snapshot().with_prefix("role").count(), 100);
     assert!(has_all_of(&net, 1, 0) && net.messages < 24, "{} messages", net.messages);
@@ -86,12 +92,14 @@ fn a_newcomer_gets_many_small_states_in_few_messages() {
 #[test]
 fn the_owner_removes_an_expired_key_unless_it_was_set_again() {
     let mut net = Net::new(2, 1, MS, &config(), 1);
-    let expiring =
-        ["a", "b", "c"].into_iter().fold(Batch::new(), |all, key| all.set_with_ttl(key, "1", SECOND));
+    let expiring = ["a", "b", "c"]
+        .into_iter()
+        .fold(Batch::new(), |all, key| all.set_with_ttl(key, "1", SECOND));
     net.write(0, &expiring.set_with_ttl("d", "1", Duration::MAX));
     net.run(999 * MS);
     net.write(0, &Batch::new().set("b", "1").set_with_ttl("c", "1", SECOND));
-    let keys = |net: &Net| net.copy(1, 0).expect("arrived").iter().map(|(key, _)| key).collect::<String>();
+    let keys =
+        |net: &Net| net.copy(1, 0).expect("arrived").iter().map(|(key, _)| key).collect::<String>();
     assert_eq!(keys(&net), "abcd");
     net.run(10 * MS);
     assert_eq!(keys(&net), "bcd");
@@ -138,7 +146,11 @@ fn the_state_of_a_gone_member_stays_for_a_while_and_returns_with_it() {
     };
     assert_eq!(after(None, 1), None, "state is taken only for members");
     assert_eq!(after(Some(true), 1), Some((Status::Live, 10)));
-    assert_eq!(after(Some(false), 60), Some((Status::Gone, 10)), "an unreachable member is still listed");
+    assert_eq!(
+        after(Some(false), 60),
+        Some((Status::Gone, 10)),
+        "an unreachable member is still listed"
+    );
     assert_eq!(after(None, 9), Some((Status::Gone, 10)));
     assert_eq!(after(None, 2), None);
     assert_eq!(after(Some(true), 1), Some((Status::Live, 10)));
@@ -149,7 +161,8 @@ fn a_new_process_replaces_the_state_and_a_new_incarnation_sends_none_again() {
     let mut net = Net::new(3, 1, MS, &config(), 1);
     net.write(0, &blob(5000).set("old", ""));
     net.converge();
-    net.nodes[0] = *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
+    net.nodes[0] =
+        *Box::new(net.nodes[0].clone()).rejoin(net.now, &identity(0)).expect("the same process");
     net.write(0, &Batch::new().set("more", ""));
     net.converge();
     assert!(net.nodes[0].stats().sent_bytes < 5100);
@@ -159,7 +172,8 @@ fn a_new_process_replaces_the_state_and_a_new_incarnation_sends_none_again() {
     net.nodes[0] = Replicator::new(&config().build().expect("valid"), &restarted, 7, &net.views[0]);
     (0..3).for_each(|at| net.list(at, &restarted, Some(true)));
     // The new process has another instance id, and so another link.
-    net.nodes[1] = *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+    net.nodes[1] =
+        *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
     net.run(2 * SECOND);
     assert_eq!((status(&net, 2, 0), status(&net, 0, 0)), (Some((Status::Gone, 5000)), None));
     net.write(0, &blob(10));
@@ -178,7 +192,8 @@ fn a_new_process_whose_state_does_not_fit_is_stale_and_not_gone() {
     let restarted = crate::Identity { boot: BootId([9; 16]), ..identity(0) };
     net.nodes[0] = Replicator::new(&config().build().expect("valid"), &restarted, 7, &net.views[0]);
     (0..2).for_each(|at| net.list(at, &restarted, Some(true)));
-    net.nodes[1] = *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+    net.nodes[1] =
+        *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
     for (len, expected) in [(7000, (Status::Stale, 0)), (10, (Status::Live, 10))] {
         net.write(0, &blob(len));
         net.run(2 * SECOND);
@@ -186,7 +201,8 @@ fn a_new_process_whose_state_does_not_fit_is_stale_and_not_gone() {
     }
 }
 
-/// Node 0 has removed a key, which node 1 has missed. Node 2 has seen the removal, dropped its copy, and has only node 1 to ask.
+/// Node 0 has removed a key, which node 1 has missed. Node 2 has seen the removal, dropped its
+/// copy, and has only node 1 to ask.
 fn with_a_dropped_copy() -> (Net, Replicator) {
     let mut net = Net::new(3, 2, MS, &config().state_kept(SECOND), 1);
     net.write(0, &blob(10).set("kept", ""));
@@ -195,13 +211,18 @@ fn with_a_dropped_copy() -> (Net, Replicator) {
     net.isolated = Some(1);
     net.write(0, &Batch::new().remove("blob"));
     net.run(SECOND);
-    assert_eq!((status(&net, 1, 0), status(&net, 2, 0)), (Some((Status::Live, 10)), Some((Status::Live, 0))));
+    assert_eq!(
+        (status(&net, 1, 0), status(&net, 2, 0)),
+        (Some((Status::Live, 10)), Some((Status::Live, 0)))
+    );
     net.list(2, &identity(0), None);
     net.run(2 * SECOND);
     net.list(2, &identity(0), Some(true));
     net.isolated = Some(0);
-    net.nodes[1] = *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
-    net.nodes[2] = *Box::new(net.nodes[2].clone()).rejoin(net.now, &identity(2)).expect("the same process");
+    net.nodes[1] =
+        *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+    net.nodes[2] =
+        *Box::new(net.nodes[2].clone()).rejoin(net.now, &identity(2)).expect("the same process");
     (net, before_the_removal)
 }
 
@@ -233,10 +254,13 @@ fn an_owner_that_was_rolled_back_overtakes_its_lost_writes() {
         net.write(0, &Batch::new().set("lost", "").remove("kept"));
         net.converge();
         net.nodes[0] = *saved.rejoin(net.now, &identity(0)).expect("the same process");
-        net.nodes[1] =
-            *Box::new(net.nodes[1].clone()).rejoin(net.now, &identity(1)).expect("the same process");
+        net.nodes[1] = *Box::new(net.nodes[1].clone())
+            .rejoin(net.now, &identity(1))
+            .expect("the same process");
         if writes > 0 {
-            (0..writes).for_each(|value| _ = net.nodes[0].write(net.now, &Batch::new().set("kept", [value])));
+            (0..writes).for_each(|value| {
+                _ = net.nodes[0].write(net.now, &Batch::new().set("kept", [value]));
+            });
             net.nodes[0].skip_lost_versions();
         }
         net.run(SECOND);
@@ -260,7 +284,8 @@ fn a_transfer_goes_on_from_another_neighbour_if_its_sender_falls_silent() {
     assert_eq!(net.nodes[2].stats().transfers_failed, 1);
 }
 
-/// Six members on a line, of which the last is isolated. Each of the others has `len` bytes that compress to almost nothing.
+/// Six members on a line, of which the last is isolated. Each of the others has `len` bytes that
+/// compress to almost nothing.
 fn with_a_newcomer(len: usize) -> Net {
     let mut net = Net::new(6, 1, MS, &config(), 1);
     net.isolated = Some(5);
@@ -328,7 +353,10 @@ fn random_loss_causes_retransmission_and_no_backoff() {
     let mut net = Net::new(2, 1, 50 * MS, &config(), 1);
     net.loss = 0.05;
     let (took, stats) = (transfer(&mut net), net.nodes[1].stats());
-    assert!(took < 2500 * MS && stats.pieces_lost > 20 && stats.backoffs == 0, "{took:?}, {stats:?}");
+    assert!(
+        took < 2500 * MS && stats.pieces_lost > 20 && stats.backoffs == 0,
+        "{took:?}, {stats:?}"
+    );
     assert!(stats.received_bytes < 1_020_000, "{stats:?}");
 }
 
@@ -338,7 +366,11 @@ fn a_slow_link_is_used_well_and_its_queue_stays_short() {
         let mut net = Net::new(2, 1, delay, &config(), 1);
         net.bottleneck = Some((rate, 10 * SECOND));
         let (took, ideal) = (transfer(&mut net), Duration::from_secs(1_000_000) / rate);
-        assert!(took < ideal * 5 / 4 + 16 * delay, "{took:?} at {rate} B/s: {:?}", net.nodes[1].stats());
+        assert!(
+            took < ideal * 5 / 4 + 16 * delay,
+            "{took:?} at {rate} B/s: {:?}",
+            net.nodes[1].stats()
+        );
         assert!(net.queued_max < 100 * MS, "{:?} at {rate} B/s", net.queued_max);
     }
 }
@@ -354,7 +386,10 @@ fn a_link_that_drops_and_does_not_queue_causes_backoff() {
     let (dropped, received) = (net.dropped, net.nodes[1].stats().received_bytes);
     let took = net.converge();
     let (dropped, arrived) = (net.dropped - dropped, (2_000_000 - received) / 1120);
-    assert!(dropped < arrived / 8 && took < 4 * SECOND, "{took:?}, {dropped} dropped, {arrived} arrived");
+    assert!(
+        dropped < arrived / 8 && took < 4 * SECOND,
+        "{took:?}, {dropped} dropped, {arrived} arrived"
+    );
 }
 
 #[test]
@@ -364,19 +399,22 @@ fn a_sender_keeps_to_its_rate() {
     assert!((2000..2200).contains(&took.as_millis()), "{took:?}");
 }
 
-/// Checksums stop damage in transit, so this stands for a faulty or hostile member. The copies may then be wrong.
+/// Checksums stop damage in transit, so this stands for a faulty or hostile member. The copies may
+/// then be wrong.
 #[test]
 fn damaged_messages_cause_no_panic_and_exceed_no_limit() {
     let mut failed = 0;
     for seed in 0..8 {
-        let mut net = Net::new(3, 2, MS, &config().state_member_max(30_000).state_total_max(30_000), seed);
+        let mut net =
+            Net::new(3, 2, MS, &config().state_member_max(30_000).state_total_max(30_000), seed);
         net.damage = 0.3;
         for _ in 0..80 {
             let owner = net.rng.below(3);
             let batch = random_batch(&mut net.rng, 20, &mut Model::new());
             net.write(owner, &batch);
             net.run(50 * MS);
-            let others = (0..3).filter(|&other| other != owner).filter_map(|other| net.copy(owner, other));
+            let others =
+                (0..3).filter(|&other| other != owner).filter_map(|other| net.copy(owner, other));
             assert!(others.map(MemberState::size).sum::<usize>() <= 30_000);
         }
         failed += net.nodes.iter().map(|node| node.stats().transfers_failed).sum::<u64>();

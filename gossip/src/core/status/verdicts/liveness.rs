@@ -1,7 +1,8 @@
 //! Liveness estimates, with hysteresis, for members without a decided verdict (E3).
 //!
-//! Nearly all members share one estimate, so only the exceptions are stored. While the shared inputs stay the same, only changed
-//! members are estimated again. The cost thus depends neither on the number of members nor on how many are doubted.
+//! Nearly all members share one estimate, so only the exceptions are stored. While the shared
+//! inputs stay the same, only changed members are estimated again. The cost thus depends neither on
+//! the number of members nor on how many are doubted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +18,8 @@ pub(super) struct Estimates {
     common: Option<Estimate>,
     /// Members that have a different estimate, or none yet.
     exceptions: BTreeMap<Key, Option<Estimate>>,
-    /// Members that the next round must estimate: they have changed, or their estimate may change with time.
+    /// Members that the next round must estimate: they have changed, or their estimate may change
+    /// with time.
     dirty: BTreeSet<Key>,
     inputs: Option<Inputs>,
     /// Whether the inputs contradict some estimate. If that lasts, the estimate changes.
@@ -50,10 +52,13 @@ struct Estimate {
     contrary: u32,
 }
 
-/// How long the inputs must contradict an estimate before it changes (E3). With one interval, each suspicion that is withdrawn at once would cause two events. Each further one delays every estimate.
+/// How long the inputs must contradict an estimate before it changes (E3). With one interval, each
+/// suspicion that is withdrawn at once would cause two events. Each further one delays every
+/// estimate.
 const STEADY_INTERVALS: u32 = 2;
 
-/// One round of estimates: the previous common estimate, whether the new one is reported, and whether all members are covered.
+/// One round of estimates: the previous common estimate, whether the new one is reported, and
+/// whether all members are covered.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Round {
     before: Option<Estimate>,
@@ -67,7 +72,9 @@ impl Estimate {
         match before {
             None => (Self { alive, contrary: 0 }, true),
             Some(before) if before.alive == alive => (Self { alive, contrary: 0 }, false),
-            Some(before) if before.contrary + 1 >= STEADY_INTERVALS => (Self { alive, contrary: 0 }, true),
+            Some(before) if before.contrary + 1 >= STEADY_INTERVALS => {
+                (Self { alive, contrary: 0 }, true)
+            }
             Some(before) => (Self { contrary: before.contrary + 1, ..before }, false),
         }
     }
@@ -75,7 +82,11 @@ impl Estimate {
 
 impl Estimates {
     pub(super) fn is_alive(&self, key: Key) -> bool {
-        self.exceptions.get(&key).copied().unwrap_or(self.common).is_some_and(|estimate| estimate.alive)
+        self.exceptions
+            .get(&key)
+            .copied()
+            .unwrap_or(self.common)
+            .is_some_and(|estimate| estimate.alive)
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.
@@ -94,8 +105,9 @@ impl Estimates {
         self.inputs = None;
     }
 
-    /// Begins a round, unless the inputs are unchanged and all estimates are steady. Then call [`estimate`](Self::estimate) for each
-    /// member from [`take_dirty`](Self::take_dirty) and, in a full round, for each that is doubted or has a decided verdict.
+    /// Begins a round, unless the inputs are unchanged and all estimates are steady. Then call
+    /// [`estimate`](Self::estimate) for each member from [`take_dirty`](Self::take_dirty) and, in a
+    /// full round, for each that is doubted or has a decided verdict.
     pub(super) fn begin(&mut self, inputs: Inputs, alive: bool) -> Option<Round> {
         if self.inputs == Some(inputs) && !self.unsteady {
             return None;
@@ -106,11 +118,13 @@ impl Estimates {
         let (estimate, report) = Estimate::next(before, alive);
         self.common = Some(estimate);
         self.unsteady = estimate.contrary > 0;
-        // If the common estimate has moved, any member may have become an exception or ceased to be one.
+        // If the common estimate has moved, any member may have become an exception or ceased to be
+        // one.
         Some(Round { before, report, is_full: !as_before || before != self.common })
     }
 
-    /// The dirty members and, in a full round, the exceptions, sorted. Forgets those that are no longer members.
+    /// The dirty members and, in a full round, the exceptions, sorted. Forgets those that are no
+    /// longer members.
     pub(super) fn take_dirty(&mut self, round: Round, is_member: impl Fn(Key) -> bool) -> Vec<Key> {
         let mut dirty = std::mem::take(&mut self.dirty);
         if round.is_full {
@@ -127,7 +141,8 @@ impl Estimates {
         members
     }
 
-    /// Updates one estimate and returns whether to report it. `alive` is `None` for a decided verdict, which keeps the estimate.
+    /// Updates one estimate and returns whether to report it. `alive` is `None` for a decided
+    /// verdict, which keeps the estimate.
     pub(super) fn estimate(&mut self, round: Round, key: Key, alive: Option<bool>) -> bool {
         let before = self.exceptions.get(&key).copied().unwrap_or(round.before);
         let Some(alive) = alive else {
@@ -182,7 +197,8 @@ mod tests {
         }
     }
 
-    /// Under random doubts, verdicts and changes of the common estimate, each member is reported as in the reference model.
+    /// Under random doubts, verdicts and changes of the common estimate, each member is reported as
+    /// in the reference model.
     #[test]
     fn the_common_estimate_matches_separate_estimates() {
         for seed in 0..400 {
@@ -197,7 +213,8 @@ mod tests {
                     shared += 1;
                 }
                 let mut toggle = |set: &mut BTreeSet<Key>, odds: usize| {
-                    let keys: Vec<Key> = (0..MEMBERS).map(Key).filter(|_| rng.below(odds) == 0).collect();
+                    let keys: Vec<Key> =
+                        (0..MEMBERS).map(Key).filter(|_| rng.below(odds) == 0).collect();
                     for &key in &keys {
                         if !set.remove(&key) {
                             set.insert(key);
@@ -206,28 +223,38 @@ mod tests {
                     keys
                 };
                 estimates.mark_dirty(toggle(&mut doubted, 9));
-                // A decided verdict is reported separately, and the member is estimated again once it is lifted.
+                // A decided verdict is reported separately, and the member is estimated again once
+                // it is lifted.
                 for key in toggle(&mut decided, 12) {
                     if decided.contains(&key) {
                         estimates.reset_estimate(key);
                         each.0.remove(&key);
                     }
                 }
-                let round = estimates.begin(inputs(revision, shared), common).expect("the inputs are new");
+                let round =
+                    estimates.begin(inputs(revision, shared), common).expect("the inputs are new");
                 partial += usize::from(!round.is_full);
                 let mut covered = estimates.take_dirty(round, |_| true);
                 if round.is_full {
                     covered.extend(doubted.iter().chain(&decided));
                 }
                 for key in (0..MEMBERS).map(Key) {
-                    let alive = (!decided.contains(&key)).then_some(common != doubted.contains(&key));
+                    let alive =
+                        (!decided.contains(&key)).then_some(common != doubted.contains(&key));
                     let report = if covered.contains(&key) {
                         estimates.estimate(round, key, alive)
                     } else {
                         round.report
                     };
-                    assert_eq!(report, each.estimate(key, alive), "{key:?}, round {revision}, seed {seed}");
-                    assert_eq!(estimates.is_alive(key), each.0.get(&key).is_some_and(|own| own.alive));
+                    assert_eq!(
+                        report,
+                        each.estimate(key, alive),
+                        "{key:?}, round {revision}, seed {seed}"
+                    );
+                    assert_eq!(
+                        estimates.is_alive(key),
+                        each.0.get(&key).is_some_and(|own| own.alive)
+                    );
                 }
             }
             assert!(partial > 10, "{partial} rounds were partial");
@@ -240,7 +267,11 @@ mod tests {
         for revision in 0..10 {
             let alive = revision < 5;
             let round = estimates.begin(inputs(revision, u64::from(alive)), alive);
-            assert_eq!(round.is_some_and(|round| round.report), revision == 0 || revision == 6, "{revision}");
+            assert_eq!(
+                round.is_some_and(|round| round.report),
+                revision == 0 || revision == 6,
+                "{revision}"
+            );
             assert!(round.is_some_and(|round| estimates.take_dirty(round, |_| true).is_empty()));
         }
         assert!(!estimates.is_alive(Key(1)));

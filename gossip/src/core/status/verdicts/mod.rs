@@ -1,4 +1,5 @@
-//! The verdict on each member: taken from the view, or else estimated from the voters' published opinions. Nothing here decides.
+//! The verdict on each member: taken from the view, or else estimated from the voters' published
+//! opinions. Nothing here decides.
 
 mod liveness;
 mod voter_contact;
@@ -19,9 +20,13 @@ use crate::core::types::identity::{Key, NodeId};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::{Cause, Tombstone, View};
 
-/// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to pass through several neighbours. With more, a node that has lost the voters would go on calling members alive for longer.
+/// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to
+/// pass through several neighbours. With more, a node that has lost the voters would go on calling
+/// members alive for longer.
 const IN_TOUCH_INTERVALS: u32 = 20;
-/// A node that the others do not hear learns of their doubts within this time. With less, it could count itself as heard before they arrive. With more, a healthy node waits longer for that. The value is a round figure.
+/// A node that the others do not hear learns of their doubts within this time. With less, it could
+/// count itself as heard before they arrive. With more, a healthy node waits longer for that. The
+/// value is a round figure.
 const HEARD_INTERVALS: u32 = 40;
 
 #[derive(Debug, Clone, Default)]
@@ -38,7 +43,12 @@ pub(crate) struct Verdicts {
 
 impl Verdicts {
     /// The verdict on a member, or on a former member.
-    pub(crate) fn verdict(&self, membership: &Membership, view: Option<&View>, id: &NodeId) -> Verdict {
+    pub(crate) fn verdict(
+        &self,
+        membership: &Membership,
+        view: Option<&View>,
+        id: &NodeId,
+    ) -> Verdict {
         let Some(view) = view else { return Verdict::Undecided };
         let key = id.key();
         let incarnation = membership.members.record(key).map(|record| record.identity.incarnation);
@@ -92,7 +102,8 @@ impl Verdicts {
                 decided.push((suspension.since, id.clone(), suspension.incarnation, verdict));
             }
         }
-        // A node that catches up skips views, but its events must still come in the order of the decisions.
+        // A node that catches up skips views, but its events must still come in the order of the
+        // decisions.
         decided.sort_by_key(|(epoch, ..)| *epoch);
         for (_, id, incarnation, verdict) in decided {
             self.estimates.reset_estimate(id.key());
@@ -100,7 +111,8 @@ impl Verdicts {
         }
     }
 
-    /// Updates the estimates if their inputs have changed. Called once per interval, with the members changed since the last call.
+    /// Updates the estimates if their inputs have changed. Called once per interval, with the
+    /// members changed since the last call.
     pub(crate) fn update(
         &mut self,
         cx: &mut Context,
@@ -126,7 +138,8 @@ impl Verdicts {
         let undoubted = is_majority(in_touch.count(), voters.len());
         let inputs = Inputs { revision: cx.revision(), epoch: view.epoch, shared };
         let Some(round) = self.estimates.begin(inputs, undoubted) else { return };
-        let opinions = VoterOpinions::new(cx, membership, detection, voters.len(), in_touch.keys(voters));
+        let opinions =
+            VoterOpinions::new(cx, membership, detection, voters.len(), in_touch.keys(voters));
         let individually = self.members_to_estimate(membership, detection, view, round);
         for key in members_to_report(cx, membership, round.report, &individually) {
             let Some(slot) = membership.members.of(key) else { continue };
@@ -152,12 +165,14 @@ impl Verdicts {
         self.estimates.mark_dirty(doubted_by(detection));
     }
 
-    /// The voters known to have been alive recently, including this node if it is one. Called once per interval.
+    /// The voters known to have been alive recently, including this node if it is one. Called once
+    /// per interval.
     fn voters_in_touch(&mut self, cx: &Context, detection: &Detection, view: &View) -> InTouch {
         let now = cx.now.boot;
         self.contacts.set_voters(view.electorate.since, view.electorate.voters.len());
         for (at, (storage, name)) in view.electorate.voters.iter().enumerate() {
-            // A vote belongs to a storage id (I3), so a node with the voter's name and other storage does not count.
+            // A vote belongs to a storage id (I3), so a node with the voter's name and other
+            // storage does not count.
             if *storage == cx.identity.storage {
                 self.contacts.note_alive(at, now);
             } else if let Some(peer) = detection.peers().get(name.key())
@@ -176,8 +191,9 @@ impl Verdicts {
         self.contacts.since(now.saturating_sub(window))
     }
 
-    /// The members whose estimate may differ from the common one, sorted. A full round covers all that are doubted, have a decided
-    /// verdict or differed before. Other rounds cover only those of them that have changed.
+    /// The members whose estimate may differ from the common one, sorted. A full round covers all
+    /// that are doubted, have a decided verdict or differed before. Other rounds cover only those
+    /// of them that have changed.
     fn members_to_estimate(
         &mut self,
         membership: &Membership,
@@ -212,9 +228,15 @@ fn final_verdict(gone: &Tombstone) -> Verdict {
     }
 }
 
-/// The members to report, sorted: those estimated `individually` and, if `all` are reported, as many of the last as the event queue
-/// holds. The queue would drop the events of the rest at once, so they are only counted as lost.
-fn members_to_report(cx: &mut Context, membership: &Membership, all: bool, individually: &[Key]) -> Vec<Key> {
+/// The members to report, sorted: those estimated `individually` and, if `all` are reported, as
+/// many of the last as the event queue holds. The queue would drop the events of the rest at once,
+/// so they are only counted as lost.
+fn members_to_report(
+    cx: &mut Context,
+    membership: &Membership,
+    all: bool,
+    individually: &[Key],
+) -> Vec<Key> {
     if !all {
         return individually.to_vec();
     }

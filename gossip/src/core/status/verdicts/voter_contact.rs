@@ -1,8 +1,10 @@
-//! When each voter is last known to have been alive (E3): from its acknowledgements and, beyond a full mesh, from neighbours' reports.
+//! When each voter is last known to have been alive (E3): from its acknowledgements and, beyond a
+//! full mesh, from neighbours' reports.
 //!
-//! Each time is a lower bound on this node's clock. A voter that acknowledges a heartbeat was alive after it was sent. A neighbour's
-//! report comes with an acknowledgement, so it was written after the send time plus the hold time; the voter was alive after that
-//! minus the reported age. A bound only ages as it is forwarded, so circulating reports cannot keep a dead voter alive.
+//! Each time is a lower bound on this node's clock. A voter that acknowledges a heartbeat was alive
+//! after it was sent. A neighbour's report comes with an acknowledgement, so it was written after
+//! the send time plus the hold time; the voter was alive after that minus the reported age. A bound
+//! only ages as it is forwarded, so circulating reports cannot keep a dead voter alive.
 
 use std::time::Duration;
 
@@ -60,7 +62,8 @@ impl Contacts {
         }
     }
 
-    /// Merges a report made no earlier than `written`. Ignores one for another configuration, whose voters are in another order.
+    /// Merges a report made no earlier than `written`. Ignores one for another configuration, whose
+    /// voters are in another order.
     pub(crate) fn merge(&mut self, contact: &Contact, interval: Duration, written: Duration) {
         if self.voter_config != Some(contact.electorate) {
             return;
@@ -78,7 +81,8 @@ impl Contacts {
     pub(crate) fn report(&self, interval: Duration, now: Duration) -> Option<Contact> {
         let electorate = self.voter_config?;
         // Ages are rounded up, so that forwarding never makes a bound younger.
-        let ages = self.alive_at.map(|at| Age::at_least(at.map(|at| now.saturating_sub(at)), interval));
+        let ages =
+            self.alive_at.map(|at| Age::at_least(at.map(|at| now.saturating_sub(at)), interval));
         Some(Contact { electorate, ages })
     }
 

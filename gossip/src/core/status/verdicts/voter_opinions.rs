@@ -10,7 +10,8 @@ use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Opinion, Opinions};
 
-/// Collected once for all members, because thousands may have failed, and are looked up in every interval.
+/// Collected once for all members, because thousands may have failed, and are looked up in every
+/// interval.
 pub(super) struct VoterOpinions<'a> {
     voters: usize,
     /// The voters in touch, each with its published opinions.
@@ -53,9 +54,11 @@ impl<'a> VoterOpinions<'a> {
         }
     }
 
-    /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as trusting itself.
+    /// Whether a majority of all voters is in touch and trusts a member. A voter in touch counts as
+    /// trusting itself.
     pub(super) fn trust(&self, member: Key, slot: &Slot) -> bool {
-        // Beyond a full mesh the voters do not observe most members, so the observers' word counts for theirs.
+        // Beyond a full mesh the voters do not observe most members, so the observers' word counts
+        // for theirs.
         if self.accusers.is_some_and(|enough| usize::from(slot.suspected_by) >= enough)
             || self.membership.members.reports().is_reported_twice(member)
         {

@@ -1,4 +1,5 @@
-//! Lines stay as they were released. `examples/tests/checks/manual.rs` compares them with `docs/events.md`.
+//! Lines stay as they were released. `examples/tests/checks/manual.rs` compares them with
+//! `docs/events.md`.
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
 mod samples;
@@ -15,7 +16,8 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::view::Epoch;
 use samples::{addr, id, instance};
 
-/// Written by the `node` example of commit 781e4e6 from the same samples. Never change these lines: scripts read them.
+/// Written by the `node` example of commit 781e4e6 from the same samples. Never change these lines:
+/// scripts read them.
 const RELEASED: &str = include_str!("781e4e6.jsonl");
 
 fn read(line: &str) -> Line {
@@ -74,7 +76,10 @@ fn what_is_said_about_clocks_is_written_as_documented() {
     let own = id("n1");
     let ahead = ClockOffset { at_least: -250_100, at_most: -249_900 };
     let lines = [
-        (Event::ClockOff { id: id("n2"), ahead }, json!({ "node": "n2", "ahead": [-0.2501, -0.2499] })),
+        (
+            Event::ClockOff { id: id("n2"), ahead },
+            json!({ "node": "n2", "ahead": [-0.2501, -0.2499] }),
+        ),
         (Event::ClockGood { id: id("n2") }, json!({ "node": "n2" })),
         (Event::ClockStepped { id: id("n2"), by: 1_000_000 }, json!({ "node": "n2", "by": 1.0 })),
         (Event::ClocksDisagree, json!({})),
@@ -82,7 +87,9 @@ fn what_is_said_about_clocks_is_written_as_documented() {
     ];
     for (event, fields) in lines {
         let line = written(Report::of(&own, &event, |_| String::new()).expect("has a line"));
-        let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else { panic!("{line}") };
+        let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else {
+            panic!("{line}")
+        };
         assert_eq!(serde_json::to_string(&read(&line)).expect("can be written"), line);
         let advises = matches!(event, Event::ClockOff { .. } | Event::ClocksDisagree);
         assert_eq!(said.remove("message").is_some(), advises, "{line}");
@@ -96,14 +103,22 @@ fn what_is_said_about_the_store_is_written_as_documented() {
     let pending = |wait| Event::TakeoverPending { by: id("n2"), wait, record_lost: false };
     let minute = Duration::from_secs(60);
     for (event, name, fields) in [
-        (Event::StoreFailed { error: crate::store::StoreError::new("no\nroute") }, "store_failed", json!({})),
+        (
+            Event::StoreFailed { error: crate::store::StoreError::new("no\nroute") },
+            "store_failed",
+            json!({}),
+        ),
         (Event::StoreRecovered, "store_recovered", json!({})),
         (
             pending(Some(minute)),
             "takeover_pending",
             json!({ "node": "n2", "wait": 60.0, "record_lost": false }),
         ),
-        (pending(None), "takeover_pending", json!({ "node": "n2", "wait": null, "record_lost": false })),
+        (
+            pending(None),
+            "takeover_pending",
+            json!({ "node": "n2", "wait": null, "record_lost": false }),
+        ),
         (Event::TakeoverCancelled { by: id("n2") }, "takeover_cancelled", json!({ "node": "n2" })),
         (
             Event::VoteNotHandedOver { has_store: false },
@@ -113,7 +128,9 @@ fn what_is_said_about_the_store_is_written_as_documented() {
         (Event::TakenOver { epoch: Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
     ] {
         let line = written(Report::of(&id("n1"), &event, |_| String::new()).expect("has a line"));
-        let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else { panic!("{line}") };
+        let Value::Object(mut said) = serde_json::from_str(&line).expect("JSON") else {
+            panic!("{line}")
+        };
         assert_eq!(serde_json::to_string(&read(&line)).expect("can be written"), line);
         assert!(said["event"] == name && !event.to_string().contains('\n'), "{line}");
         said.retain(|field, _| !["t", "event", "message"].contains(&field.as_str()));
@@ -150,14 +167,16 @@ fn lines_of_later_versions_are_read_as_far_as_they_are_known() {
         read(r#"{"t":1,"event":"of next year","node":"n1"}"#),
         Line { t: 1.0, report: Report::Unknown }
     );
-    let more = r#"{"t":1,"event":"trusted","node":"n2","incarnation":3,"phi":0.5,"since":{"view":7}}"#;
+    let more =
+        r#"{"t":1,"event":"trusted","node":"n2","incarnation":3,"phi":0.5,"since":{"view":7}}"#;
     assert!(matches!(read(more).report, Report::Trusted { phi: 0.5, .. }));
     let word = r#"{"t":1,"event":"verdict","node":"n2","incarnation":3,"verdict":"resting"}"#;
     assert!(matches!(read(word).report, Report::Verdict { verdict: Verdict::Other, .. }));
     let fewer = r#"{"t":1,"event":"counters","sent":7}"#;
-    assert!(
-        matches!(read(fewer).report, Report::Counters(counters) if counters.sent == 7 && counters.syncs == 0)
-    );
+    assert!(matches!(
+        read(fewer).report,
+        Report::Counters(counters) if counters.sent == 7 && counters.syncs == 0
+    ));
     assert!(serde_json::to_string(&Report::Unknown).is_err(), "it has no name");
 }
 
@@ -165,7 +184,9 @@ fn lines_of_later_versions_are_read_as_far_as_they_are_known() {
 fn a_line_that_says_something_else_is_refused_and_names_what_is_wrong() {
     let refused = |line: &str| serde_json::from_str::<Line>(line).expect_err(line).to_string();
     assert!(refused(r#"{"t":1,"event":"trusted","node":"n2","incarnation":3}"#).contains("`phi`"));
-    assert!(refused(r#"{"t":1,"event":"left","node":"","incarnation":3}"#).contains("1 to 64 bytes"));
+    assert!(
+        refused(r#"{"t":1,"event":"left","node":"","incarnation":3}"#).contains("1 to 64 bytes")
+    );
     assert!(refused(r#"{"t":1,"node":"n2"}"#).contains("`event`"));
     assert!(refused(r#"{"event":"lagged","lost":3}"#).contains("`t`"));
     let view = RELEASED.lines().find(|line| line.contains(r#""view""#)).expect("a view");

@@ -21,7 +21,8 @@ use crate::input_error::ConfigError;
 use crate::store::StoreError;
 use crate::wire::Minor;
 use crate::{
-    Config, Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict,
+    Config, Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status,
+    Verdict,
 };
 
 pub(super) fn id(name: &str) -> NodeId {
@@ -68,7 +69,9 @@ pub(super) fn view() -> View {
         Delta::Leave(Subject { id: id("n5"), incarnation: Incarnation::FIRST }),
         Delta::Seal(voters(&[(2, "n1")])),
     ];
-    deltas.iter().fold(founders.view(), |view, delta| View::clone(&view.after(delta).expect("follows")))
+    deltas
+        .iter()
+        .fold(founders.view(), |view, delta| View::clone(&view.after(delta).expect("follows")))
 }
 
 /// The events from which the released lines were written, in their order.
@@ -82,7 +85,12 @@ pub(super) fn events() -> Vec<Event> {
         Event::Unobserved { id: id("n2"), incarnation },
         Event::ProcessPaused { length: Duration::from_millis(5_100) },
         Event::SeedsSilent { rounds: 3 },
-        Event::NameConflict { id: id("n2"), incarnation, known: BootId([1; 16]), other: BootId([2; 16]) },
+        Event::NameConflict {
+            id: id("n2"),
+            incarnation,
+            known: BootId([1; 16]),
+            other: BootId([2; 16]),
+        },
         Event::Superseded { incarnation },
         Event::Lagged { lost: 17 },
         Event::View { view: Arc::new(view()) },
@@ -91,12 +99,14 @@ pub(super) fn events() -> Vec<Event> {
         Event::FoundersMissing { names: Vec::new() },
     ];
     for observer in ["n1", "n3"] {
-        events.extend([Opinion::Trust, Opinion::Suspect, Opinion::Unsure].map(|opinion| Event::Opinion {
-            observer: id(observer),
-            target: n2.clone(),
-            incarnation,
-            opinion,
-            phi: 5.123_456,
+        events.extend([Opinion::Trust, Opinion::Suspect, Opinion::Unsure].map(|opinion| {
+            Event::Opinion {
+                observer: id(observer),
+                target: n2.clone(),
+                incarnation,
+                opinion,
+                phi: 5.123_456,
+            }
         }));
     }
     events.push(Event::Opinion {
@@ -123,8 +133,12 @@ pub(super) fn events() -> Vec<Event> {
         Verdict::Undecided,
     ];
     events.extend(verdicts.map(|verdict| Event::Verdict { id: n2.clone(), incarnation, verdict }));
-    let standings =
-        [QuorumStatus::Unvoted, QuorumStatus::InQuorum, QuorumStatus::Isolated, QuorumStatus::Evicted];
+    let standings = [
+        QuorumStatus::Unvoted,
+        QuorumStatus::InQuorum,
+        QuorumStatus::Isolated,
+        QuorumStatus::Evicted,
+    ];
     events.extend(standings.map(|standing| Event::Standing { standing, epoch }));
     let states = [
         LeaseState::Granted,
@@ -134,7 +148,11 @@ pub(super) fn events() -> Vec<Event> {
         LeaseState::Released,
     ];
     events.extend(states.map(|state| Event::Lease { lease: id("db"), token: Some(epoch), state }));
-    events.push(Event::Lease { lease: id("db"), token: None, state: LeaseState::Denied(Denial::Full) });
+    events.push(Event::Lease {
+        lease: id("db"),
+        token: None,
+        state: LeaseState::Denied(Denial::Full),
+    });
     let denials = [Denial::Full, Denial::EarlierLife, Denial::Voters, Denial::Unchanged];
     events.extend(denials.map(|reason| Event::RequestDenied { reason }));
     let differ = |theirs: &[&str], their_lease| Event::FoundersDiffer {
@@ -251,7 +269,13 @@ pub(super) fn every_event() -> Vec<Event> {
         Unreachable { id: id("n2"), incarnation },
         Reachable { id: id("n2"), incarnation },
         Forgotten { id: id("n2"), incarnation },
-        Opinion { observer: id("n3"), target: id("n2"), incarnation, opinion: Opinion::Suspect, phi: 5.0 },
+        Opinion {
+            observer: id("n3"),
+            target: id("n2"),
+            incarnation,
+            opinion: Opinion::Suspect,
+            phi: 5.0
+        },
         SuspicionReason {
             observer: id("n3"),
             target: id("n2"),

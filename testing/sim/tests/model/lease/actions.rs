@@ -19,7 +19,8 @@ pub enum Action {
     Learn(u8),
     /// This host's write in progress becomes durable.
     Written(u8),
-    /// This voter restarts: from the last write that was completed, or (if `true`) from the one under way.
+    /// This voter restarts: from the last write that was completed, or (if `true`) from the one
+    /// under way.
     Restart(u8, bool),
     /// A voter receives a heartbeat that a holder sent this many ticks ago.
     Hear(u8, u8, u32),

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use gossip::core::Now;
 use gossip::core::quorum::{
-    ClusterId, Durable, Envelope, InitialVoters, Message, Output, Quorum, Recipient, Settings, Start, View,
+    ClusterId, Durable, Envelope, InitialVoters, Message, Output, Quorum, Recipient, Settings,
+    Start, View,
 };
 use gossip::member::{BootId, StorageId};
 use gossip::{Identity, Opinion};
@@ -30,7 +31,8 @@ pub struct Leases {
 
 impl Leases {
     pub fn of(scope: Scope) -> Self {
-        let founders = InitialVoters { voters: voters(&scope.voters), vouch_for: length(scope.vouch_for[0]) };
+        let founders =
+            InitialVoters { voters: voters(&scope.voters), vouch_for: length(scope.vouch_for[0]) };
         let mut model = Self { scope, identities: Vec::new(), founders };
         let hosts = model.scope.disks.len() + model.outsiders().count();
         model.identities = (0..hosts as u8).map(|host| model.introduce(host)).collect();
@@ -116,8 +118,11 @@ impl Leases {
         let now = Now::from(Duration::from_secs(3600));
         let disks = self.scope.disks.len();
         let hosts = (0..(disks + self.outsiders().count()) as u8).map(|host| {
-            let member =
-                self.scope.disks.get(usize::from(host)).is_some_and(|n| self.scope.voters.contains(n));
+            let member = self
+                .scope
+                .disks
+                .get(usize::from(host))
+                .is_some_and(|n| self.scope.voters.contains(n));
             // The voters have been running for a long time, so no voucher from before their start
             // is left.
             let found = Durable {
@@ -189,7 +194,14 @@ impl Leases {
         }
     }
 
-    pub fn tell(&self, state: &mut State, host: u8, genesis: ClusterId, from: StorageId, message: Message) {
+    pub fn tell(
+        &self,
+        state: &mut State,
+        host: u8,
+        genesis: ClusterId,
+        from: StorageId,
+        message: Message,
+    ) {
         let now = state.hosts[usize::from(host)].now;
         let envelope = Envelope { genesis, from, message };
         self.act(state, host, |quorum| {

@@ -23,12 +23,14 @@ pub struct Scope {
     pub restarts: u32,
     /// Whether a write takes time.
     pub slow_disks: bool,
-    /// Whether the holder has been granted a lease, and there is a resource, and another node that wants the lease.
+    /// Whether the holder has been granted a lease, and there is a resource, and another node that
+    /// wants the lease.
     pub resource: bool,
     /// The lengths of vouchers that may be set, in units. The first one is in force at the start.
     pub vouch_for: Vec<u32>,
     pub rho: f64,
-    /// How fast clocks run, in units per tick: (boot, raw) of the voters, then of holders that are no voters.
+    /// How fast clocks run, in units per tick: (boot, raw) of the voters, then of holders that are
+    /// no voters.
     pub rates: [(u32, u32); 2],
     /// The highest epoch.
     pub epochs: u64,
@@ -97,5 +99,14 @@ pub fn replaced(before: &[u8], after: &[u8], order: &'static [&'static str]) -> 
     disks.dedup();
     let (voters, seals) = (before.to_vec(), vec![after.to_vec(), before.to_vec()]);
     let epochs = order.len() as u64;
-    Scope { voters, disks, seals, epochs, order, unseals: true, vouch_for: vec![1], ..Scope::default() }
+    Scope {
+        voters,
+        disks,
+        seals,
+        epochs,
+        order,
+        unseals: true,
+        vouch_for: vec![1],
+        ..Scope::default()
+    }
 }

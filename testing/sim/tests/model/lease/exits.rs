@@ -1,4 +1,5 @@
-//! The exit of the last holder, and the notice about it, which reaches each voter at any later time, again, or never.
+//! The exit of the last holder, and the notice about it, which reaches each voter at any later
+//! time, again, or never.
 
 use gossip::wire::ExitNotice;
 
@@ -28,10 +29,14 @@ impl Leases {
     }
 
     pub fn notice(&self, state: &mut State, voter: u8) {
-        let frees = self.scope.exit == Some(true) || self.scope.mutant == Some(Mutant::NoticeDespiteCommands);
+        let frees = self.scope.exit == Some(true)
+            || self.scope.mutant == Some(Mutant::NoticeDespiteCommands);
         let last = Self::last_holder(state);
-        let first =
-            if self.scope.mutant == Some(Mutant::NoticeCoversName) { self.first_holder() } else { last };
+        let first = if self.scope.mutant == Some(Mutant::NoticeCoversName) {
+            self.first_holder()
+        } else {
+            last
+        };
         let now = state.hosts[usize::from(voter)].now;
         for host in first..=last {
             let notice = ExitNotice::new(self.identity(host).clone(), frees);

@@ -1,4 +1,5 @@
-//! Vouchers, verdicts and changes of voters: the real `Quorum` of every host, over a register that is assumed to work.
+//! Vouchers, verdicts and changes of voters: the real `Quorum` of every host, over a register that
+//! is assumed to work.
 //!
 //! The register is atomic: there is one chain of views, and hosts may learn of each view
 //! arbitrarily late. Decisions that need no knowledge of time (suspend, restore, enter or abort a
@@ -25,8 +26,8 @@ mod vouchers;
 
 use actors::Leases;
 use bounds::{
-    ANY, GRANTED, Scope, THERE, THERE_AGAIN, THERE_AND_BACK, THERE_MEANWHILE, THERE_SUSPENDED, apart, one,
-    replaced, two,
+    ANY, GRANTED, Scope, THERE, THERE_AGAIN, THERE_AND_BACK, THERE_MEANWHILE, THERE_SUSPENDED,
+    apart, one, replaced, two,
 };
 use mutants::Mutant;
 use properties::S4;
@@ -38,8 +39,8 @@ fn check(name: &str, scope: Scope) {
     holds(name, Leases::of(scope), None);
 }
 
-/// Explores a model that may be too large to finish, up to this many states. Otherwise it might take many gigabytes of
-/// memory.
+/// Explores a model that may be too large to finish, up to this many states. Otherwise it might
+/// take many gigabytes of memory.
 fn far(name: &str, scope: Scope) {
     holds(name, Leases::of(scope), Some(2_000_000));
 }
@@ -56,7 +57,10 @@ fn lease_plain() {
     mutant(Mutant::CertificateUnbound, again.clone());
     mutant(Mutant::ForgetsAtView, again.clone());
     if full() {
-        check("lease, two voters, restored", Scope { voters: vec![1, 2], disks: vec![1, 2], ..again });
+        check(
+            "lease, two voters, restored",
+            Scope { voters: vec![1, 2], disks: vec![1, 2], ..again },
+        );
     }
 }
 
@@ -80,10 +84,12 @@ fn lease_restarts() {
     }
 }
 
-/// Everything together: voters with slow disks, one of which restarts; clocks that drift apart; a holder that may be
-/// paused between the check of its lease and its use; the next holder; and the resource.
+/// Everything together: voters with slow disks, one of which restarts; clocks that drift apart; a
+/// holder that may be paused between the check of its lease and its use; the next holder; and the
+/// resource.
 fn together(voters: &[u8]) -> Scope {
-    let drift = Scope { vouch_for: vec![4], rho: 1.0 / 3.0, rates: [(2, 2), (1, 1)], ..Scope::default() };
+    let drift =
+        Scope { vouch_for: vec![4], rho: 1.0 / 3.0, rates: [(2, 2), (1, 1)], ..Scope::default() };
     let few = Scope { voters: voters.to_vec(), disks: voters.to_vec(), late: false, ..drift };
     Scope { restarts: 1, slow_disks: true, resource: true, epochs: 3, order: GRANTED, ..few }
 }
@@ -94,13 +100,21 @@ fn lease_together() {
     let two = together(&[1, 2]);
     check("lease, all together, two voters", two.clone());
     mutant(Mutant::WholeVoucher, two.clone());
-    caught("NoGate, all together", Leases::of(Scope { mutant: Some(Mutant::NoGate), ..two.clone() }), T3);
+    caught(
+        "NoGate, all together",
+        Leases::of(Scope { mutant: Some(Mutant::NoGate), ..two.clone() }),
+        T3,
+    );
     // With two voters, both have to restart to show this.
     mutant(Mutant::CertifiesAtOnce, Scope { restarts: 2, ..two.clone() });
     // Once the lease has expired, it may also be released, and is then free without an eviction.
     let given = Scope { order: &[], slow_disks: false, ..two.clone() };
     check("lease, all together, one voter, given back", Scope { order: &[], ..together(&[1]) });
-    caught("Revives, all together", Leases::of(Scope { mutant: Some(Mutant::Revives), ..given.clone() }), S5);
+    caught(
+        "Revives, all together",
+        Leases::of(Scope { mutant: Some(Mutant::Revives), ..given.clone() }),
+        S5,
+    );
     if full() {
         check("lease, all together, two voters, given back", given);
         check("lease, all together, two voters, heartbeats late too", Scope { late: true, ..two });
@@ -114,7 +128,10 @@ fn lease_is_valid() {
     check("lease, an earlier incarnation than the one suspected", earlier.clone());
     mutant(Mutant::OldIncarnationForgotten, earlier.clone());
     if full() {
-        check("lease, two incarnations of a name", Scope { holders: vec![("x", 1), ("x", 2)], ..earlier });
+        check(
+            "lease, two incarnations of a name",
+            Scope { holders: vec![("x", 1), ("x", 2)], ..earlier },
+        );
     }
 }
 
@@ -138,7 +155,8 @@ fn lease_exits() {
     // Another process of the name runs, in an earlier incarnation or in the same one.
     for incarnation in [2, 1] {
         let (holders, suspects) = (vec![("x", 1), ("x", incarnation)], vec![("x", incarnation)]);
-        let other = Scope { holders, suspects, exit: Some(true), restarts: 1, vouch_for: vec![1], ..one() };
+        let other =
+            Scope { holders, suspects, exit: Some(true), restarts: 1, vouch_for: vec![1], ..one() };
         check(&format!("exit, of x@{incarnation} beside x@1"), other.clone());
         mutant(Mutant::NoticeCoversName, other);
     }
@@ -197,8 +215,10 @@ fn voters_hold() {
     let own = Scope { holders: vec![("v1", 1)], suspects: vec![("v1", 1)], ..Scope::default() };
     let suspects = vec![("v1", 1), ("v2", 1)];
     mutant(Mutant::Shrinks, Scope { epochs: 3, vouch_for: vec![1], suspects, ..own.clone() });
-    // The holder v1 stops being a voter, together with v2, which is cut off. Both would still vouch for the holder.
-    let moved = Scope { seals: vec![vec![3]], epochs: 4, order: THERE, vouch_for: vec![1], ..own.clone() };
+    // The holder v1 stops being a voter, together with v2, which is cut off. Both would still vouch
+    // for the holder.
+    let moved =
+        Scope { seals: vec![vec![3]], epochs: 4, order: THERE, vouch_for: vec![1], ..own.clone() };
     mutant(Mutant::SelfUnrecorded, moved.clone());
     check("lease, a voter holds", Scope { vouch_for: vec![1], ..own.clone() });
     if full() {

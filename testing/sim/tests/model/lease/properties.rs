@@ -14,12 +14,14 @@ impl Leases {
         let mut properties = vec![
             Property::always(S4, |model: &Self, state: &State| {
                 let tip = &state.tip().view;
-                (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host)).all(|(host, it)| {
-                    let own = model.identity(host);
-                    let in_quorum =
-                        it.quorum.quorum_status() == QuorumStatus::InQuorum && !model.has_ended(state, host);
-                    !tip.is_gone(&own.id, own.incarnation) || !in_quorum
-                })
+                (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host)).all(
+                    |(host, it)| {
+                        let own = model.identity(host);
+                        let in_quorum = it.quorum.quorum_status() == QuorumStatus::InQuorum
+                            && !model.has_ended(state, host);
+                        !tip.is_gone(&own.id, own.incarnation) || !in_quorum
+                    },
+                )
             }),
             Property::always("S2: death is for ever", |_, state: &State| {
                 state.chain.windows(2).all(|pair| {
@@ -28,16 +30,22 @@ impl Leases {
                 })
             }),
             Property::sometimes("a node is in quorum", |model: &Self, state: &State| {
-                let mut holders = (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host));
+                let mut holders =
+                    (0_u8..).zip(&state.hosts).filter(|(host, _)| model.is_holder(*host));
                 holders.any(|(_, it)| it.quorum.quorum_status() == QuorumStatus::InQuorum)
             }),
-            Property::sometimes("a node is evicted", |_, state: &State| !state.tip().view.gone.is_empty()),
+            Property::sometimes("a node is evicted", |_, state: &State| {
+                !state.tip().view.gone.is_empty()
+            }),
         ];
         properties.extend(self.claims_of_holders());
         if !self.scope.seals.is_empty() {
-            properties.push(Property::sometimes("voters are changed", |model: &Self, state: &State| {
-                state.tip().view.electorate.voters != voters(&model.scope.voters)
-            }));
+            properties.push(Property::sometimes(
+                "voters are changed",
+                |model: &Self, state: &State| {
+                    state.tip().view.electorate.voters != voters(&model.scope.voters)
+                },
+            ));
         }
         properties
     }

@@ -1,9 +1,9 @@
-//! The use of a lease: its first holder checks it and then uses a resource. So does the next holder. The resource has a
-//! real gate.
+//! The use of a lease: its first holder checks it and then uses a resource. So does the next
+//! holder. The resource has a real gate.
 //!
-//! The first holder may be paused between check and use for any time. The next holder uses the resource at the moment at
-//! which its grant is decided; no real one could be earlier. No host learns of that grant, since nothing depends on it
-//! any more.
+//! The first holder may be paused between check and use for any time. The next holder uses the
+//! resource at the moment at which its grant is decided; no real one could be earlier. No host
+//! learns of that grant, since nothing depends on it any more.
 
 use std::hash::{Hash, Hasher};
 
@@ -46,7 +46,8 @@ pub struct Resource {
     genesis: ClusterId,
     /// The token that the first holder has checked and is about to use.
     pending: Option<Epoch>,
-    /// The highest token with which the resource was used, and whether a lower one was used after it.
+    /// The highest token with which the resource was used, and whether a lower one was used after
+    /// it.
     used: Epoch,
     overtaken: bool,
     /// The next holder's token, and whether the gate refused it.
@@ -64,8 +65,15 @@ impl Resource {
     /// A resource that has been used with this token.
     fn new(genesis: ClusterId, used: Epoch) -> Self {
         let gate = FencingGate::new(genesis.0, LEASE).unwrap();
-        let mut resource =
-            Self { gate, genesis, pending: None, used, overtaken: false, next: None, refused: false };
+        let mut resource = Self {
+            gate,
+            genesis,
+            pending: None,
+            used,
+            overtaken: false,
+            next: None,
+            refused: false,
+        };
         resource.used_with(used, true);
         resource
     }
@@ -87,7 +95,8 @@ impl Leases {
         self.scope.disks.len() as u8
     }
 
-    /// All voters vouch for the first holder, it asks for the lease and is granted it, and all hosts learn of that.
+    /// All voters vouch for the first holder, it asks for the lease and is granted it, and all
+    /// hosts learn of that.
     pub fn grant(&self, state: &mut State) -> Option<()> {
         let holder = self.first_holder();
         for voter in 0..holder {
@@ -168,12 +177,20 @@ impl Leases {
         }
         vec![
             Property::always(S5, |model: &Self, state: &State| {
-                state.resource.as_ref().is_none_or(|r| r.next.is_none()) || model.held(state).is_none()
+                state.resource.as_ref().is_none_or(|r| r.next.is_none())
+                    || model.held(state).is_none()
             }),
-            Property::always(T3, |_, state: &State| state.resource.as_ref().is_none_or(|r| !r.overtaken)),
-            Property::always(TOKENS, |_, state: &State| state.resource.as_ref().is_none_or(|r| !r.refused)),
+            Property::always(T3, |_, state: &State| {
+                state.resource.as_ref().is_none_or(|r| !r.overtaken)
+            }),
+            Property::always(TOKENS, |_, state: &State| {
+                state.resource.as_ref().is_none_or(|r| !r.refused)
+            }),
             Property::sometimes("a use comes too late", |_, state: &State| {
-                state.resource.as_ref().is_some_and(|r| r.pending.is_some_and(|pending| pending < r.used))
+                state
+                    .resource
+                    .as_ref()
+                    .is_some_and(|r| r.pending.is_some_and(|pending| pending < r.used))
             }),
         ]
     }

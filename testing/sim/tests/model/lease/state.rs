@@ -112,7 +112,8 @@ impl PartialEq for State {
 
 impl fmt::Debug for State {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let at: Vec<_> = self.hosts.iter().map(|host| (host.epoch(), host.quorum.quorum_status())).collect();
+        let at: Vec<_> =
+            self.hosts.iter().map(|host| (host.epoch(), host.quorum.quorum_status())).collect();
         write!(f, "{:?} {at:?} {:?} {:?}", self.tip().view, self.parcels, self.said)
     }
 }

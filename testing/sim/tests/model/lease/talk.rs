@@ -9,27 +9,31 @@ use super::state::{Host, Said, State};
 impl Leases {
     /// Delivers every message to all voters that it concerns, as soon as it does.
     ///
-    /// No run is left out by that: certificates only add to what may be proposed, and a proposal need not be decided.
+    /// No run is left out by that: certificates only add to what may be proposed, and a proposal
+    /// need not be decided.
     pub fn spread(&self, state: &mut State) -> Option<()> {
         let next = self.scope.order.get(state.tip().view.epoch.get() as usize);
         let evictable = self.scope.order.is_empty() || next == Some(&"evict");
         loop {
             // A message that says less than the voter already knows may as well be lost.
-            let overtaken = |host: u8, said: &Said| {
-                match said {
-                Said::Sealed(from, _, None) => state.told.iter().any(
-                    |(told, known)| matches!(known, Said::Sealed(by, _, Some(_)) if *told == host && by == from),
-                ),
+            let overtaken = |host: u8, said: &Said| match said {
+                Said::Sealed(from, _, None) => state.told.iter().any(|(told, known)| {
+                    matches!(
+                        known, Said::Sealed(by, _, Some(_)) if *told == host && by == from
+                    )
+                }),
                 _ => false,
-            }
             };
             let heard = |host: u8, said: &Said| state.told.contains(&(host, said.clone()));
-            let next = (0_u8..).zip(&state.hosts).take(self.scope.disks.len()).find_map(|(host, it)| {
-                let mut new = state.said.iter().filter(|said| {
-                    self.concerns(it, said, evictable) && !heard(host, said) && !overtaken(host, said)
+            let next =
+                (0_u8..).zip(&state.hosts).take(self.scope.disks.len()).find_map(|(host, it)| {
+                    let mut new = state.said.iter().filter(|said| {
+                        self.concerns(it, said, evictable)
+                            && !heard(host, said)
+                            && !overtaken(host, said)
+                    });
+                    new.next().map(|said| (host, said.clone()))
                 });
-                new.next().map(|said| (host, said.clone()))
-            });
             let Some((host, said)) = next else { return Some(()) };
             state.told.insert((host, said.clone()));
             self.say(state, host, said)?;
@@ -61,14 +65,14 @@ impl Leases {
     pub fn concerns(&self, host: &Host, said: &Said, evictable: bool) -> bool {
         let Some(view) = host.quorum.view() else { return false };
         match said {
-            // Where the order is given, certificates arrive when they can be used: a voter that can evict proposes
-            // nothing else.
+            // Where the order is given, certificates arrive when they can be used: a voter that can
+            // evict proposes nothing else.
             Said::Certificate(..) if !evictable => false,
             Said::Certificate(_, subject, since) => {
                 let unbound = self.scope.mutant == Some(Mutant::CertificateUnbound);
-                view.suspended
-                    .get(&subject.id)
-                    .is_some_and(|s| s.incarnation == subject.incarnation && (unbound || s.since == *since))
+                view.suspended.get(&subject.id).is_some_and(|s| {
+                    s.incarnation == subject.incarnation && (unbound || s.since == *since)
+                })
             }
             // A message about an earlier joint configuration has no effect, and would only displace
             // one about the current one.

@@ -78,7 +78,8 @@ impl Leases {
         if self.is_voter(host) && self.scope.mutant == Some(Mutant::VolatileView) {
             let longest = Some(length(self.scope.vouch_for[0]));
             let founders = Some(self.founders.clone());
-            let lost = Durable { founders, view: was, vouch_for_max: longest, ..Durable::default() };
+            let lost =
+                Durable { founders, view: was, vouch_for_max: longest, ..Durable::default() };
             state.hosts[usize::from(host)].lost = Some(Arc::new(lost));
         }
         self.tell(state, host, genesis, StorageId::default(), message);
@@ -94,7 +95,8 @@ impl Leases {
         if self.scope.mutant == Some(Mutant::ForgetsAtView) && self.is_voter(host) && stored {
             let view = old.quorum.view().cloned();
             let found = Durable { view, ..Durable::default() };
-            state.hosts[usize::from(host)] = Host::of(self.start(host, old.now, found), None, old.now);
+            state.hosts[usize::from(host)] =
+                Host::of(self.start(host, old.now, found), None, old.now);
             state.told.retain(|(told, _)| *told != host);
         }
     }
@@ -153,7 +155,8 @@ impl Leases {
             assert!(subjects.insert(name(n), incarnation_of(*i)));
             deltas.push(Delta::Suspend(subjects));
             if scope.restores {
-                deltas.push(Delta::Restore(Subject { id: name(n), incarnation: incarnation_of(*i) }));
+                deltas
+                    .push(Delta::Restore(Subject { id: name(n), incarnation: incarnation_of(*i) }));
             }
         }
         deltas.extend(scope.seals.iter().map(|seal| Delta::Seal(voters(seal))));
@@ -167,7 +170,8 @@ impl Leases {
         if scope.mutant == Some(Mutant::ChangeAtOnce) {
             deltas.push(Delta::Change);
         }
-        let good = deltas.into_iter().filter(|delta| self.is_next(tip, delta) && tip.after(delta).is_ok());
+        let good =
+            deltas.into_iter().filter(|delta| self.is_next(tip, delta) && tip.after(delta).is_ok());
         actions.extend(good.map(Action::Decide));
     }
 }

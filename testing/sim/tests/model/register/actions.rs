@@ -18,7 +18,8 @@ pub enum Action {
     Written(u8),
     /// A timer of this voter fires.
     Timeout(u8),
-    /// This voter crashes and restarts: from what the disk had, or (if `true`) from what was being written.
+    /// This voter crashes and restarts: from what the disk had, or (if `true`) from what was being
+    /// written.
     Crash(u8, bool),
     /// This voter loses its disk, and restarts as another voter.
     Wipe(u8),
@@ -44,10 +45,14 @@ impl Model for Epochs {
 
     fn init_states(&self) -> Vec<State> {
         let founders = Self::initial_voters();
-        let found =
-            Durable { view: Some(Arc::new(founders.view())), founders: Some(founders), ..Durable::default() };
-        let hosts =
-            (0..VOTERS).map(|n| Host::of(Self::start(n, n + 1, 1, found.clone()), 1, n + 1)).collect();
+        let found = Durable {
+            view: Some(Arc::new(founders.view())),
+            founders: Some(founders),
+            ..Durable::default()
+        };
+        let hosts = (0..VOTERS)
+            .map(|n| Host::of(Self::start(n, n + 1, 1, found.clone()), 1, n + 1))
+            .collect();
         let mut state = State {
             hosts,
             net: vec![],
@@ -99,7 +104,8 @@ impl Model for Epochs {
                 let it = &mut s.hosts[usize::from(host)];
                 if let Some((_, given)) = it.disk.clone() {
                     let quorum = (*it.quorum).clone();
-                    *it = Host::on(Some((given.clone(), given)), quorum, it.incarnation, it.storage);
+                    *it =
+                        Host::on(Some((given.clone(), given)), quorum, it.incarnation, it.storage);
                     return Some(state);
                 }
                 self.act(s, host, |quorum| quorum.handle_written(NOW.into(), &NO_SUSPICIONS, true));
@@ -110,7 +116,8 @@ impl Model for Epochs {
             Action::Crash(host, newest) => self.crash(s, host, newest)?,
             Action::Wipe(host) => {
                 let (storage, found) = (host + 41, Durable::default());
-                s.hosts[usize::from(host)] = Host::of(Self::start(host, storage, 1, found), 1, storage);
+                s.hosts[usize::from(host)] =
+                    Host::of(Self::start(host, storage, 1, found), 1, storage);
                 s.wiped = true;
             }
         }

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use gossip::core::quorum::{
-    Durable, Envelope, InitialVoters, LeaseLength, Message, Quorum, Recipient, RequestKind, Settings, Start,
-    Voters,
+    Durable, Envelope, InitialVoters, LeaseLength, Message, Quorum, Recipient, RequestKind,
+    Settings, Start, Voters,
 };
 use gossip::core::register::{Ballots, Paxos};
 use gossip::member::{BootId, StorageId};
@@ -50,11 +50,12 @@ impl Epochs {
         Quorum::new(NOW.into(), Start { identity, settings, found, register, rng_seed: 0 })
     }
 
-    /// Asks a voter for a lease, as an owner does. If there is only one epoch, all owners ask for the same lease, and one
-    /// gets it.
+    /// Asks a voter for a lease, as an owner does. If there is only one epoch, all owners ask for
+    /// the same lease, and one gets it.
     pub fn ask(&self, state: &mut State, host: u8, who: &str) {
         let id = name(who);
-        let wish = RequestKind::Acquire { lease: name(if self.0.epochs == 1 { "lease" } else { who }) };
+        let wish =
+            RequestKind::Acquire { lease: name(if self.0.epochs == 1 { "lease" } else { who }) };
         let genesis = Self::initial_voters().id();
         let message = Message::Request { owner: owner(id), number: 1, wish };
         let envelope = Envelope { genesis, from: StorageId::default(), message };
@@ -86,10 +87,11 @@ impl Epochs {
         if same {
             found.ballots = Ballots { promised: None, ..found.ballots };
         }
-        state.hosts[at] = Host::of(Self::start(host, storage, incarnation, found), incarnation, storage);
+        state.hosts[at] =
+            Host::of(Self::start(host, storage, incarnation, found), incarnation, storage);
         state.crashes += 1;
-        // The owner that asked before asks again. For `SameIncarnation` another owner asks, so that the reused ballot gets
-        // another value.
+        // The owner that asked before asks again. For `SameIncarnation` another owner asks, so that
+        // the reused ballot gets another value.
         if self.0.asked.contains(&host) {
             let lease = if same { "Z".to_owned() } else { format!("L{host}") };
             self.ask(state, host, &lease);

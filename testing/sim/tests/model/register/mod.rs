@@ -1,9 +1,11 @@
-//! One epoch, or two, decided by real voters: the whole `Quorum` with `Paxos` behind it, on real disks and a bad network.
+//! One epoch, or two, decided by real voters: the whole `Quorum` with `Paxos` behind it, on real
+//! disks and a bad network.
 //!
-//! Every message that was ever sent may arrive at any time, any number of times, or never. A voter may crash at any
-//! moment, before, during or after a write, and restarts from what the disk had or from what was being written. Timers
-//! may run out at any moment, since all intervals are zero. Two owners each ask another voter for a lease, so that
-//! different deltas compete. Any voter that has accepted one finishes it.
+//! Every message that was ever sent may arrive at any time, any number of times, or never. A voter
+//! may crash at any moment, before, during or after a write, and restarts from what the disk had or
+//! from what was being written. Timers may run out at any moment, since all intervals are zero. Two
+//! owners each ask another voter for a lease, so that different deltas compete. Any voter that has
+//! accepted one finishes it.
 
 mod actions;
 mod actors;
@@ -25,7 +27,11 @@ fn check(name: &str, scope: Scope) {
 }
 
 fn mutant(mutant: Mutant, scope: Scope) {
-    caught(&format!("{mutant:?}"), Epochs(Scope { mutant: Some(mutant), ..scope }), mutant.breaks());
+    caught(
+        &format!("{mutant:?}"),
+        Epochs(Scope { mutant: Some(mutant), ..scope }),
+        mutant.breaks(),
+    );
 }
 
 #[test]
@@ -45,13 +51,19 @@ fn register_crashes() {
     let one = Scope { asked: vec![0], slow_disks: true, wipes: true, ..crashes };
     check("register, one proposer, a crash during a write, a disk lost", one.clone());
     if full() {
-        check("register, two proposers, a crash, a disk lost", Scope { wipes: true, ..crashes.clone() });
+        check(
+            "register, two proposers, a crash, a disk lost",
+            Scope { wipes: true, ..crashes.clone() },
+        );
         let rounds = Scope { crashes: 1, asked: vec![0], wipes: true, ..Scope::default() };
         check("register, one proposer, two rounds, a crash, a disk lost", rounds);
     }
     // The first voter proposes in round 0, and the second one runs both phases.
     let second = Scope { asked: vec![1], ..one };
-    check("register, one proposer with both phases, a crash during a write, a disk lost", second.clone());
+    check(
+        "register, one proposer with both phases, a crash during a write, a disk lost",
+        second.clone(),
+    );
     mutant(Mutant::SameIncarnation, second);
     mutant(Mutant::Unwritten, one);
     mutant(Mutant::ForgetsPromise, crashes.clone());

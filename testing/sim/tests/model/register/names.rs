@@ -22,7 +22,12 @@ pub fn addr(of: u8) -> SocketAddr {
 pub const NO_SUSPICIONS: Sees<'static> = Sees { heard: &|of| Some(owner(of.clone())), ..NOTHING };
 
 pub fn owner(id: NodeId) -> Identity {
-    Identity { id, storage: StorageId::default(), incarnation: Incarnation::FIRST, boot: BootId([9; 16]) }
+    Identity {
+        id,
+        storage: StorageId::default(),
+        incarnation: Incarnation::FIRST,
+        boot: BootId([9; 16]),
+    }
 }
 
 pub const NOW: Duration = Duration::from_secs(3600);

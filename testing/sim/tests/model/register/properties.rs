@@ -15,14 +15,16 @@ impl Epochs {
         let mut properties = vec![
             Property::always(S1, |_, state: &State| !state.split && state.keeps_what_is_chosen()),
             Property::always(S9, |model: &Self, state: &State| {
-                // Mutants of S1 would often be caught here first, before they have done what they are meant to show.
+                // Mutants of S1 would often be caught here first, before they have done what they
+                // are meant to show.
                 model.0.mutant.is_some_and(|mutant| mutant.breaks() != S9) || !state.hollow
             }),
             Property::sometimes("all that may be is decided", |model: &Self, state: &State| {
                 state.decided.len() as u64 == model.0.epochs
             }),
             Property::sometimes("all nodes know", |model: &Self, state: &State| {
-                let known = |host: &Host| host.quorum.view().map(|v| v.epoch.get()) == Some(model.0.epochs);
+                let known =
+                    |host: &Host| host.quorum.view().map(|v| v.epoch.get()) == Some(model.0.epochs);
                 state.hosts.iter().filter(|host| known(host)).count() >= 3
             }),
         ];

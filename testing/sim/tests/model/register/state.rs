@@ -39,14 +39,16 @@ impl Host {
     }
 
     pub fn is_writing(&self) -> bool {
-        self.quorum.writing().is_some() || self.disk.as_ref().is_some_and(|(has, newest)| has != newest)
+        self.quorum.writing().is_some()
+            || self.disk.as_ref().is_some_and(|(has, newest)| has != newest)
     }
 
     /// Whether the disk has this view or a later one, or has accepted the delta that leads to it.
     pub fn keeps(&self, view: &View) -> bool {
         let disk = self.disk.as_ref().map_or(self.quorum.stored(), |(has, _)| has);
         let Some(stored) = &disk.view else { return false };
-        let accepted = disk.ballots.accepted.as_ref().and_then(|(_, delta)| stored.after(delta).ok());
+        let accepted =
+            disk.ballots.accepted.as_ref().and_then(|(_, delta)| stored.after(delta).ok());
         stored.epoch >= view.epoch || accepted.is_some_and(|next| *next == *view)
     }
 }
@@ -107,20 +109,23 @@ impl State {
         2 * self.hosts.iter().filter(keeps).count() > usize::from(VOTERS)
     }
 
-    /// Whether every value that a majority has accepted in one ballot, and thereby chosen, is the one that was stored.
+    /// Whether every value that a majority has accepted in one ballot, and thereby chosen, is the
+    /// one that was stored.
     pub fn keeps_what_is_chosen(&self) -> bool {
         let accepted = |host: &Host| {
             let Durable { view, ballots, .. } = host.quorum.stored();
             Some((view.clone()?, ballots.accepted.clone()?))
         };
-        let all: Vec<(Arc<View>, (Ballot, Delta))> = self.hosts.iter().filter_map(accepted).collect();
+        let all: Vec<(Arc<View>, (Ballot, Delta))> =
+            self.hosts.iter().filter_map(accepted).collect();
         all.iter().all(|it| {
             let chosen = 2 * all.iter().filter(|other| *other == it).count() > usize::from(VOTERS);
             let (view, (_, delta)) = it;
             let stored = self.decided.get(view.epoch.get() as usize);
             !chosen
-                || stored
-                    .is_none_or(|stored| view.after(delta).is_ok_and(|next| View::hash(&next) == *stored))
+                || stored.is_none_or(|stored| {
+                    view.after(delta).is_ok_and(|next| View::hash(&next) == *stored)
+                })
         })
     }
 }

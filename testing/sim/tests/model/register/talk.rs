@@ -42,7 +42,9 @@ impl Epochs {
                     }
                     if decided_here && let Some(step) = quorum.newest_decision() {
                         sent.extend(
-                            (0..VOTERS).map(|to| (Recipient::Voter(StorageId([to + 1; 16])), step.clone())),
+                            (0..VOTERS).map(|to| {
+                                (Recipient::Voter(StorageId([to + 1; 16])), step.clone())
+                            }),
                         );
                     }
                 }
@@ -80,18 +82,27 @@ impl Epochs {
     fn hear_self(&self, quorum: &mut Quorum<Paxos>, host: u8, own: StorageId, message: Message) {
         let mut envelope = quorum.envelope(message);
         quorum.handle_message(NOW.into(), &NO_SUSPICIONS, Recipient::Voter(own), &envelope);
-        let accepted =
-            matches!(envelope.message, Message::Register { message: RegisterMessage::Accepted { .. }, .. });
+        let accepted = matches!(
+            envelope.message,
+            Message::Register { message: RegisterMessage::Accepted { .. }, .. }
+        );
         if accepted && self.0.mutant == Some(Mutant::Alone) {
             envelope.from = StorageId([(host + 1) % VOTERS + 1; 16]);
-            quorum.handle_message(NOW.into(), &NO_SUSPICIONS, Recipient::Voter(envelope.from), &envelope);
+            quorum.handle_message(
+                NOW.into(),
+                &NO_SUSPICIONS,
+                Recipient::Voter(envelope.from),
+                &envelope,
+            );
         }
     }
 
     fn send(&self, state: &mut State, from: u8, to: u8, mut envelope: Envelope) {
         if let Message::Register { message, .. } = &mut envelope.message {
             match (self.0.mutant, message) {
-                (Some(Mutant::DropsForced), RegisterMessage::Promise { accepted, .. }) => *accepted = None,
+                (Some(Mutant::DropsForced), RegisterMessage::Promise { accepted, .. }) => {
+                    *accepted = None;
+                }
                 (Some(Mutant::TwoValues), RegisterMessage::Accept { delta, .. }) if to == 2 => {
                     let (id, lease) = (name("Z"), name("lease"));
                     *delta = Delta::Acquire { lease, owner: owner(id), request: 1 };
@@ -107,7 +118,9 @@ impl Epochs {
 
     pub fn rounds(message: &Message) -> u64 {
         match message {
-            Message::Register { message: RegisterMessage::Prepare { ballot }, .. } => ballot.round.into(),
+            Message::Register { message: RegisterMessage::Prepare { ballot }, .. } => {
+                ballot.round.into()
+            }
             _ => 0,
         }
     }

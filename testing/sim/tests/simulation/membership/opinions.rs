@@ -7,21 +7,27 @@ const INTERVAL: Duration = Duration::from_millis(100);
 #[test]
 fn an_announced_pause_is_no_silence() {
     let mut world = cluster(8, 9);
-    command(&mut world, 2, |node, now| node.announce_pause(now, Duration::from_secs(6))).expect("it runs");
+    command(&mut world, 2, |node, now| node.announce_pause(now, Duration::from_secs(6)))
+        .expect("it runs");
     world.pause(2);
     let all = events(&mut world, 5 * SECOND);
-    let doubted =
-        |(_, e): &(usize, Event)| matches!(e, Event::Opinion { opinion, .. } if *opinion != Opinion::Trust);
+    let doubted = |(_, e): &(usize, Event)| {
+        matches!(
+            e, Event::Opinion { opinion, .. } if *opinion != Opinion::Trust
+        )
+    };
     assert!(!all.iter().any(doubted), "{all:#?}");
     world.unpause(2);
     world.run_for(Duration::from_secs(2));
     assert!(world.hosts.iter().all(|host| {
-        let member = host.node.as_ref().and_then(|node| node.member(&world.hosts[2].id)).expect("a member");
+        let member =
+            host.node.as_ref().and_then(|node| node.member(&world.hosts[2].id)).expect("a member");
         member.record.status == Status::Running
     }));
     assert_well(&world);
     // A node that does not return from its pause is suspected soon after the announced time.
-    command(&mut world, 2, |node, now| node.announce_pause(now, Duration::from_secs(3))).expect("it runs");
+    command(&mut world, 2, |node, now| node.announce_pause(now, Duration::from_secs(3)))
+        .expect("it runs");
     world.run_for(Duration::from_millis(50));
     world.crash(2);
     let all = events(&mut world, 10 * SECOND);
@@ -29,7 +35,9 @@ fn an_announced_pause_is_no_silence() {
         let own = &world.hosts[host].id;
         all.iter().any(|(h, e)| {
             *h == host
-                && matches!(e, Event::Opinion { observer, opinion: Opinion::Suspect, .. } if observer == own)
+                && matches!(
+                    e, Event::Opinion { observer, opinion: Opinion::Suspect, .. } if observer == own
+                )
         })
     };
     assert!([0, 1, 3, 4, 5, 6, 7].into_iter().all(suspects));
@@ -40,11 +48,15 @@ fn one_bad_link_is_not_a_dead_node() {
     let mut world = cluster(10, 10);
     world.network.rules.push((0, Rule::OneWay(vec![3], vec![7])));
     let all = events(&mut world, 60 * SECOND);
-    let suspected = |(_, e): &(usize, Event)| matches!(e, Event::Opinion { opinion: Opinion::Suspect, .. });
+    let suspected =
+        |(_, e): &(usize, Event)| matches!(e, Event::Opinion { opinion: Opinion::Suspect, .. });
     assert!(!all.iter().any(suspected), "{all:#?}");
     let unsure = |(h, e): &(usize, Event)| {
         *h == 7
-            && matches!(e, Event::Opinion { opinion: Opinion::Unsure, target, .. } if target.as_str() == "n3")
+            && matches!(
+                e,
+                Event::Opinion { opinion: Opinion::Unsure, target, .. } if target.as_str() == "n3"
+            )
     };
     assert!(all.iter().any(unsure), "the link is reported all the same");
     world.network.rules.clear();
@@ -77,7 +89,11 @@ fn a_pause_is_no_time_in_which_a_new_acquaintance_could_have_been_heard() {
     world.unpause(3);
     let doubted = |all: &[(usize, Event)]| {
         all.iter().any(|(_, event)| {
-            matches!(event, Event::Opinion { observer, target, .. } if *observer == own && target.as_str() == "n1")
+            matches!(
+                event,
+                Event::Opinion { observer, target, .. }
+                    if *observer == own && target.as_str() == "n1"
+            )
         })
     };
     assert!(!doubted(&events(&mut world, SECOND / 4)), "it has been awake for less than a second");
@@ -140,11 +156,12 @@ fn a_node_cut_off_from_all_others_suspects_none_of_them() {
     assert_well(&world);
 }
 
-/// While a cluster grows beyond a full mesh, nodes stop observing each other, and report that. So a subscriber knows
-/// which opinions count.
+/// While a cluster grows beyond a full mesh, nodes stop observing each other, and report that. So a
+/// subscriber knows which opinions count.
 #[test]
 fn opinions_that_no_longer_count_are_withdrawn() {
-    let mut world = World::new(config(100).full_mesh_max(8).rings(2).build().expect("valid"), 20, 4);
+    let mut world =
+        World::new(config(100).full_mesh_max(8).rings(2).build().expect("valid"), 20, 4);
     let mut counts = BTreeSet::new();
     for host in 0..20 {
         world.start(host, 1);
@@ -152,7 +169,9 @@ fn opinions_that_no_longer_count_are_withdrawn() {
         for (by, event) in events(&mut world, SECOND) {
             let own = &world.hosts[by].id;
             match event {
-                Event::Opinion { observer, target, .. } if observer == *own => counts.insert((by, target)),
+                Event::Opinion { observer, target, .. } if observer == *own => {
+                    counts.insert((by, target))
+                }
                 Event::Unobserved { id, .. } => counts.remove(&(by, id)),
                 _ => false,
             };
@@ -169,11 +188,12 @@ fn opinions_that_no_longer_count_are_withdrawn() {
     }
 }
 
-/// Nodes take the place of unreachable ones on the rings, and then become unreachable themselves. They return last, and are then no
-/// longer neighbours of the nodes that suspected them.
+/// Nodes take the place of unreachable ones on the rings, and then become unreachable themselves.
+/// They return last, and are then no longer neighbours of the nodes that suspected them.
 #[test]
 fn a_suspicion_is_withdrawn_if_the_member_is_no_neighbour_when_it_returns() {
-    let mut world = World::new(config(100).full_mesh_max(8).rings(2).build().expect("valid"), 20, 4);
+    let mut world =
+        World::new(config(100).full_mesh_max(8).rings(2).build().expect("valid"), 20, 4);
     world.start_all();
     world.run_for(Duration::from_secs(5));
     for hosts in [12..16, 16..20] {
@@ -212,10 +232,16 @@ fn rows_and_columns_of_the_matrix_agree() {
             assert_eq!(node.opinions(observer, now), row, "{observer}");
         }
         let dead = node.member(&world.hosts[7].id).expect("it is known");
-        let accusing =
-            column(&world.hosts[7].id).iter().filter(|said| said.opinion == Opinion::Suspect).count();
+        let accusing = column(&world.hosts[7].id)
+            .iter()
+            .filter(|said| said.opinion == Opinion::Suspect)
+            .count();
         assert!(accusing > 2, "{accusing}");
         // No other node publishes this node's own opinion.
-        assert!((accusing - 1..=accusing).contains(&dead.accusers), "{accusing}, {}", dead.accusers);
+        assert!(
+            (accusing - 1..=accusing).contains(&dead.accusers),
+            "{accusing}, {}",
+            dead.accusers
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Voters that are chosen and replaced automatically (K7), with a store and with the embedded engine.
+//! Voters that are chosen and replaced automatically (K7), with a store and with the embedded
+//! engine.
 
 use std::time::Duration;
 
@@ -25,7 +26,9 @@ fn the_loss_of_any_zone_needs_no_takeover() {
     settled.run_for(12 * SECOND);
     for zone in ["a", "b", "c"] {
         let mut pods = settled.clone();
-        (0..zones.len()).filter(|&host| zones[host] == zone).for_each(|host| pods.world.crash(host));
+        (0..zones.len())
+            .filter(|&host| zones[host] == zone)
+            .for_each(|host| pods.world.crash(host));
         has_holder_within(&mut pods, 2 * SECOND);
         let survivors = if zone == "a" { 3 } else { 5 };
         let replaced = |pods: &Pods| {
@@ -47,7 +50,10 @@ fn a_voter_moves_to_a_new_host_and_not_to_a_pod_that_declines() {
     pods.run_for(15 * SECOND);
     assert_eq!(pods.voters(), [0, 1, 2]);
     pods.start(4);
-    assert!(within(&mut pods, 15 * SECOND, "a voter moves", |pods| pods.voters() == [0, 2, 4]) > 10 * SECOND);
+    assert!(
+        within(&mut pods, 15 * SECOND, "a voter moves", |pods| pods.voters() == [0, 2, 4])
+            > 10 * SECOND
+    );
     assert_eq!(pods.losses, 0);
 }
 
@@ -85,14 +91,16 @@ fn a_restarted_voter_gets_a_new_vote() {
 /// The names of the voters in the view of the first host.
 fn voters(world: &World) -> Vec<String> {
     let view = world.hosts[0].node.as_ref().and_then(|node| node.quorum().view()).expect("a view");
-    let mut names: Vec<_> = view.electorate.voters.iter().map(|(_, name)| name.to_string()).collect();
+    let mut names: Vec<_> =
+        view.electorate.voters.iter().map(|(_, name)| name.to_string()).collect();
     names.sort_unstable();
     names
 }
 
 #[test]
 fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away() {
-    let config = defaults().voters(["n0"]).auto_voters(true).replace_voter_after(Duration::from_secs(30));
+    let config =
+        defaults().voters(["n0"]).auto_voters(true).replace_voter_after(Duration::from_secs(30));
     let mut world = World::new(config.build().expect("valid"), 5, 1);
     label(&mut world, Metadata::ZONE, &["a", "a", "b", "c", "c"]);
     world.give_disks();
@@ -112,10 +120,12 @@ fn the_embedded_engine_grows_its_voters_and_replaces_only_those_that_stay_away()
     assert_eq!(voters(&world), ["n0", "n1", "n4"], "their number never shrinks");
 }
 
-/// Has a node of the embedded engine leave, and returns whether it reports that it has kept its vote.
+/// Has a node of the embedded engine leave, and returns whether it reports that it has kept its
+/// vote.
 fn leave(world: &mut World, host: usize) -> bool {
     let now = world.hosts[host].now(world.now);
-    world.hosts[host].leaving = world.hosts[host].node.as_mut().expect("it runs").leave(now).is_ok();
+    world.hosts[host].leaving =
+        world.hosts[host].node.as_mut().expect("it runs").leave(now).is_ok();
     let (mut events, until) = (world.drain(host), world.now + 10 * SECOND);
     while let Some(step) = world.step(until) {
         if let Step::Host(by, more) = step

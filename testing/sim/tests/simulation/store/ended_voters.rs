@@ -9,7 +9,8 @@ use gossip_sim::pods::Pods;
 use gossip_sim::{Nanos, SECOND};
 
 use super::{
-    GRACE, cluster, cut_off, defaults, force_takeover, has_holder_within, status, with_grace, within,
+    GRACE, cluster, cut_off, defaults, force_takeover, has_holder_within, status, with_grace,
+    within,
 };
 
 /// Longer than an order would last if its time limit counted from the start of the wait.
@@ -29,13 +30,18 @@ fn shorten_lease(pods: &mut Pods, later_decisions: usize) {
         pods.drain(0);
         pods.run_for(SECOND / 2);
     };
-    order(pods, &|node, now| node.change_lease_length(now, Duration::from_secs(1)).expect("it is allowed"));
+    order(pods, &|node, now| {
+        node.change_lease_length(now, Duration::from_secs(1)).expect("it is allowed");
+    });
     for number in 0..later_decisions {
         let lease = gossip::lease::LeaseName::new(format!("job{number}")).expect("a name");
         order(pods, &|node, now| assert_eq!(node.acquire(now, &lease), Ok(true)));
     }
     let view = pods.store.content.record().and_then(|record| record.view).expect("a view");
-    assert_eq!((view.vouch_for.get(), view.leases.len()), (Duration::from_secs(1), 1 + later_decisions));
+    assert_eq!(
+        (view.vouch_for.get(), view.leases.len()),
+        (Duration::from_secs(1), 1 + later_decisions)
+    );
 }
 
 /// Kills the voter, and has a new pod take over by order, or by the voter's exit file.
@@ -68,7 +74,10 @@ fn a_wait_for_only_the_shortened_lease_length_is_caught() {
         pods.tampers_reads = mutant.then_some((usize::from(by_order), hide_note));
         replace_voter(&mut pods, by_order);
         assert!(pods.run_until(LEASE + 2 * SECOND, |pods| pods.takeovers == 2).is_some());
-        assert_eq!(pods.violation.as_deref(), mutant.then_some("a command works on n0 at a takeover"));
+        assert_eq!(
+            pods.violation.as_deref(),
+            mutant.then_some("a command works on n0 at a takeover")
+        );
     }
 }
 
@@ -94,7 +103,10 @@ fn an_exit_file_does_not_end_a_majority_that_runs() {
     cut_off(&mut pods, &[1]);
     pods.start_after(1, &notice);
     let thinks_so = pods.run_until(3 * GRACE, |pods| status(pods, 1).voters_lost);
-    assert_eq!((thinks_so, pods.takeovers, pods.losses, pods.violation.clone()), (None, 1, 0, None));
+    assert_eq!(
+        (thinks_so, pods.takeovers, pods.losses, pods.violation.clone()),
+        (None, 1, 0, None)
+    );
 }
 
 #[test]

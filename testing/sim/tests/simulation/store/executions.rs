@@ -1,5 +1,6 @@
-//! The executions that break simpler versions of the takeover rule. Each runs twice: the real core must survive it, and a mutant
-//! must be caught. A mutant changes what a node is told, so the code under test stays as it is.
+//! The executions that break simpler versions of the takeover rule. Each runs twice: the real core
+//! must survive it, and a mutant must be caught. A mutant changes what a node is told, so the code
+//! under test stays as it is.
 //!
 //! Unless a test says otherwise, A is the only voter and holds the lease, and C is a second pod.
 
@@ -61,7 +62,10 @@ fn replay(pods: &mut Pods, host: usize, reply: &StoreReply, length: Nanos) {
     for _ in 0..length / (10 * MS) {
         pods.run_for(10 * MS);
         if let Some(request) = pods.scripted.remove(&host) {
-            pods.answer(host, if request == StoreRequest::Read { reply.clone() } else { failure() });
+            pods.answer(
+                host,
+                if request == StoreRequest::Read { reply.clone() } else { failure() },
+            );
         }
     }
 }
@@ -74,7 +78,8 @@ fn set_access(pods: &mut Pods, host: usize, access: Access) {
     }
 }
 
-/// The tightest execution: the claim is written right after A's last read. A has its own grace period, and C is told `GRACE`.
+/// The tightest execution: the claim is written right after A's last read. A has its own grace
+/// period, and C is told `GRACE`.
 fn claim_right_after_a_read(grace_of_a: Nanos) -> Pods {
     let mut pods = Pods::new(with_grace(grace_of_a), 2, 1);
     pods.start(A);
@@ -188,7 +193,8 @@ fn a_wait_that_counts_from_sending_the_claim_is_caught() {
     });
 }
 
-/// 6: while C cannot reach the store, A removes its claim, and later another node makes a second one.
+/// 6: while C cannot reach the store, A removes its claim, and later another node makes a second
+/// one.
 #[test]
 fn a_second_claim_that_counts_as_the_first_is_caught() {
     only_the_mutant_takes_over_too_early(|mutant| {
@@ -197,10 +203,15 @@ fn a_second_claim_that_counts_as_the_first_is_caught() {
         let swap = next_swap(&mut pods, C);
         pods.access.insert(C, Access::Refused);
         serve(&mut pods, C, swap);
-        let mut claim = pods.store.content.record().and_then(|record| record.claim).expect("C has made it");
+        let mut claim =
+            pods.store.content.record().and_then(|record| record.claim).expect("C has made it");
         pods.run_for(8 * SECOND);
-        let mut record =
-            pods.store.content.record().filter(|record| record.claim.is_none()).expect("A has removed it");
+        let mut record = pods
+            .store
+            .content
+            .record()
+            .filter(|record| record.claim.is_none())
+            .expect("A has removed it");
         claim.id += u64::from(!mutant);
         record.claim = Some(claim);
         pods.store.content.put(record.encode());
@@ -209,7 +220,8 @@ fn a_second_claim_that_counts_as_the_first_is_caught() {
     });
 }
 
-/// 7: a pod whose UDP is blocked announces its takeover by a joint configuration, in which leases need its vouchers.
+/// 7: a pod whose UDP is blocked announces its takeover by a joint configuration, in which leases
+/// need its vouchers.
 #[test]
 fn a_claim_that_is_a_change_of_voters_is_caught() {
     for mutant in [false, true] {
@@ -217,7 +229,9 @@ fn a_claim_that_is_a_change_of_voters_is_caught() {
         cut_off(&mut pods, &[3]);
         pods.access.insert(3, Access::Scripted);
         pods.start(3);
-        let StoreRequest::Swap { expected, record } = next_swap(&mut pods, 3) else { unreachable!("a swap") };
+        let StoreRequest::Swap { expected, record } = next_swap(&mut pods, 3) else {
+            unreachable!("a swap")
+        };
         let mut record = Record::decode(&record).expect("valid");
         if mutant {
             let (view, mut next) = (record.view.clone().expect("a view"), Voters::default());
@@ -233,7 +247,8 @@ fn a_claim_that_is_a_change_of_voters_is_caught() {
     }
 }
 
-/// 8: the view has no lease, so C does not wait. A node could still count the old vouchers for a lease of the new voters.
+/// 8: the view has no lease, so C does not wait. A node could still count the old vouchers for a
+/// lease of the new voters.
 #[test]
 fn a_takeover_without_a_wait_while_no_lease_is_held_is_caught() {
     only_the_mutant_takes_over_too_early(|mutant| {
@@ -250,7 +265,8 @@ fn a_takeover_without_a_wait_while_no_lease_is_held_is_caught() {
     });
 }
 
-/// 9: C holds the lease and is cut off. A restarts, and so does C on another host. A has forgotten its vouchers for the old C.
+/// 9: C holds the lease and is cut off. A restarts, and so does C on another host. A has forgotten
+/// its vouchers for the old C.
 #[test]
 fn a_vote_that_belongs_to_a_name_is_caught() {
     for mutant in [false, true] {

@@ -9,7 +9,9 @@ use gossip_sim::SECOND;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
 
-use super::{GRACE, cluster, cut_off, defaults, has_holder_within, node, status, with_grace, within};
+use super::{
+    GRACE, cluster, cut_off, defaults, has_holder_within, node, status, with_grace, within,
+};
 
 const WRONG: usize = 3;
 
@@ -31,11 +33,16 @@ fn a_member_with_another_store_stops_and_one_that_writes_the_cluster_id_there_is
         }
         if !mutant {
             assert!(
-                status(&pods, WRONG).error.is_some_and(|error| error.to_string().contains("has no record"))
+                status(&pods, WRONG)
+                    .error
+                    .is_some_and(|error| error.to_string().contains("has no record"))
             );
         }
         pods.run_for(3 * GRACE);
-        assert_eq!(pods.violation.as_deref(), mutant.then_some("the cluster id is in the wrong store"));
+        assert_eq!(
+            pods.violation.as_deref(),
+            mutant.then_some("the cluster id is in the wrong store")
+        );
         if !mutant {
             assert_eq!(
                 (has_stopped(&pods), pods.holder(), pods.losses, pods.takeovers),
@@ -87,12 +94,14 @@ fn a_member_with_a_store_stops_at_once_among_named_voters() {
     assert_eq!((pods.store.writes, pods.losses), (0, 0));
 }
 
-/// The store has the record that a node of 0.3.0 would have written, and the member takes over from it.
+/// The store has the record that a node of 0.3.0 would have written, and the member takes over from
+/// it.
 #[test]
 fn named_voters_adopt_no_view_of_a_takeover() {
     let mut pods = named_voters_and_a_member_with_a_store();
     let mut record = Record::default();
-    (record.cluster, record.view) = (gossip::NodeId::new("sim").ok(), pods.world.view(WRONG).cloned());
+    (record.cluster, record.view) =
+        (gossip::NodeId::new("sim").ok(), pods.world.view(WRONG).cloned());
     pods.store.content.put(record.encode());
     cut_off(&mut pods, &[WRONG]);
     assert!(pods.run_until(3 * GRACE, |pods| pods.takeovers == 1).is_some());

@@ -27,7 +27,8 @@ fn with_grace(grace: Nanos) -> Config {
     defaults().store_grace(grace).build().expect("valid")
 }
 
-/// Starts `running` of `hosts` pods, the first one ahead of the others, and waits until they have chosen their voters.
+/// Starts `running` of `hosts` pods, the first one ahead of the others, and waits until they have
+/// chosen their voters.
 fn cluster(config: Config, running: usize, hosts: usize, seed: u64) -> Pods {
     let mut pods = Pods::new(config, hosts, seed);
     settle(&mut pods, running);
@@ -43,7 +44,8 @@ fn settle(pods: &mut Pods, running: usize) {
     pods.run_for(2 * SECOND);
 }
 
-/// Runs until `done` holds, and returns how long that took. Fails after `limit`, or if an invariant was violated.
+/// Runs until `done` holds, and returns how long that took. Fails after `limit`, or if an invariant
+/// was violated.
 #[track_caller]
 fn within(pods: &mut Pods, limit: Nanos, what: &str, done: impl Fn(&Pods) -> bool) -> Nanos {
     let took = pods.run_until(limit, done);
@@ -73,5 +75,7 @@ fn force_takeover(pods: &mut Pods, host: usize) -> Result<(), gossip::error::Com
 }
 
 fn status(pods: &Pods, host: usize) -> gossip::store::StoreStatus {
-    node(pods, host).store_status(pods.world.hosts[host].now(pods.world.now)).expect("it has a store")
+    node(pods, host)
+        .store_status(pods.world.hosts[host].now(pods.world.now))
+        .expect("it has a store")
 }

@@ -1,4 +1,5 @@
-//! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 5 n schedules, from the seed `SIM_FIRST`.
+//! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 5 n schedules, from the seed
+//! `SIM_FIRST`.
 
 use std::time::Duration;
 
@@ -29,7 +30,8 @@ fn restart(pods: &mut Pods, host: usize, rng: &mut Rng) {
     }
 }
 
-/// A member starts with another engine, another store or key, or another grace period and lease length. It has seeds.
+/// A member starts with another engine, another store or key, or another grace period and lease
+/// length. It has seeds.
 fn misconfigure(pods: &mut Pods, rng: &mut Rng) {
     pods.world.crash(ODD_ONE);
     let (mistake, mut config) = (rng.index(3), defaults().store_grace(Duration::from_nanos(GRACE)));
@@ -101,8 +103,9 @@ fn random_faults_break_no_invariant_and_the_cluster_recovers() {
         }
         let has_recovered = |pods: &Pods| {
             let view = pods.store.content.record().and_then(|record| record.view);
-            let follows =
-                |node: &gossip::core::Node| node.is_stopped() || node.quorum().view() == view.as_ref();
+            let follows = |node: &gossip::core::Node| {
+                node.is_stopped() || node.quorum().view() == view.as_ref()
+            };
             let all_follow = pods.world.hosts.iter().flat_map(|host| &host.node).all(follows);
             pods.holder().is_some() && pods.voters().len() >= 3 && all_follow
         };

@@ -8,7 +8,9 @@ use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
 use gossip_sim::{Nanos, SECOND};
 
-use super::{GRACE, cluster, cut_off, force_takeover, has_holder_within, node, status, with_grace, within};
+use super::{
+    GRACE, cluster, cut_off, force_takeover, has_holder_within, node, status, with_grace, within,
+};
 
 fn three_pods(hosts: usize) -> Pods {
     cluster(with_grace(GRACE), 3, hosts, 3)
@@ -35,7 +37,10 @@ fn a_deleted_or_restored_record_ends_all_leases_once_and_keeps_the_cluster() {
         within(&mut pods, 5 * SECOND, "all vote", |pods| {
             pods.voters() == [1, 2, 3] && pods.holder().is_some()
         });
-        assert_eq!((node(&pods, 1).quorum().view().map(|view| view.genesis), pods.losses), (cluster_id, 1));
+        assert_eq!(
+            (node(&pods, 1).quorum().view().map(|view| view.genesis), pods.losses),
+            (cluster_id, 1)
+        );
     }
 }
 
@@ -81,9 +86,10 @@ fn nodes_stop_if_the_record_belongs_to_another_cluster_id() {
 fn a_record_that_a_node_cannot_use_is_reported_and_never_overwritten() {
     let mut other: Record = three_pods(3).store.content.record().expect("a record");
     other.cluster = Some(NodeId::new("other").expect("a name"));
-    for (bytes, problem) in
-        [(other.encode(), "belongs to cluster \"other\""), (b"{}".to_vec(), "not a record of gossip")]
-    {
+    for (bytes, problem) in [
+        (other.encode(), "belongs to cluster \"other\""),
+        (b"{}".to_vec(), "not a record of gossip"),
+    ] {
         let mut pods = Pods::new(with_grace(GRACE), 1, 1);
         pods.store.content.put(bytes);
         pods.start(0);
@@ -97,7 +103,10 @@ fn a_record_that_a_node_cannot_use_is_reported_and_never_overwritten() {
 fn leases_end_in_a_long_outage_and_return_without_a_takeover() {
     let mut pods = three_pods(3);
     pods.store.access = Access::Refused;
-    assert!(within(&mut pods, GRACE, "the lease ends", |pods| pods.holder().is_none()) > GRACE - 2 * SECOND);
+    assert!(
+        within(&mut pods, GRACE, "the lease ends", |pods| pods.holder().is_none())
+            > GRACE - 2 * SECOND
+    );
     assert_eq!(status(&pods, 0).vouches_for, Some(std::time::Duration::ZERO));
     pods.run_for(2 * GRACE);
     pods.store.access = Access::Full;
@@ -142,7 +151,8 @@ fn of_two_orders_to_take_over_only_one_is_carried_out() {
 fn an_order_is_refused_while_the_voters_are_heard_even_if_the_record_is_lost() {
     let mut pods = three_pods(3);
     pods.store.content.delete();
-    let is_lost = |pods: &Pods| status(pods, 1).takeover.is_some_and(|takeover| takeover.record_lost);
+    let is_lost =
+        |pods: &Pods| status(pods, 1).takeover.is_some_and(|takeover| takeover.record_lost);
     within(&mut pods, GRACE, "the loss is noticed", is_lost);
     assert_eq!(force_takeover(&mut pods, 1), Err(CommandError::VotersAlive));
     pods.run_for(SECOND);
@@ -215,7 +225,11 @@ fn running_voters_remove_the_claims_of_a_pod_whose_udp_is_blocked() {
     pods.store.writes = 0;
     pods.run_for(6 * GRACE);
     let removed: u64 = (0..3).map(|host| status(&pods, host).counters.claims_removed).sum();
-    assert!((3..=6).contains(&removed) && pods.store.writes <= 20, "{removed}, {}", pods.store.writes);
+    assert!(
+        (3..=6).contains(&removed) && pods.store.writes <= 20,
+        "{removed}, {}",
+        pods.store.writes
+    );
     assert_eq!((pods.takeovers, pods.losses), (1, 0));
 }
 
@@ -260,7 +274,9 @@ fn pods_that_were_shut_out_are_in_quorum_soon_after_udp_passes() {
         let in_quorum = |pods: &Pods, host| {
             node(pods, host).quorum().quorum_status() == gossip::voters::QuorumStatus::InQuorum
         };
-        within(&mut pods, 10 * SECOND, "all are in quorum", |pods| (0..3).all(|host| in_quorum(pods, host)));
+        within(&mut pods, 10 * SECOND, "all are in quorum", |pods| {
+            (0..3).all(|host| in_quorum(pods, host))
+        });
     }
 }
 

@@ -1,5 +1,5 @@
-//! What a cluster with a store promises with the default settings. `SIM_STORE_SEEDS=n` repeats each test with n seeds, and
-//! `--nocapture` shows the slowest of them.
+//! What a cluster with a store promises with the default settings. `SIM_STORE_SEEDS=n` repeats each
+//! test with n seeds, and `--nocapture` shows the slowest of them.
 
 use std::time::Duration;
 
@@ -55,24 +55,30 @@ fn no_lease_ends_and_detection_goes_on_while_the_store_is_away() {
         [Access::Refused, Access::Silent].into_iter().cycle().zip(0..2 * env("SIM_STORE_SEEDS", 2))
     {
         // The lease length of the manifest.
-        let mut pods = cluster(defaults().lease(Duration::from_secs(5)).build().expect("valid"), 4, 4, seed);
+        let mut pods =
+            cluster(defaults().lease(Duration::from_secs(5)).build().expect("valid"), 4, 4, seed);
         pods.run_for(6 * SECOND);
         let outage = if access == Access::Refused { 45 * SECOND } else { 35 * SECOND };
         // The outage begins at another point between two reads.
         pods.run_for(seed * 1_700 * MS % (6 * SECOND));
         let holder = pods.holder().expect("a holder");
-        let victim = pods.voters().into_iter().find(|&voter| voter != holder).expect("three voters");
+        let victim =
+            pods.voters().into_iter().find(|&voter| voter != holder).expect("three voters");
         let name = pods.world.hosts[victim].id.clone();
         pods.store.access = access;
         pods.run_for(20 * SECOND);
         pods.world.crash(victim);
-        let suspected =
-            |pods: &Pods| node(pods, holder).member(&name).and_then(|m| m.opinion) == Some(Opinion::Suspect);
+        let suspected = |pods: &Pods| {
+            node(pods, holder).member(&name).and_then(|m| m.opinion) == Some(Opinion::Suspect)
+        };
         let took = within(&mut pods, SECOND, "the crash is detected", suspected);
         pods.run_for(outage - 20 * SECOND - took);
         pods.store.access = Access::Full;
         pods.run_for(35 * SECOND);
-        assert_eq!((pods.holder(), pods.grants, pods.losses, pods.takeovers), (Some(holder), 1, 0, 1));
+        assert_eq!(
+            (pods.holder(), pods.grants, pods.losses, pods.takeovers),
+            (Some(holder), 1, 0, 1)
+        );
         assert!(node(&pods, holder).quorum().view().is_some_and(|view| view.gone.contains(&name)));
         assert_eq!(pods.voters().len(), 3);
     }
@@ -97,7 +103,8 @@ fn a_slow_store_ends_no_lease_and_still_decides() {
 fn a_large_cluster_does_not_overload_a_store_that_is_away() {
     let count = env("SIM_STORE_PODS", 20) as usize;
     let mut pods = cluster(with_grace(GRACE), count, count, 1);
-    let requests = |pods: &Pods| (0..count).map(|host| status(pods, host).counters.reads).sum::<u64>();
+    let requests =
+        |pods: &Pods| (0..count).map(|host| status(pods, host).counters.reads).sum::<u64>();
     pods.store.access = Access::Refused;
     pods.run_for(2 * GRACE);
     let before = requests(&pods);
@@ -123,7 +130,9 @@ fn the_cluster_heals_after_all_voters_or_all_pods_are_lost() {
         (0..3).for_each(|host| pods.world.crash(host));
         (3..6).for_each(|host| pods.start(host));
         let took = has_holder_within(&mut pods, 65 * SECOND);
-        within(&mut pods, 5 * SECOND, "there are three voters again", |pods| pods.voters() == [3, 4, 5]);
+        within(&mut pods, 5 * SECOND, "there are three voters again", |pods| {
+            pods.voters() == [3, 4, 5]
+        });
         assert_eq!(
             (node(&pods, 3).quorum().view().map(|view| view.genesis), pods.takeovers),
             (cluster_id, 2)
@@ -154,16 +163,20 @@ fn a_first_start_and_a_start_from_zero_take_less_than_five_seconds() {
         slowest(&format!("start of {count} pods"), |seed| {
             let mut pods = Pods::new(defaults().build().expect("valid"), 3 * count, seed);
             let mut slowest = 0;
-            for (round, hosts) in [0..count, count..2 * count, 2 * count..3 * count].into_iter().enumerate() {
+            for (round, hosts) in
+                [0..count, count..2 * count, 2 * count..3 * count].into_iter().enumerate()
+            {
                 hosts.clone().for_each(|host| pods.start(host));
                 slowest = slowest.max(has_holder_within(&mut pods, 5 * SECOND));
-                // The pods stop together or one after another, also in the middle of a change of voters.
+                // The pods stop together or one after another, also in the middle of a change of
+                // voters.
                 pods.run_for(if round == 0 { 6 * SECOND } else { seed * 310 * MS % (4 * SECOND) });
                 for host in hosts.clone() {
                     pods.leave(host);
                     pods.run_for(seed % 5 * 70 * MS);
                 }
-                let stopped = |pods: &Pods| hosts.clone().all(|host| !pods.world.hosts[host].is_up());
+                let stopped =
+                    |pods: &Pods| hosts.clone().all(|host| !pods.world.hosts[host].is_up());
                 within(&mut pods, 12 * SECOND, "all pods have stopped", stopped);
             }
             slowest
@@ -179,7 +192,8 @@ fn a_hundred_rolling_updates_need_no_takeover_and_end_no_lease() {
     let mut pods = default_cluster(3, 3 * (updates + 1), env("SIM_FIRST", 0));
     let mut longest = 0;
     for old in 0..3 * updates {
-        // Odd updates stop a pod before its successor runs. The next step does not always wait for the old pod's end.
+        // Odd updates stop a pod before its successor runs. The next step does not always wait for
+        // the old pod's end.
         let (new, surges) = (old + 3, (old / 3).is_multiple_of(2));
         if !surges {
             pods.leave(old);

@@ -17,7 +17,8 @@ struct Bench {
 
 impl Bench {
     fn new(count: usize) -> Self {
-        let (nodes, ends): (Vec<_>, Vec<_>) = (0..count).map(|_| UnixDatagram::pair().unwrap()).unzip();
+        let (nodes, ends): (Vec<_>, Vec<_>) =
+            (0..count).map(|_| UnixDatagram::pair().unwrap()).unzip();
         for (node, end) in nodes.iter().zip(&ends) {
             node.set_read_timeout(Some(Duration::from_millis(300))).unwrap();
             end.set_nonblocking(true).unwrap();

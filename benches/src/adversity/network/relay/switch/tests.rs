@@ -9,7 +9,8 @@ fn switch(impairment: Impairment) -> Switch {
     Switch::new(Links::fine(3).one_way(LINK.0, LINK.1, impairment), 7)
 }
 
-/// Sends numbered frames at equal intervals. Returns the numbers of those that arrived, and when, counted from the first send.
+/// Sends numbered frames at equal intervals. Returns the numbers of those that arrived, and when,
+/// counted from the first send.
 fn sent(switch: &mut Switch, count: u32) -> Vec<(u32, Duration)> {
     let begun = Instant::now();
     let mut arrived = Vec::new();
@@ -108,7 +109,8 @@ fn equal_seeds_lose_the_same_and_other_links_lose_others() {
             switch.take(now, first, b"first");
         }
         _ = std::iter::from_fn(|| switch.poll(now)).count();
-        let arrives = |switch: &mut Switch| switch.take(now, link, b"x") && switch.poll(now).is_some();
+        let arrives =
+            |switch: &mut Switch| switch.take(now, link, b"x") && switch.poll(now).is_some();
         (0..64).map(|_| arrives(&mut switch)).collect::<Vec<_>>()
     };
     assert_eq!(lost(1, LINK), lost(1, LINK));
