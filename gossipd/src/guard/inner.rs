@@ -9,14 +9,14 @@ use tokio::task::yield_now;
 
 use super::again::LossReporter;
 use super::alarm::Alarm;
+use super::args::Task;
+use super::kill_schedule::{Plan, Step};
 use super::log::Log;
 use super::pipe::Receiver;
-use super::plan::{Plan, Step};
 use super::process_tree::{self, KILL_INTERVAL, ProcessTree};
 use super::session::{self, Session};
 use super::signals::{self, Action, Received, Signals};
 use super::start::{self, Context, cannot_guard};
-use super::task::Task;
 use crate::answer::{Held, HeldState};
 use crate::client::Deadline;
 use crate::clock::Moment;

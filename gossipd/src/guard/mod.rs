@@ -64,22 +64,22 @@
 
 mod again;
 mod alarm;
+mod args;
 mod inner;
+mod kill_schedule;
 mod log;
 mod outer;
 mod pipe;
-mod plan;
 mod process_tree;
 mod relay;
 mod session;
 mod signals;
 mod start;
-mod task;
 
 use std::process::ExitCode;
 
+pub(crate) use self::args::Task;
 use self::start::{Context, Role};
-pub(crate) use self::task::Task;
 use crate::failure::Failure;
 
 /// Runs a command while a lease is held, and returns its exit status. All four processes start

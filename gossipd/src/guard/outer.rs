@@ -9,13 +9,13 @@ use std::process::ExitCode;
 use rustix::process::WaitStatus;
 use tokio::time::sleep;
 
+use super::args::Task;
 use super::log::Log;
 use super::pipe::Receiver;
 use super::process_tree::{self, KILL_INTERVAL, ProcessTree};
 use super::session;
 use super::signals::{Received, Signals};
 use super::start::{self, Context, Role, cannot_guard};
-use super::task::Task;
 use crate::failure::Failure;
 
 pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<ExitCode, Failure> {

@@ -6,11 +6,11 @@ use std::process::ExitCode;
 use rustix::process::{Signal, WaitStatus};
 
 use super::again::Losses;
+use super::args::Task;
 use super::log::Log;
 use super::process_tree::{self, ProcessTree};
 use super::signals::{self, Mask, Signals};
 use super::start::{Context, Role, cannot_guard};
-use super::task::Task;
 use crate::failure::Failure;
 
 pub(super) async fn run(task: &Task) -> Result<ExitCode, Failure> {

@@ -9,10 +9,10 @@ use hyper::body::Incoming;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
+use super::args::Task;
+use super::kill_schedule::longest_grace;
 use super::log::Log;
-use super::plan::longest_grace;
 use super::start::Context;
-use super::task::Task;
 use crate::answer::{Held, HeldState, Leases, Problem};
 use crate::cgroup;
 use crate::client::{Client, Deadline, in_path};

@@ -15,8 +15,8 @@ use rustix::process::{
 };
 use serde::{Deserialize, Serialize};
 
+use super::args::Task;
 use super::signals::Mask;
-use super::task::Task;
 use crate::answer::Held;
 use crate::failure::Failure;
 use crate::print;

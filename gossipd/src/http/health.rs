@@ -9,7 +9,7 @@ use gossip::voters::{QuorumStatus, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::state::{has_quorum, is_ready, own_metadata};
+use super::status::{has_quorum, is_ready, own_metadata};
 use crate::access::ToProbe;
 use crate::answer::Problem;
 

@@ -16,7 +16,7 @@ mod pool;
 mod request;
 mod routes;
 pub(crate) mod serve;
-mod state;
+mod status;
 mod store;
 mod watch;
 

@@ -11,7 +11,7 @@ use gossip::pool::{self, Filter, Snapshot};
 use serde::Deserialize;
 
 use super::request::{Flag, Named, Params};
-use super::state::is_ready;
+use super::status::is_ready;
 use super::watch::Watcher;
 use crate::access::ToRead;
 use crate::answer::{LeaseHolder, Peer, Peers, Problem};

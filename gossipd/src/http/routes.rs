@@ -9,7 +9,7 @@ use gossip_page::{FILES, STREAM};
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
 use super::watch::Watcher;
-use super::{about, changes, events, health, key_values, leases, members, pool, state, store};
+use super::{about, changes, events, health, key_values, leases, members, pool, status, store};
 use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
@@ -32,13 +32,13 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/pool", get(pool::pool)),
         ("v1/placement", get(pool::placement)),
         ("v1/holders/{*name}", get(pool::holder)),
-        ("v1/self", get(state::own)),
-        ("v1/view", get(state::view)),
-        ("v1/votes", get(state::votes)),
-        ("v1/keys", get(state::keys)),
-        ("v1/clocks", get(state::clocks)),
-        ("v1/counters", get(state::counters)),
-        ("v1/settings", get(state::settings)),
+        ("v1/self", get(status::own)),
+        ("v1/view", get(status::view)),
+        ("v1/votes", get(status::votes)),
+        ("v1/keys", get(status::keys)),
+        ("v1/clocks", get(status::clocks)),
+        ("v1/counters", get(status::counters)),
+        ("v1/settings", get(status::settings)),
         ("v1/store", get(store::status)),
         ("v1/store/takeover", post(store::take_over)),
         ("v1/events", get(events::events)),

@@ -1,4 +1,4 @@
-//! When to probe a silent neighbour, through which relays, and what its reply changes.
+//! When to probe a silent neighbour, and what its reply changes.
 
 use std::time::Duration;
 
@@ -7,7 +7,6 @@ use super::local_health::read_delay_max;
 use super::peer::Peer;
 use crate::core::context::Context;
 use crate::core::probing::{Prober, Reply};
-use crate::core::types::identity::InstanceId;
 use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 
 /// The time between two probe rounds for a neighbour that is already doubted. Its heartbeats show
@@ -115,29 +114,6 @@ impl Detection {
             relays_due = probes.relays_due(relay_wait);
         }
         (now + gap).min(relays_due)
-    }
-
-    /// Picks relays at random among the other trusted peers, `preferred` and punctual ones first.
-    /// Also returns the number of candidates.
-    pub(super) fn pick_relays(
-        &self,
-        cx: &mut Context,
-        target: InstanceId,
-        preferred: fn(&Peer) -> bool,
-    ) -> (Vec<&Peer>, usize) {
-        let mut relays: Vec<_> =
-            self.peers.iter().filter(|peer| peer.is_trusted() && peer.instance != target).collect();
-        let candidates = relays.len();
-        // A Fisher-Yates shuffle. The sort is stable, so it keeps that order among equals.
-        for at in 0..candidates {
-            let other = at + cx.rng.below(candidates - at);
-            relays.swap(at, other);
-        }
-        relays.sort_by_key(|relay| {
-            (!preferred(relay), cx.now.boot >= missed_at(relay, cx.config.interval))
-        });
-        relays.truncate(cx.config.indirect_probes);
-        (relays, candidates)
     }
 
     /// Probes the trusted neighbours that another observer suspects, even if they are not late

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use super::dead_member_addrs::DeadAddrs;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::detection::Detection;
@@ -17,12 +18,9 @@ pub(crate) struct Seeds {
     addrs: Vec<SocketAddr>,
     /// How many addresses at the end of `addrs` come from the record in a store.
     stored: usize,
-    /// Addresses of evicted nodes.
-    dead: VecDeque<DeadAddr>,
+    pub(crate) dead: DeadAddrs,
     /// The latest addresses that were contacted to reach a specific member, oldest first.
     expected: VecDeque<(SocketAddr, Key)>,
-    /// The number of the current round of join requests.
-    round: u64,
     rounds: u32,
     answered: bool,
     /// Whether a node has refused this one since the last round, which shows that the cluster is
@@ -34,25 +32,10 @@ pub(crate) struct Seeds {
     ready: bool,
 }
 
-#[derive(Debug, Clone)]
-struct DeadAddr {
-    addr: SocketAddr,
-    key: Key,
-    attempts: u32,
-    /// The round of the next attempt.
-    due: u64,
-}
-
 impl Seeds {
     /// Seeds beyond this number are ignored. It is a round figure far above what a cluster needs.
     /// It bounds the burst of padded requests in a round that contacts all seeds.
     const SEEDS_MAX: usize = 64;
-    /// Only the latest addresses are kept. One answer merges a partition, so a sample is enough,
-    /// and each round contacts only one of them.
-    const DEAD_ADDRS_MAX: usize = 32;
-    /// The gap between attempts doubles, so at 10 s a round the last is after a week. With fewer, a
-    /// long partition would never heal.
-    const DEAD_ATTEMPTS_MAX: u32 = 16;
     /// The average for the whole cluster, while no member is missing. With fewer, a small side of a
     /// healed partition would wait many rounds for a request to cross. More only load the seeds.
     const SEED_REQUESTS_PER_ROUND: usize = 8;
@@ -91,35 +74,6 @@ impl Seeds {
         self.ready = true;
     }
 
-    /// Remembers an evicted node's address. If only partitioned, it rejoins there and may know no
-    /// remaining member.
-    pub(crate) fn remember_dead(&mut self, addr: SocketAddr, key: Key) {
-        self.forget_dead(addr);
-        self.dead.push_back(DeadAddr { addr, key, attempts: 0, due: self.round + 1 });
-        if self.dead.len() > Self::DEAD_ADDRS_MAX {
-            self.dead.pop_front();
-        }
-    }
-
-    /// Forgets an address at which a node is running again.
-    pub(crate) fn forget_dead(&mut self, addr: SocketAddr) {
-        self.dead.retain(|known| known.addr != addr);
-    }
-
-    /// Starts a round, and returns the address of an evicted node if one is due.
-    fn next_dead(&mut self) -> Option<(SocketAddr, Key)> {
-        self.round += 1;
-        let index = self.dead.iter().position(|known| known.due <= self.round)?;
-        let mut known = self.dead.remove(index)?;
-        let member = (known.addr, known.key);
-        known.attempts += 1;
-        if known.attempts < Self::DEAD_ATTEMPTS_MAX {
-            known.due = self.round + (1 << known.attempts);
-            self.dead.push_back(known);
-        }
-        Some(member)
-    }
-
     /// Sends a join request to a member's last address. Only that member may answer: another
     /// cluster may use it now.
     pub(crate) fn contact_member(
@@ -129,7 +83,7 @@ impl Seeds {
         (addr, key): (SocketAddr, Key),
     ) {
         self.expected.retain(|(known, _)| *known != addr);
-        if self.expected.len() >= Self::DEAD_ADDRS_MAX {
+        if self.expected.len() >= DeadAddrs::MAX {
             self.expected.pop_front();
         }
         self.expected.push_back((addr, key));
@@ -184,7 +138,7 @@ impl Seeds {
             Duration::MAX
         };
         let delay = cx.config.seed_retry_max.min(cap);
-        if let Some(member) = self.next_dead() {
+        if let Some(member) = self.dead.next_due() {
             self.outdated = true;
             self.contact_member(cx, membership, member);
         }

@@ -3,6 +3,7 @@
 //! An incarnation ends with a permanent stop or with a rejoin. The end is kept as state, because
 //! the event queue is bounded and the driver must not miss it.
 
+mod dead_member_addrs;
 pub(crate) mod join_retries;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;

@@ -8,7 +8,7 @@
 
 use std::time::Duration;
 
-use super::table::Table;
+use super::anti_entropy_table::Table;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::{Context, Route};
 use crate::core::types::identity::Key;

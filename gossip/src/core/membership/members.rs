@@ -13,11 +13,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::anti_entropy_table::Table;
 use super::digest::Digest;
 use super::dirty_set::DirtySet;
 use super::reports::Reports;
 use super::slot::Slot;
-use super::table::Table;
 use super::trie::Trie;
 use super::unreachable::Unreachable;
 use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key};

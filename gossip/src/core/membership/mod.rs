@@ -6,6 +6,7 @@
 //! See `docs/membership.md`.
 
 pub(crate) mod anti_entropy;
+pub(crate) mod anti_entropy_table;
 pub(crate) mod broadcast;
 mod digest;
 pub(crate) mod dirty_set;
@@ -21,7 +22,6 @@ mod rings;
 pub(crate) mod roster;
 pub(crate) mod slot;
 pub(crate) mod storage_rollback;
-pub(crate) mod table;
 mod trie;
 pub(crate) mod unreachable;
 mod void_opinions;

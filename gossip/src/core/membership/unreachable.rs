@@ -8,9 +8,9 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::anti_entropy_table::Part;
 use super::digest::Digest;
 use super::slot::Slot;
-use super::table::Part;
 use super::trie::Trie;
 use crate::core::types::identity::{Incarnation, InstanceId, Key};
 use crate::core::types::record::Record;

@@ -189,7 +189,7 @@ impl Node {
                 // What was measured of the previous incarnation says nothing about this one.
                 self.detection.remove_peer(key);
                 self.reachability.clear(&mut self.cx, key);
-                self.seeds.forget_dead(record.addr);
+                self.seeds.dead.forget(record.addr);
                 self.update_neighbours();
                 self.detection.end_presumption(Some(key));
             }

@@ -14,7 +14,7 @@ pub(crate) mod member;
 mod neighbours;
 mod next_holder;
 mod observations;
-mod probes;
+mod probe_replies;
 mod queries;
 mod quorum;
 mod reachability;

@@ -102,7 +102,7 @@ impl Node {
             self.cx.events.push(Event::Left { id: id.clone(), incarnation: *incarnation });
         } else {
             // It may only be partitioned, and then rejoins at this address.
-            self.seeds.remember_dead(record.addr, key);
+            self.seeds.dead.remember(record.addr, key);
         }
         if let Some(addr) = self.detection.remove_peer(key) {
             self.membership.voter_addrs.note(view, *storage, addr);

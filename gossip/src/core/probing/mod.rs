@@ -15,7 +15,7 @@
 //! | caller | probes | nonce | uses relays | [`Purpose`] of the reply |
 //! | --- | --- | --- | --- | --- |
 //! | `detection::silence_probes` | a neighbour whose heartbeat is late | random | yes | `Suspicion` |
-//! | `detection::refusals` | a neighbour whose host has sent an ICMP error | random | yes | `Suspicion` |
+//! | `detection::port_unreachable` | a neighbour whose host has sent an ICMP error | random | yes | `Suspicion` |
 //! | `reachability` | a member that may have become unreachable, or may be back | random | yes | `Reachability` |
 //! | `detection::name_conflict_probe` | the known process of a name that another process claims | none | no | `NameConflict` |
 //! | `mass_failure` | members that may have failed together | none | no | `Sweep` |

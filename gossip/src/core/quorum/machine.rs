@@ -9,7 +9,7 @@ use super::catchup::Catchup;
 use super::context::Context;
 use super::deferred::DeferredMessages;
 use super::eviction::opinion::Evidence;
-use super::eviction::state::Eviction;
+use super::eviction::rounds::Eviction;
 use super::exits::Exits;
 use super::hard_state::{Durable, HardState};
 use super::leases::holder::Leases;

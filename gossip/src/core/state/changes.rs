@@ -4,7 +4,7 @@ use std::ops::Bound;
 use std::sync::{Arc, LazyLock};
 
 use super::snapshot::{MemberState, Snapshot, Status};
-use super::table::Table;
+use super::sorted_map::Table;
 use crate::core::types::identity::NodeId;
 
 static NO_KEYS: LazyLock<Table> = LazyLock::new(Table::default);

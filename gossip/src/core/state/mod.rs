@@ -7,39 +7,39 @@
 //! | `table`, `replica`, `expiry` | one member's keys, the deltas between their versions, and times to live |
 //! | `store`, `dropped` | all copies, their limits, the log of their changes, and the versions of former ones |
 //! | `link`, `return_path` | offers: which neighbour has what; and whether it receives at its address |
-//! | `catch_up` | whether a node that has joined has the state of the cluster |
+//! | `caught_up` | whether a node that has joined has the state of the cluster |
 //! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
 //! | `replicator` | the state machine that `Node` drives |
 
-mod catch_up;
+mod announcements;
+mod caught_up;
 mod changes;
 mod compression;
 mod congestion;
+mod copies;
 mod download;
-mod dropped;
-mod expiry;
-mod link;
-mod pull;
+mod download_scheduler;
+mod dropped_versions;
+mod key_expiry;
 mod replica;
 mod replicator;
 mod return_path;
 mod snapshot;
+mod sorted_map;
 mod stats;
-mod store;
-mod table;
 mod upload;
 mod write_batch;
 
 use std::time::Duration;
 
-pub(crate) use self::catch_up::CatchUp;
+pub(crate) use self::caught_up::CatchUp;
 pub use self::changes::{Change, Cursor};
+pub(crate) use self::copies::Members;
 pub(crate) use self::replicator::{Cluster, Replicator};
 pub(crate) use self::return_path::cookie;
 pub use self::snapshot::{MemberState, Snapshot, Status};
+pub use self::sorted_map::KEY_OVERHEAD;
 pub use self::stats::Stats;
-pub(crate) use self::store::Members;
-pub use self::table::KEY_OVERHEAD;
 pub use self::write_batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
 
 /// The earlier of two deadlines, either of which may be absent.

@@ -12,7 +12,7 @@
 
 use std::collections::VecDeque;
 
-use super::table::{Edit, KEY_OVERHEAD, Row, Table};
+use super::sorted_map::{Edit, KEY_OVERHEAD, Row, Table};
 use super::write_batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
 use crate::wire::state::COUNTER_MAX;
 use crate::wire::varint::{Reader, put, put_bytes};

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
+use super::announcements::Link;
 use super::congestion::Steps;
-use super::expiry::Expiry;
-use super::link::Link;
-use super::pull::{self, Links, Puller};
+use super::copies::{Members, Need, Store};
+use super::download_scheduler::{self, Links, Puller};
+use super::key_expiry::Expiry;
 use super::snapshot::Snapshot;
 use super::stats::Stats;
-use super::store::{Members, Need, Store};
 use super::upload::Uploads;
 use super::write_batch::{Batch, WriteError};
 use crate::config::Config;
@@ -343,7 +343,7 @@ impl Replicator {
     /// Applies and encodes copies for one step, and starts what follows from that.
     fn work(&mut self, now: Duration, cluster: &impl Cluster) {
         let Self { links, store, steps, stats, .. } = self;
-        let has_ended = pull::apply(now, steps, links, store, cluster, stats);
+        let has_ended = download_scheduler::apply(now, steps, links, store, cluster, stats);
         self.uploads.encode(now, steps, store);
         if self.may_pull || has_ended {
             self.may_pull = false;

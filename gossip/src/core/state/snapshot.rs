@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
-use super::table::Table;
+use super::sorted_map::Table;
 use crate::core::types::identity::NodeId;
 
 /// Whether a copy follows its owner's writes.

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use super::compression::{self, BLOCK_LEN};
 use super::congestion::{Pacer, Steps};
+use super::copies::Store;
 use super::earliest;
-use super::store::Store;
 use crate::core::types::identity::InstanceId;
 use crate::wire::state::{Message, Piece, Position};
 

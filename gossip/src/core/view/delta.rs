@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Deserializer, Serialize, de};
 
+use super::bounded_map::Table;
 use super::epoch::Epoch;
 use super::lease_length::LeaseLength;
-use super::table::Table;
 use super::voters::Voters;
 use crate::codec::{Minor, pack};
 use crate::core::types::identity::{Identity, Incarnation, NodeId};

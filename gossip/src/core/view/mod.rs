@@ -5,14 +5,15 @@
 //! invalid. This module does not deal with time, messages, opinions, or the evidence that a
 //! proposer needs.
 
+mod bounded_map;
 mod delta;
 mod epoch;
 mod initial_voters;
 mod lease_length;
 mod state;
-mod table;
 mod voters;
 
+pub use bounded_map::Table;
 pub use delta::{Delta, LeaseName, Subject, Subjects};
 pub use epoch::{ClusterId, Epoch};
 pub use initial_voters::InitialVoters;
@@ -20,5 +21,4 @@ pub use lease_length::LeaseLength;
 pub use state::{
     Cause, GONE_MAX, Grant, Inapplicable, LEASES_MAX, SUSPENDED_MAX, Suspension, Tombstone, View,
 };
-pub use table::Table;
 pub use voters::{Names, VOTERS_MAX, VoterConfig, Voters, majority};

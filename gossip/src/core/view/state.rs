@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::bounded_map::Table;
 use super::delta::{Delta, LeaseName, Subject, Subjects};
 use super::epoch::{ClusterId, Epoch};
 use super::lease_length::LeaseLength;
-use super::table::Table;
 use super::voters::{VoterConfig, Voters};
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId};

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bounded_map::Table;
 use super::epoch::Epoch;
-use super::table::Table;
 use crate::core::types::identity::{NodeId, StorageId};
 
 /// The maximum number of voters, chosen so that a list of them fits in one datagram. Nine voters

@@ -3,7 +3,7 @@
 use gossip::report::{QuorumStatus, Report, VoterCondition};
 
 use super::finding::Finding;
-use super::state::AgentState;
+use super::input::AgentState;
 use crate::print::time;
 
 /// The age in seconds up to which events are reported. Older problems may have been fixed.

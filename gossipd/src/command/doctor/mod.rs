@@ -1,17 +1,18 @@
 //! `gossipd doctor`: one line for each thing that was looked at, the worst first, with what to do.
 
 mod cluster;
+mod disk;
 mod finding;
 mod host;
+mod input;
 mod seeds;
 mod sends;
-mod state;
 mod store;
 
 use std::process::ExitCode;
 
 use self::finding::{Finding, Severity};
-use self::state::AgentState;
+use self::input::AgentState;
 use super::Shell;
 use crate::failure::Failure;
 use crate::print::{self, plain};

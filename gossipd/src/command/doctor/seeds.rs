@@ -20,7 +20,7 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::finding::Finding;
-use super::state::AgentState;
+use super::input::AgentState;
 
 const CHECK: &str = "seeds";
 /// How many probes a seed gets, and the timeout of each: a datagram may be lost.

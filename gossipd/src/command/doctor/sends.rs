@@ -3,7 +3,7 @@
 use gossip::report::Counters;
 
 use super::finding::Finding;
-use super::state::AgentState;
+use super::input::AgentState;
 
 const CHECK: &str = "sends";
 /// The counters cover the agent's whole run. Below this share of all datagrams, a past fault is

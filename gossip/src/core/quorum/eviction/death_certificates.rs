@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::opinion::{Evidence, suspended};
-use super::state::Eviction;
+use super::rounds::Eviction;
 use crate::core::quorum::context::Context;
 use crate::core::quorum::message::Message;
 use crate::core::quorum::vouchers::Vouchers;

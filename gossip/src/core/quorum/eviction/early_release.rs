@@ -2,7 +2,7 @@
 //! first, and evicts the process afterwards.
 
 use super::opinion::Evidence;
-use super::state::Eviction;
+use super::rounds::Eviction;
 use crate::core::quorum::{context::Context, exits::subject_of};
 use crate::core::types::identity::Identity;
 use crate::core::view::{Delta, View};

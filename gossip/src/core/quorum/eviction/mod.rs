@@ -9,6 +9,6 @@ mod death_certificates;
 mod early_release;
 mod observer_poll;
 pub(super) mod opinion;
-pub(super) mod state;
+pub(super) mod rounds;
 mod suspension;
 mod tally;

@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use super::opinion::Evidence;
-use super::state::{Eviction, ROUNDS_MAX};
+use super::rounds::{Eviction, ROUNDS_MAX};
 use super::tally::ObserverPoll;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, output::Output, vouchers::Vouchers};

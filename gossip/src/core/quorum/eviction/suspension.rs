@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use super::opinion::{Evidence, suspended};
-use super::state::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, is_urgent};
+use super::rounds::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, is_urgent};
 use crate::core::quorum::context::Context;
 use crate::core::quorum::exits::subject_of;
 use crate::core::quorum::message::{Message, Recipient};

@@ -2,7 +2,7 @@
 //! this node's own clocks.
 
 pub(super) mod given;
-mod lifecycle;
+mod own_eviction;
 pub(super) mod received;
 mod step_down;
 
@@ -10,7 +10,7 @@ use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
 use self::given::Vouching;
-use self::lifecycle::Lifecycle;
+use self::own_eviction::Lifecycle;
 use self::received::Vouched;
 use super::context::Context;
 use super::leases::holder::Leases;

@@ -7,7 +7,7 @@ mod replication;
 use std::collections::BTreeMap;
 
 use super::Batch;
-use super::table::Table;
+use super::sorted_map::Table;
 use crate::core::context::rng::Rng;
 
 /// The reference: a plain map.

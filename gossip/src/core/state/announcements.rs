@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::congestion::RoundTrip;
+use super::copies::{Members, Need, Store};
 use super::download::{Download, Received};
 use super::earliest;
 use super::return_path::ReturnPath;
-use super::store::{Members, Need, Store};
 use crate::core::types::identity::Key;
 use crate::wire::StateSummary;
 use crate::wire::state::{Message, Offer, Offered, Position};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::dropped::Dropped;
+use super::dropped_versions::Dropped;
 use super::earliest;
 use super::replica::{Header, Replica};
 use super::snapshot::{MemberState, Snapshot, Status};

@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use super::announcements::Link;
 use super::congestion::{Steps, Window};
+use super::copies::{Members, Need, Store};
 use super::download::{Download, Progress, Received};
-use super::link::Link;
 use super::replica::{Header, Replica};
 use super::stats::Stats;
-use super::store::{Members, Need, Store};
 use super::upload::{DELTA_PREFIX_LEN, REPLY_TARGET};
 use crate::config::Config;
 use crate::core::types::identity::{InstanceId, Key};

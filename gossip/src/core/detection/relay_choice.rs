@@ -1,0 +1,32 @@
+//! Which peers are asked to probe a silent neighbour indirectly.
+
+use super::Detection;
+use super::peer::Peer;
+use super::silence_probes::missed_at;
+use crate::core::context::Context;
+use crate::core::types::identity::InstanceId;
+
+impl Detection {
+    /// Picks relays at random among the other trusted peers, `preferred` and punctual ones first.
+    /// Also returns the number of candidates.
+    pub(super) fn pick_relays(
+        &self,
+        cx: &mut Context,
+        target: InstanceId,
+        preferred: fn(&Peer) -> bool,
+    ) -> (Vec<&Peer>, usize) {
+        let mut relays: Vec<_> =
+            self.peers.iter().filter(|peer| peer.is_trusted() && peer.instance != target).collect();
+        let candidates = relays.len();
+        // A Fisher-Yates shuffle. The sort is stable, so it keeps that order among equals.
+        for at in 0..candidates {
+            let other = at + cx.rng.below(candidates - at);
+            relays.swap(at, other);
+        }
+        relays.sort_by_key(|relay| {
+            (!preferred(relay), cx.now.boot >= missed_at(relay, cx.config.interval))
+        });
+        relays.truncate(cx.config.indirect_probes);
+        (relays, candidates)
+    }
+}
