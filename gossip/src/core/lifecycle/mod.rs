@@ -4,9 +4,9 @@
 //! the event queue is bounded and the driver must not miss it.
 
 mod dead_member_addrs;
-pub(crate) mod join_retries;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
+pub(crate) mod seeds;
 
 use std::collections::{BTreeSet, VecDeque};
 use std::net::SocketAddr;

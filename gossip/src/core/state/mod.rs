@@ -24,6 +24,7 @@ mod key_expiry;
 mod replica;
 mod replicator;
 mod return_path;
+mod size_limits;
 mod snapshot;
 mod sorted_map;
 mod stats;
@@ -37,10 +38,11 @@ pub use self::changes::{Change, Cursor};
 pub(crate) use self::copies::Members;
 pub(crate) use self::replicator::{Cluster, Replicator};
 pub(crate) use self::return_path::cookie;
+pub use self::size_limits::{KEY_MAX, VALUE_MAX};
 pub use self::snapshot::{MemberState, Snapshot, Status};
 pub use self::sorted_map::KEY_OVERHEAD;
 pub use self::stats::Stats;
-pub use self::write_batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
+pub use self::write_batch::{Batch, WriteError};
 
 /// The earlier of two deadlines, either of which may be absent.
 fn earliest(a: Option<Duration>, b: Option<Duration>) -> Option<Duration> {

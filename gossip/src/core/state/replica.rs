@@ -12,8 +12,9 @@
 
 use std::collections::VecDeque;
 
+use super::size_limits::{KEY_MAX, VALUE_MAX};
 use super::sorted_map::{Edit, KEY_OVERHEAD, Row, Table};
-use super::write_batch::{Batch, KEY_MAX, VALUE_MAX, WriteError};
+use super::write_batch::{Batch, WriteError};
 use crate::wire::state::COUNTER_MAX;
 use crate::wire::varint::{Reader, put, put_bytes};
 

@@ -3,16 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// The longest key, in bytes.
-///
-/// This is a round figure with room for a path or a URL. Keys are stored inside pages of 4 KiB, so
-/// they must stay much shorter than that.
-pub const KEY_MAX: usize = 256;
-/// The longest value, in bytes.
-///
-/// A value is copied and sent as a whole. This limit keeps that within one step of the work that a
-/// node does between two heartbeats.
-pub const VALUE_MAX: usize = 1 << 20;
+use super::size_limits::{KEY_MAX, VALUE_MAX};
 
 /// Changes to this node's state that every reader sees together or not at all. Of several changes
 /// to one key, the last counts.

@@ -1,5 +1,5 @@
-//! Schedules join requests: to the seeds until one answers, then periodically to lost members, so
-//! that partitions heal.
+//! The seeds, and when to send join requests: to the seeds until one answers, then periodically to
+//! lost members, so that partitions heal.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
