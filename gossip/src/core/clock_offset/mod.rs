@@ -213,7 +213,7 @@ impl Clocks {
     ) {
         let Some(age) = time.age.get(interval) else { return };
         // The value comes from the network, and must not overflow the arithmetic below.
-        if time.earliest.abs() > offset::MAX_US {
+        if !(-offset::MAX_US..=offset::MAX_US).contains(&time.earliest) {
             return;
         }
         let as_of = sent_at.earliest - offset::micros(age);
@@ -398,5 +398,24 @@ fn alarm_event(change: AlarmChange, ahead: ClockOffset, id: NodeId) -> Event {
     match change {
         AlarmChange::Off => Event::ClockOff { id, ahead },
         AlarmChange::Good => Event::ClockGood { id },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::Config;
+    use crate::core::context::tests::context;
+
+    #[test]
+    fn a_relayed_time_out_of_range_is_ignored() {
+        let cx = context(1, &Config::builder("clocks"));
+        let (sent_at, interval) = (SendTime { earliest: 0, latest: 1 }, cx.config.interval);
+        let age = Age::at_least(Some(Duration::ZERO), interval);
+        for (earliest, is_adopted) in [(i64::MIN, false), (i64::MAX, false), (1_000, true)] {
+            let mut clocks = Clocks::default();
+            clocks.adopt_relayed_time(&cx, sent_at, &Time { earliest, width: 1, age }, interval);
+            assert_eq!(clocks.relayed.is_some(), is_adopted, "{earliest}");
+        }
     }
 }

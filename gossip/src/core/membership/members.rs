@@ -238,7 +238,8 @@ impl Members {
             Ordering::Greater => return None,
             Ordering::Equal => {}
         }
-        if known.identity.boot != record.identity.boot {
+        // Another storage id counts too: the instance id, by which members are indexed, covers it.
+        if known.identity != record.identity {
             // If the known incarnation has left, this is no conflict: the new one is merely too
             // low.
             if known.status == Status::Left {

@@ -42,6 +42,19 @@ fn a_record_is_merged_once_and_its_changes_are_reported() {
 }
 
 #[test]
+fn a_newer_version_cannot_change_the_storage_id() {
+    let (mut cx, mut membership) = node(1, &Config::builder("members"));
+    membership.learn(&mut cx, None, &record(2));
+    let mut forged = Record::clone(&record(2));
+    forged.identity.storage = identity(3).storage;
+    forged.version = forged.version.next();
+    assert!(matches!(membership.learn(&mut cx, None, &forged.into()), Merged::Conflict { .. }));
+
+    membership.remove_ended(identity(2).id.key(), None);
+    assert_eq!(membership.members.by_instance(identity(2).instance_id()), None);
+}
+
+#[test]
 fn in_a_large_cluster_neighbours_are_those_on_the_rings_and_those_needed() {
     let (mut cx, mut membership) = node(0, &Config::builder("members").full_mesh_max(8));
     for number in 1..8 {
