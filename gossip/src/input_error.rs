@@ -132,7 +132,7 @@ pub enum ConfigError {
 }
 
 /// The name of the method that sets `field`.
-fn standard_name(field: &str) -> &str {
+pub(crate) fn standard_name(field: &str) -> &str {
     match field {
         "founders" => "voters",
         "probe_relays" => "indirect_probes",

@@ -156,7 +156,11 @@ fn settings_have_the_defaults_and_ranges_that_the_manual_states() {
                 assert_eq!(names(0), config(&[]), "{name}");
                 assert!(names(max).is_some() && names(max + 1).is_none(), "{name}: {range}");
             }
-            _ => check_number(name, Kind::of(&defaults[name]), default, range),
+            _ => {
+                // A configuration is written with the key that a release used.
+                let key = if name == "indirect_probes" { "probe_relays" } else { name };
+                check_number(name, Kind::of(&defaults[key]), default, range);
+            }
         }
     }
     assert_eq!(documented, fields(&format!("{:?}", Config::builder("c"))));

@@ -112,7 +112,8 @@ fn a_file_has_every_setting_of_the_builder() {
     assert_eq!(read.build(), Ok(config));
 
     let debug = format!("{builder:?}");
-    for name in file.as_object().expect("an object").keys() {
+    for key in file.as_object().expect("an object").keys() {
+        let name = crate::input_error::standard_name(key);
         assert!(debug.contains(&format!("{name}: ")), "{name} is no setting");
     }
     assert_eq!(
