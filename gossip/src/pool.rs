@@ -48,12 +48,30 @@
 //!
 //! | the member | is removed |
 //! | --- | --- |
-//! | is suspected or suspended | after the hold time, unless it recovers first |
+//! | is suspected, suspended or partially connected | after the hold time, unless it recovers first |
+//! | has ended, by an exit notice or the ICMP errors of two observers | at once, unless you have set a hold time |
 //! | leaves, is declared dead, or is forgotten | at once |
 //! | drains, is no longer ready, announces a pause, or no longer passes the filter | at once |
 //!
 //! The hold time ([`HOLD_DEFAULT`]) keeps a brief suspicion from moving work. It never delays an
 //! addition.
+//!
+//! # Members that flap
+//!
+//! A member that is removed on suspicion twice in two minutes stays out until 30 s have passed
+//! without a new suspicion. Only what two observers or the voters hold against a running process
+//! counts. A node that has lost most of its neighbours counts nothing, since the fault is probably
+//! its own. Each pool counts from its creation, so a new one may offer such a member sooner.
+//!
+//! # Members that only some can reach
+//!
+//! A node is *partially connected* if, for 3 s, it has had no round trip with most of its
+//! neighbours, and with at least two, although heartbeats or relays show that they are running. It
+//! then sets [`Metadata::CONNECTED`](crate::Metadata::CONNECTED), and takes no work on any node,
+//! itself included. It returns 2 s after its links. The times are for the default interval.
+//!
+//! One bad link removes no node, and a node can remove only itself. If half of the members are
+//! partially connected, all of them stay.
 //!
 //! # Placement
 //!

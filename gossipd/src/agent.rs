@@ -1,7 +1,7 @@
 //! What all requests share: the member, and what has happened to it.
 
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use gossip::error::NodeError;
 use gossip::{Node, Pool};
@@ -28,13 +28,19 @@ struct Parts {
     started: Instant,
     metadata: OwnMetadata,
     pool: OnceCell<Pool>,
+    pool_hold: Option<Duration>,
     client_leases: ClientLeases,
     liveness: Liveness,
     leaving: watch::Sender<bool>,
 }
 
 impl Agent {
-    pub(crate) fn new(node: Node, settings: Settings, metadata: OwnMetadata) -> Self {
+    pub(crate) fn new(
+        node: Node,
+        settings: Settings,
+        metadata: OwnMetadata,
+        pool_hold: Option<Duration>,
+    ) -> Self {
         let agent = Self(Arc::new(Parts {
             event_log: EventLog::follow(&node),
             node,
@@ -42,6 +48,7 @@ impl Agent {
             started: Instant::now(),
             metadata,
             pool: OnceCell::new(),
+            pool_hold,
             client_leases: ClientLeases::default(),
             liveness: Liveness::default(),
             leaving: watch::Sender::new(false),
@@ -89,7 +96,14 @@ impl Agent {
 
     /// All usable members, ready or not. The member keeps it current from the first call on.
     pub(crate) async fn pool(&self) -> Result<&Pool, NodeError> {
-        self.0.pool.get_or_try_init(|| self.node().pool().include_unready().build()).await
+        let build = || {
+            let pool = self.node().pool().include_unready();
+            match self.0.pool_hold {
+                Some(hold) => pool.hold(hold).build(),
+                None => pool.build(),
+            }
+        };
+        self.0.pool.get_or_try_init(build).await
     }
 
     /// The leases that programs hold through this agent.

@@ -74,7 +74,7 @@ pub(crate) async fn run(
         _ = signals.next() => return Ok(()),
     };
     settings.complete(&config, socket.path());
-    let agent = Agent::new(node, settings, metadata);
+    let agent = Agent::new(node, settings, metadata, args.pool_hold);
     agent.client_leases().inherit(agent.node(), &holders).await;
     state.open(agent.clone());
     systemd.ready();

@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use tokio::sync::{oneshot, watch};
 
-use crate::Member;
 use crate::core::Node as Core;
 use crate::core::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
@@ -62,7 +61,7 @@ impl Feeds {
         self.drop_unused();
         match request {
             Request::Pool(mut tracker, answer) => {
-                tracker.update(now, core.reachable_members());
+                tracker.update_from(now, core);
                 let (sender, receiver) = watch::channel(tracker.snapshot().clone());
                 self.pools.push((*tracker, sender));
                 _ = answer.send(receiver);
@@ -89,7 +88,7 @@ impl Feeds {
         if self.published != Some(stamp(core)) {
             return Some(self.pause_until);
         }
-        // The core has not changed, so only the end of a hold time can change a pool.
+        // The core has not changed, so only the passing of time can change a pool.
         let hold_ends =
             self.pools.iter().filter_map(|(tracker, _)| tracker.poll_timeout()).min()?;
         Some(hold_ends.max(self.pause_until))
@@ -125,14 +124,13 @@ impl Feeds {
         if self.pools.is_empty() {
             return 0;
         }
-        let members: Vec<Member> = core.members().collect();
         for (tracker, sender) in &mut self.pools {
-            if tracker.update(now, members.iter().cloned()) {
+            if tracker.update_from(now, core) {
                 // The old snapshot is freed after the lock that readers take is released.
                 drop(sender.send_replace(tracker.snapshot().clone()));
             }
         }
-        members.len()
+        core.listed_count()
     }
 
     fn refresh_holders(&mut self, core: &Core) {

@@ -6,7 +6,7 @@ use std::vec;
 use tokio::sync::watch;
 
 use super::{Node, NodeError};
-use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Snapshot, Tracker};
+use crate::core::pool::{Change, Filter, Snapshot, Tracker};
 use crate::driver::Command;
 use crate::driver::error::Stopped;
 use crate::driver::feeds::Request;
@@ -17,12 +17,12 @@ use crate::driver::feeds::Request;
 pub struct PoolBuilder {
     node: Node,
     filter: Filter,
-    hold: Duration,
+    hold: Option<Duration>,
 }
 
 impl PoolBuilder {
     pub(super) fn new(node: Node) -> Self {
-        Self { node, filter: Filter::default(), hold: HOLD_DEFAULT }
+        Self { node, filter: Filter::default(), hold: None }
     }
 
     /// Requires that the metadata entry `key` has this value.
@@ -50,12 +50,13 @@ impl PoolBuilder {
         Self { filter, ..self }
     }
 
-    /// Sets how long a suspected or suspended member stays in the pool. Default 500 ms.
+    /// Sets how long a suspected or suspended member stays in the pool. By default that is 500 ms,
+    /// and no time if its process is known to have ended. A time set here applies then too.
     ///
     /// A longer time moves fewer keys after a false suspicion, and sends requests to a crashed
     /// member for longer. Members that leave, drain or are declared dead are removed at once.
     pub fn hold(self, hold: Duration) -> Self {
-        Self { hold, ..self }
+        Self { hold: Some(hold), ..self }
     }
 
     /// Makes the pool, which starts with the present members.
@@ -69,7 +70,10 @@ impl PoolBuilder {
     pub async fn build(self) -> Result<Pool, NodeError> {
         let Self { node, filter, hold } = self;
         filter.check()?;
-        let tracker = Box::new(Tracker::new(node.id().clone(), filter, hold));
+        let tracker = Box::new(match hold {
+            Some(hold) => Tracker::new(node.id().clone(), filter, hold),
+            None => Tracker::with_default_hold(node.id().clone(), filter),
+        });
         let snapshots =
             node.request(|answer| Command::Feeds(Request::Pool(tracker, answer))).await?;
         Ok(Pool { node, snapshots })

@@ -27,6 +27,9 @@ pub(crate) struct Own {
     pub(crate) not_ready: bool,
     #[serde(default)]
     pub(crate) draining: bool,
+    /// Whether it is in no pool because it reaches most of its neighbours only through relays.
+    #[serde(default)]
+    pub(crate) partially_connected: bool,
     pub(crate) leaving: bool,
     pub(crate) standing: QuorumStatus,
     /// Whether a majority of the voters is in touch, so that leases can be granted here.

@@ -2,13 +2,14 @@
 
 use std::env;
 use std::net::SocketAddr;
+use std::time::Duration;
 
 use gossip::exit::DIR_VARIABLE;
 use gossip::{Builder, Config, Metadata};
 use gossip_options::NodeOptions;
 
 use super::StoreOptions;
-use super::value::{addr, pair};
+use super::value::{addr, duration, pair};
 use crate::failure::Failure;
 
 /// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options override
@@ -42,6 +43,10 @@ pub(crate) struct Run {
     /// Take no work until `gossipd set-ready true`
     #[arg(long)]
     not_ready: bool,
+    /// How long a suspected member stays in this agent's pool [default: 500ms, and none if its
+    /// process is known to have ended]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    pub(crate) pool_hold: Option<Duration>,
     /// What to log on standard error: a level (error, warn, info, debug) or a filter such as
     /// warn,gossipd=info
     #[arg(long, value_name = "FILTER", default_value = "warn,gossipd=info")]

@@ -89,6 +89,9 @@ fn why_unusable(about: &About) -> String {
         _ if about.unreachable => "it is unreachable".to_owned(),
         _ if says(Metadata::DRAINING, "true") => "it is draining".to_owned(),
         _ if says(Metadata::READY, "false") => "it is not ready".to_owned(),
+        _ if says(Metadata::CONNECTED, "partially") => {
+            "it reaches most of its neighbours only through others".to_owned()
+        }
         (Some(Status::Pausing), ..) => "it is pausing".to_owned(),
         (_, Verdict::Alive | Verdict::Undecided, Some(Opinion::Suspect)) => {
             "this member suspects it".to_owned()

@@ -9,7 +9,7 @@ use gossip::voters::{QuorumStatus, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::status::{has_quorum, is_ready, own_metadata};
+use super::status::{has_quorum, is_excluded_as_partially_connected, is_ready, own_metadata};
 use crate::access::ToProbe;
 use crate::answer::Problem;
 
@@ -80,6 +80,13 @@ pub(super) async fn ready(
             );
         }
     } else {
+        if is_excluded_as_partially_connected(node).await? {
+            return not(
+                "partially_connected",
+                "this member reaches most of its neighbours only through others: see its firewall \
+                 and routes",
+            );
+        }
         let metadata = own_metadata(node).await?;
         if metadata.is_draining() {
             return not("draining", "this member is draining: `gossipd undrain` ends that");

@@ -286,6 +286,13 @@ impl Host {
         self.paused = false;
         self.wake = Nanos::MAX;
         let previous = self.node.take().filter(|node| !node.is_stopped());
+        // As in the driver, a process that rejoins still knows that it is partially connected.
+        let mut metadata = self.metadata.clone();
+        if let Some(previous) = &previous
+            && let Some(value) = previous.record().metadata.value(Metadata::CONNECTED)
+        {
+            metadata.set(Metadata::CONNECTED, value).expect("it fitted before");
+        }
         let create = |now, setup| match self.has_store {
             true => Node::with_store(now, Setup { seeds: Vec::new(), ..setup }, previous.as_ref()),
             false => Node::new(now, setup),
@@ -301,7 +308,7 @@ impl Host {
                     self.addr
                 },
                 seeds,
-                metadata: self.metadata.clone(),
+                metadata,
                 durable: self.durable.clone(),
                 rng_seed: rng.word(),
             },

@@ -86,7 +86,8 @@ impl Detection {
         let sent = self.schedule.sent_at(seq, peer.turn, cx.config.interval)?;
         if peer.acks.newest() < Some(seq) {
             let held = Duration::from_micros(u64::from(ack.held));
-            peer.acks.record(seq, cx.arrived.saturating_sub(sent.boot).saturating_sub(held));
+            let round_trip = cx.arrived.saturating_sub(sent.boot).saturating_sub(held);
+            peer.acks.record(seq, round_trip, cx.now.boot);
         }
         // An earlier entry for this peer may have sent that heartbeat in another turn, and no turn
         // is earlier than the first (V4).

@@ -4,6 +4,7 @@
 //! heartbeats, and outputs changes of opinion ([`Detection::poll`]). It holds neither other
 //! observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
+mod connectivity;
 mod detector;
 mod heartbeat_rate;
 mod heartbeat_receipt;
@@ -27,6 +28,8 @@ mod suspicion_broadcast;
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use self::connectivity::Connectivity;
+pub(crate) use self::connectivity::Links;
 pub(crate) use self::heartbeat_receipt::{TrustChange, written_after};
 use self::heartbeat_schedule::Schedule;
 use self::local_health::LocalHealth;
@@ -53,6 +56,7 @@ pub(crate) struct Detection {
     pub(crate) local_health: LocalHealth,
     lateness: RecentLateness,
     loss: LossRate,
+    connectivity: Connectivity,
     suspicions: SuspicionBroadcast,
     /// Whether many neighbours are expected to fail, and to be replaced by new ones. Heartbeats are
     /// then sent sparingly.
@@ -160,6 +164,12 @@ impl Detection {
     pub(crate) fn lacks_neighbours(&self) -> bool {
         self.trusted().count() < 2
             && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
+    }
+
+    /// Whether this node doubts more of its present and recent neighbours than it trusts.
+    pub(crate) fn has_lost_most_neighbours(&self) -> bool {
+        let doubted = self.peers.iter().filter(|peer| peer.is_doubted()).count();
+        doubted + self.retired.doubts().count() > self.trusted().count()
     }
 
     /// Whether this node trusts no neighbour and has timed out on at least one.

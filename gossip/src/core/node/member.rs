@@ -14,7 +14,9 @@ pub struct Member {
     pub record: Arc<Record>,
     /// This node's opinion of the member, if this node observes it. A member that it does not
     /// observe is [`Opinion::Suspect`] while it is [unreachable](crate::Event::Unreachable), and
-    /// [`Opinion::Unsure`] while this node hears no other node.
+    /// [`Opinion::Unsure`] while this node hears no other node. Any member, also this node, is
+    /// [`Opinion::Suspect`] while it is [partially
+    /// connected](crate::pool#members-that-only-some-can-reach).
     pub opinion: Option<Opinion>,
     /// How many observers publish that they suspect the member. An observer that this node or two
     /// others doubt does not count: a crashed node's last opinions remain until it returns, and it

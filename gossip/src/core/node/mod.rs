@@ -323,6 +323,7 @@ impl Node {
         }
         self.prober.tick(self.detection.peers().len());
         self.detection.tick(&self.cx);
+        self.judge_connectivity();
         self.name_probes.tick(&mut self.cx);
         self.tick_reachability();
         if self.detection.has_old_voucher_links() && !self.quorum.relies_on_vouchers() {
@@ -344,7 +345,6 @@ impl Node {
             let dirty = self.membership.members.take_dirty();
             let sources = (&self.membership, &self.detection);
             self.verdicts.update(&mut self.cx, sources, dirty, &view, self.quorum.quorum_status());
-            self.verdicts.update_own_health(&self.cx, &self.membership, &view);
             self.update_voter_health(&view);
             self.update_cluster_version(&view);
             self.choose_voters(&view);

@@ -1,9 +1,9 @@
 //! Choosing the neighbours, and publishing opinions of them.
 
 use super::Node;
-use crate::core::detection::OpinionChange;
+use crate::core::detection::{Links, OpinionChange};
 use crate::core::events::event::Event;
-
+use crate::core::types::metadata::Metadata;
 use crate::core::types::opinion::Opinion;
 
 impl Node {
@@ -43,6 +43,25 @@ impl Node {
             |key| self.membership.place_of(key),
         );
         self.quorum.drop_unused_vouchers();
+    }
+
+    /// Once an interval: says in this node's metadata whether it is partially connected.
+    pub(super) fn judge_connectivity(&mut self) {
+        // An evicted node gets no replies, and is soon left without neighbours. What it had found
+        // out must pass to its next incarnation.
+        if self.must_rejoin().is_some() {
+            return;
+        }
+        self.detection.judge_links(&mut self.cx, &mut self.prober);
+        let is_published = self.record().metadata.is_partially_connected();
+        match self.detection.links() {
+            Links::Partial if !is_published => {
+                // If the metadata is full, the node stays in the pools. That is a stated limit.
+                _ = self.write_metadata(Metadata::CONNECTED, "partially");
+            }
+            Links::Working if is_published => _ = self.erase_metadata(Metadata::CONNECTED),
+            _ => {}
+        }
     }
 
     pub(super) fn report_opinions(&mut self) {

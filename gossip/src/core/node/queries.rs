@@ -1,6 +1,7 @@
 //! Queries about the node, its members and the voters.
 
-use std::collections::BTreeMap;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,7 +9,7 @@ use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
 use crate::core::clock_offset::{Clock, MemberClock};
-use crate::core::detection::read_delay_max;
+use crate::core::detection::{Links, read_delay_max};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
@@ -32,6 +33,15 @@ const EXPIRY_MARGIN_INTERVALS: u32 = 3;
 /// From this many heartbeats for each poll, polling is cheaper than waking up for each. At one or
 /// fewer it saves nothing.
 const HEARTBEATS_PER_POLL_MIN: f64 = 1.5;
+
+/// What counts against members, gathered once for a query.
+#[derive(Default)]
+struct Objections {
+    /// The number of credible observers that suspect each member.
+    accusers: BTreeMap<Key, usize>,
+    /// This takes a scan of all members, so it is found out only if one is partially connected.
+    excludes_partially_connected: OnceCell<bool>,
+}
 
 impl Node {
     /// The identity of this node.
@@ -57,18 +67,21 @@ impl Node {
 
     /// All members, this node included, in an order that is the same on all nodes.
     pub fn members(&self) -> impl Iterator<Item = Member> {
-        let accusers = self.credible_suspicions();
+        let objections = self.objections();
         self.membership
             .members
             .iter_listed()
-            .map(move |(key, slot)| self.member_of(key, slot, &accusers))
+            .map(move |(key, slot)| self.member_of(key, slot, &objections))
     }
 
     /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones,
     /// which add nothing to the cost.
     pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
-        let accusers = self.credible_suspicions();
-        self.membership.members.iter().map(move |(key, slot)| self.member_of(key, slot, &accusers))
+        let objections = self.objections();
+        self.membership
+            .members
+            .iter()
+            .map(move |(key, slot)| self.member_of(key, slot, &objections))
     }
 
     /// The member with this name, if this node knows it.
@@ -81,14 +94,19 @@ impl Node {
         let accused = slot.suspected_by > 0
             || members.reports().of(key).is_some()
             || members.of(key).is_none();
-        let accusers = if accused { self.credible_suspicions() } else { BTreeMap::new() };
-        Some(self.member_of(key, slot, &accusers))
+        let objections = if accused { self.objections() } else { Objections::default() };
+        Some(self.member_of(key, slot, &objections))
     }
 
-    fn member_of(&self, key: Key, slot: &Slot, accusers: &BTreeMap<Key, usize>) -> Member {
+    fn member_of(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
         let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard() || !peer.presumed);
+        let is_excluded = slot.record.metadata.is_partially_connected()
+            && *objections
+                .excludes_partially_connected
+                .get_or_init(|| self.knowledge().excludes_partially_connected());
         let opinion = match peer {
             _ if self.membership.is_unreachable(key) => Some(Opinion::Suspect),
+            _ if is_excluded => Some(Opinion::Suspect),
             Some(peer) => Some(peer.judgement.stated()),
             // If no gossip reaches this node, the absence of suspicions means nothing.
             None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
@@ -103,15 +121,35 @@ impl Node {
         Member {
             record: slot.record.clone(),
             opinion,
-            accusers: accusers.get(&key).copied().unwrap_or_default(),
+            accusers: objections.accusers.get(&key).copied().unwrap_or_default(),
             verdict: self.verdict(&slot.record.identity.id),
             link,
         }
     }
 
-    /// The number of credible observers that suspect each member.
-    fn credible_suspicions(&self) -> BTreeMap<Key, usize> {
-        self.membership.members.suspicion_counts(|observer| self.knowledge().is_credible(observer))
+    fn objections(&self) -> Objections {
+        let known = self.knowledge();
+        Objections {
+            accusers: known.members().suspicion_counts(|observer| known.is_credible(observer)),
+            excludes_partially_connected: OnceCell::new(),
+        }
+    }
+
+    /// The members whose processes are known to have ended.
+    pub(crate) fn ended_members(&self) -> BTreeSet<Key> {
+        let known = self.knowledge();
+        known.members().ended(|observer| known.is_credible(observer))
+    }
+
+    /// The number of [`members`](Self::members).
+    #[cfg(feature = "tokio")]
+    pub(crate) fn listed_count(&self) -> usize {
+        let members = &self.membership.members;
+        members.len() + members.unreachable().len()
+    }
+
+    pub(crate) fn has_lost_most_neighbours(&self) -> bool {
+        self.detection.has_lost_most_neighbours()
     }
 
     /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The
@@ -298,12 +336,14 @@ impl Node {
         self.clocks.is_off()
     }
 
-    /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, the voters
-    /// have not doubted it for some time.
+    /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, its
+    /// neighbours have acknowledged its heartbeats for some time.
     pub fn is_well(&self) -> bool {
         match self.quorum.quorum_status() {
             QuorumStatus::InQuorum => true,
-            QuorumStatus::Unvoted => self.verdicts.was_well,
+            QuorumStatus::Unvoted => {
+                self.view().is_some() && self.detection.links() == Links::Working
+            }
             _ => false,
         }
     }

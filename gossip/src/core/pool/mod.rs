@@ -2,15 +2,18 @@
 //! [`crate::pool`].
 
 mod filter;
+mod flaps;
+mod hold;
 mod peer;
 mod placement;
 mod snapshot;
 mod tracker;
 
 pub use filter::Filter;
+pub use hold::HOLD_DEFAULT;
 pub use peer::Peer;
 pub use snapshot::{Change, Snapshot};
-pub use tracker::{HOLD_DEFAULT, Tracker};
+pub use tracker::Tracker;
 
 #[cfg(test)]
 #[allow(clippy::expect_used, reason = "helpers of tests are tests")]

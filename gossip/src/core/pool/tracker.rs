@@ -1,32 +1,35 @@
 //! A pool as a state machine: members and time flow in, snapshots flow out.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use super::flaps::Flaps;
+use super::hold::Hold;
 use super::{Filter, Peer, Snapshot};
+use crate::core::Node;
+use crate::core::types::identity::Key;
 use crate::{Member, NodeId, Status, Verdict};
 
-/// How long a suspected member stays in a pool by default. With the default detector, a crashed
-/// member is out within 2 s.
-///
-/// With a shorter hold, each brief false suspicion would move keys. With a longer one, requests go
-/// to a crashed member for longer.
-pub const HOLD_DEFAULT: Duration = Duration::from_millis(500);
+/// After the local node has lost most of its neighbours, removals do not count as flapping for this
+/// long. Its checks and the suspicions from that time may still conclude.
+const OWN_FAULT_LASTS: Duration = Duration::from_secs(5);
 
 /// A pool as a state machine without I/O, for programs that drive a
 /// [`core::Node`](crate::core::Node) themselves.
 ///
-/// Call [`update`](Self::update) with the node's [members](crate::core::Node::members) when its
-/// [revision](crate::core::Node::revision) has changed, and at the time that
-/// [`poll_timeout`](Self::poll_timeout) returns.
+/// Call [`update_from`](Self::update_from) when the node's [revision](Node::revision) has changed,
+/// and at the time that [`poll_timeout`](Self::poll_timeout) returns.
 #[derive(Debug, Clone)]
 pub struct Tracker {
     local: NodeId,
     filter: Filter,
-    hold: Duration,
+    hold: Hold,
     entries: BTreeMap<NodeId, Entry>,
+    flaps: Flaps,
+    /// Until when removals may be the local node's own fault.
+    own_fault_until: Duration,
     snapshot: Snapshot,
-    /// The earliest of the entries' deadlines.
+    /// When the next member is removed, or may return.
     deadline: Option<Duration>,
 }
 
@@ -35,6 +38,8 @@ struct Entry {
     peer: Peer,
     /// When the member is removed, unless it takes work again before.
     deadline: Option<Duration>,
+    /// Whether its removal would be one on suspicion, which counts as a flap.
+    is_flap: bool,
     /// Whether only an earlier incarnation of the local node has listed the member.
     inherited: bool,
     /// Whether the update in progress has found the member eligible.
@@ -42,13 +47,22 @@ struct Entry {
 }
 
 impl Tracker {
-    /// An empty pool of the node `local`, which keeps a suspected member for `hold`.
+    /// An empty pool of the node `local`, which keeps a suspected member for `hold`, whatever the
+    /// reason for the suspicion.
     pub fn new(local: NodeId, filter: Filter, hold: Duration) -> Self {
+        Self { hold: Hold::Fixed(hold), ..Self::with_default_hold(local, filter) }
+    }
+
+    /// An empty pool of the node `local`, which keeps a suspected member for
+    /// [`HOLD_DEFAULT`](super::HOLD_DEFAULT), unless its process is known to have ended.
+    pub fn with_default_hold(local: NodeId, filter: Filter) -> Self {
         Self {
             local,
             filter,
-            hold,
+            hold: Hold::Default,
             entries: BTreeMap::new(),
+            flaps: Flaps::default(),
+            own_fault_until: Duration::ZERO,
             snapshot: Snapshot::default(),
             deadline: None,
         }
@@ -59,23 +73,66 @@ impl Tracker {
         &self.snapshot
     }
 
-    /// When the next hold time ends, on the clock of [`update`](Self::update).
+    /// When the next hold time ends or a flapping member may return, on the clock of the updates.
     pub fn poll_timeout(&self) -> Option<Duration> {
         self.deadline
     }
 
-    /// Takes all members that the node knows at `now`, on any monotonic clock. Returns true if the
-    /// snapshot has changed.
+    /// Reads the members of `node` at `now`, on any monotonic clock. Returns true if the snapshot
+    /// has changed.
+    pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
+        if node.has_lost_most_neighbours() {
+            self.own_fault_until = now.saturating_add(OWN_FAULT_LASTS);
+        }
+        let counts_flaps = now >= self.own_fault_until;
+        self.apply(now, node.members(), &node.ended_members(), counts_flaps)
+    }
+
+    /// Like [`update_from`](Self::update_from), with nothing but a list of all members. That does
+    /// not say why they are suspected, so the hold time always applies, and no flap is counted.
     pub fn update(&mut self, now: Duration, members: impl IntoIterator<Item = Member>) -> bool {
+        self.apply(now, members, &BTreeSet::new(), false)
+    }
+
+    /// Notes that the local node has begun a new incarnation, which starts without members.
+    ///
+    /// The present members stay for `grace`, or for the hold time if that is longer, so that no
+    /// keys move while the node rejoins.
+    pub fn handle_rejoin(&mut self, now: Duration, grace: Duration) {
+        let deadline = now.saturating_add(grace.max(self.hold.length(false)));
+        for entry in self.entries.values_mut() {
+            entry.inherited = true;
+            entry.is_flap = false;
+            // A member that is already suspected keeps its earlier deadline.
+            entry.deadline.get_or_insert(deadline);
+        }
+        self.find_deadline();
+    }
+
+    /// `ended` are the members whose processes are known to have ended.
+    fn apply(
+        &mut self,
+        now: Duration,
+        members: impl IntoIterator<Item = Member>,
+        ended: &BTreeSet<Key>,
+        counts_flaps: bool,
+    ) -> bool {
+        self.flaps.expire(now);
         let mut changed = false;
         for member in members {
-            changed |= self.on_member(now, member);
+            let has_ended = !ended.is_empty() && ended.contains(&member.record.identity.id.key());
+            changed |= self.on_member(now, member, has_ended);
         }
         let before = self.entries.len();
-        self.entries.retain(|_, entry| {
+        self.entries.retain(|id, entry| {
             // Clearing the mark here prepares the entry for the next update.
             let listed = std::mem::take(&mut entry.listed);
-            (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline)
+            let stays =
+                (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline);
+            if !stays && entry.is_flap && counts_flaps {
+                self.flaps.note_removal(id, now);
+            }
+            stays
         });
         changed |= self.entries.len() != before;
         self.find_deadline();
@@ -87,58 +144,53 @@ impl Tracker {
         changed
     }
 
-    /// Notes that the local node has begun a new incarnation, which starts without members.
-    ///
-    /// The present members stay for `grace`, or for the hold time if that is longer, so that no
-    /// keys move while the node rejoins.
-    pub fn handle_rejoin(&mut self, now: Duration, grace: Duration) {
-        let deadline = now.saturating_add(grace.max(self.hold));
-        for entry in self.entries.values_mut() {
-            entry.inherited = true;
-            // A member that is already suspected keeps its earlier deadline.
-            entry.deadline.get_or_insert(deadline);
-        }
-        self.find_deadline();
-    }
-
     /// Returns true if the member was added or updated. An entry that is not marked as listed is
     /// removed afterwards.
-    fn on_member(&mut self, now: Duration, member: Member) -> bool {
-        let eligible = self.is_eligible(&member);
+    fn on_member(&mut self, now: Duration, member: Member, has_ended: bool) -> bool {
+        let is_wanted =
+            member.record.status == Status::Running && self.filter.matches(&member.record.metadata);
+        let is_gone = matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. });
+        let is_suspected = is_suspected_by_others(&member) && !has_ended;
         let works = member.takes_work();
         let peer = Peer::from(member.record);
+
         let Some(entry) = self.entries.get_mut(peer.id()) else {
+            self.flaps.observe(peer.id(), is_suspected, now);
             // The hold time only keeps members in. A suspected one is not added.
-            if eligible && works {
-                let id = peer.id().clone();
-                self.entries
-                    .insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
+            if !is_wanted || !works || self.flaps.keeps_out(peer.id()) {
+                return false;
             }
-            return eligible && works;
+            let id = peer.id().clone();
+            let entry =
+                Entry { peer, deadline: None, is_flap: false, inherited: false, listed: true };
+            self.entries.insert(id, entry);
+            return true;
         };
-        entry.listed = eligible;
+        entry.listed = is_wanted && !is_gone;
         entry.inherited = false;
+        entry.is_flap = is_wanted && !works && !has_ended && (entry.is_flap || is_suspected);
         if works {
             entry.deadline = None;
         } else {
             // The hold time counts from the start of the suspicion, so later updates do not extend
             // it.
-            entry.deadline.get_or_insert(now.saturating_add(self.hold));
+            let deadline = now.saturating_add(self.hold.length(has_ended));
+            entry.deadline = Some(deadline.min(entry.deadline.unwrap_or(Duration::MAX)));
         }
         let updated = entry.peer != peer;
         entry.peer = peer;
         updated
     }
 
-    /// Whether nothing but a suspicion, which may be mistaken, could keep the member out.
-    fn is_eligible(&self, member: &Member) -> bool {
-        let gone = matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. });
-        !gone
-            && member.record.status == Status::Running
-            && self.filter.matches(&member.record.metadata)
-    }
-
     fn find_deadline(&mut self) {
-        self.deadline = self.entries.values().filter_map(|entry| entry.deadline).min();
+        let removals = self.entries.values().filter_map(|entry| entry.deadline);
+        self.deadline = removals.chain(self.flaps.next_return()).min();
     }
+}
+
+/// Whether two observers or the voters hold something against a member. All nodes learn of that, so
+/// they count the same flaps.
+fn is_suspected_by_others(member: &Member) -> bool {
+    member.accusers >= 2
+        || matches!(member.verdict, Verdict::Suspended { .. } | Verdict::Dead { .. })
 }

@@ -18,6 +18,7 @@
 //! | `detection::port_unreachable` | a neighbour whose host has sent an ICMP error | random | yes | `Suspicion` |
 //! | `reachability` | a member that may have become unreachable, or may be back | random | yes | `Reachability` |
 //! | `detection::name_conflict_probe` | the known process of a name that another process claims | none | no | `NameConflict` |
+//! | `detection::connectivity` | a neighbour with which there is no round trip | none | only | `Suspicion` |
 //! | `mass_failure` | members that may have failed together | none | no | `Sweep` |
 //! | `quorum` | a suspect whose observers do not answer a voter's poll | the poll's number | no | `ObserverPoll` |
 //!

@@ -1,4 +1,5 @@
-//! The reserved metadata entries: readiness, draining, zone, host, weight and willingness to vote.
+//! The reserved metadata entries: readiness, draining, connectivity, zone, host, weight and
+//! willingness to vote.
 //!
 //! They are ordinary metadata, so nodes of every release pass them on. A node that uses none of
 //! them stores none.
@@ -12,6 +13,9 @@ impl Metadata {
     pub const READY: &str = "gossip.ready";
     /// The key whose value is `true` while a node is draining.
     pub const DRAINING: &str = "gossip.draining";
+    /// The key whose value is `partially` while a node is [partially
+    /// connected](crate::pool#members-that-only-some-can-reach). The node sets and removes it.
+    pub const CONNECTED: &str = "gossip.connected";
     /// The key of a node's zone.
     pub const ZONE: &str = "gossip.zone";
     /// The key of a node's host. Automatically chosen voters are spread over zones, and then over
@@ -37,6 +41,12 @@ impl Metadata {
     /// [readiness](Self::is_ready).
     pub fn is_draining(&self) -> bool {
         self.value(Self::DRAINING) == Some("true")
+    }
+
+    /// Whether the node has found that most of its neighbours are running, and that it reaches them
+    /// only through relays.
+    pub fn is_partially_connected(&self) -> bool {
+        self.value(Self::CONNECTED) == Some("partially")
     }
 
     /// The node's failure domain, such as an availability zone or a rack. An empty value counts as

@@ -12,6 +12,7 @@ const RECENT: f64 = 600.0;
 pub(super) fn check(state: &AgentState) -> Vec<Finding> {
     let mut findings = vec![quorum_status(state), voters(state), clock(state), keys(state)];
     findings.extend(readiness(state));
+    findings.extend(connectivity(state));
     findings.extend(leases(state));
     findings.extend(list_of_initial_voters(state));
     findings.extend(events(state));
@@ -52,6 +53,12 @@ fn readiness(state: &AgentState) -> Option<Finding> {
         (false, false) => return None,
     };
     Some(Finding::note("readiness", message))
+}
+
+fn connectivity(state: &AgentState) -> Option<Finding> {
+    let message = "most of this member's neighbours are running, but it reaches them only through \
+                   others, so it is in no pool: see its firewall and routes";
+    state.own.partially_connected.then(|| Finding::wrong("links", message))
 }
 
 fn voters(state: &AgentState) -> Finding {

@@ -45,6 +45,7 @@ mod membership;
 mod minimum_silence;
 mod names;
 mod partition_recovery;
+mod pools;
 mod reconfiguration;
 mod refusals;
 mod regions;

@@ -4,12 +4,12 @@
 //! the removal of a member also settles all opinions about it, wherever they have or have not
 //! arrived.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::Members;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::{Doubt, Opinions};
+use crate::core::types::opinion::{Doubt, Opinions, SuspicionReason};
 
 impl Members {
     /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns
@@ -193,6 +193,21 @@ impl Members {
             .iter()
             .chain(others)
             .filter_map(move |&observer| Some((observer, self.doubt(observer, member)?)))
+    }
+
+    /// The members whose process has ended, by an exit notice or by the refusals of two `counted`
+    /// observers. One refusal may come from a firewall.
+    pub(crate) fn ended(&self, counted: impl Fn(Key) -> bool) -> BTreeSet<Key> {
+        let mut ended = BTreeSet::new();
+        for (reason, observers_min) in [(SuspicionReason::Exited, 1), (SuspicionReason::Refused, 2)]
+        {
+            for (key, observers) in self.tally(&counted, |doubt| doubt.level.reason() == reason) {
+                if observers >= observers_min {
+                    ended.insert(key);
+                }
+            }
+        }
+        ended
     }
 
     /// How many observers publish that they suspect a reachable member.

@@ -5,8 +5,6 @@ mod liveness;
 mod voter_contact;
 mod voter_opinions;
 
-use std::time::Duration;
-
 use self::liveness::{Estimates, Inputs, Round, SharedInputs};
 use self::voter_contact::Contacts;
 pub(crate) use self::voter_contact::InTouch;
@@ -24,10 +22,6 @@ use crate::core::view::{Cause, Tombstone, View};
 /// pass through several neighbours. With more, a node that has lost the voters would go on calling
 /// members alive for longer.
 const IN_TOUCH_INTERVALS: u32 = 20;
-/// A node that the others do not hear learns of their doubts within this time. With less, it could
-/// count itself as heard before they arrive. With more, a healthy node waits longer for that. The
-/// value is a round figure.
-const HEARD_INTERVALS: u32 = 40;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verdicts {
@@ -35,10 +29,6 @@ pub(crate) struct Verdicts {
     pub(crate) contacts: Contacts,
     /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,
-    /// Since when this node's estimate for itself has been alive.
-    alive_since: Option<Duration>,
-    /// Whether that has once lasted for `HEARD_INTERVALS`.
-    pub(crate) was_well: bool,
 }
 
 impl Verdicts {
@@ -68,19 +58,6 @@ impl Verdicts {
         } else {
             Verdict::Undecided
         }
-    }
-
-    /// Infers from the voters' opinions whether they hear this node. Called once per interval.
-    pub(crate) fn update_own_health(&mut self, cx: &Context, membership: &Membership, view: &View) {
-        if self.was_well {
-            return;
-        }
-        if self.verdict(membership, Some(view), &cx.identity.id) != Verdict::Alive {
-            self.alive_since = None;
-            return;
-        }
-        let since = *self.alive_since.get_or_insert(cx.now.boot);
-        self.was_well = cx.now.boot >= since + HEARD_INTERVALS * cx.config.interval;
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.

@@ -1,0 +1,66 @@
+//! Flap damping: a member that is removed on suspicion again and again stays out for a while, so
+//! that its keys do not move each time.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::NodeId;
+
+/// A second removal within this time of the last suspicion counts as flapping. With less, a member
+/// that fails once a minute would never count.
+const REMEMBERED: Duration = Duration::from_secs(120);
+/// A flapping member returns this long after its last suspicion began. A longer time damps slower
+/// flapping too, and leaves a repaired member idle for longer.
+const KEPT_OUT: Duration = Duration::from_secs(30);
+
+/// The members that were removed on suspicion lately.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Flaps {
+    removed: BTreeMap<NodeId, History>,
+}
+
+#[derive(Debug, Clone)]
+struct History {
+    /// When the latest suspicion began, and whether it lasts.
+    suspected_at: Duration,
+    is_suspected: bool,
+    /// Whether the member was removed twice, and has not returned since.
+    is_kept_out: bool,
+}
+
+impl Flaps {
+    pub(super) fn note_removal(&mut self, id: &NodeId, now: Duration) {
+        let is_kept_out = self.removed.contains_key(id);
+        self.removed
+            .insert(id.clone(), History { suspected_at: now, is_suspected: true, is_kept_out });
+    }
+
+    /// Notes whether a member that is not in the pool is suspected. Each new suspicion restarts the
+    /// time for which it is kept out.
+    pub(super) fn observe(&mut self, id: &NodeId, is_suspected: bool, now: Duration) {
+        let Some(history) = self.removed.get_mut(id) else { return };
+        if is_suspected && !history.is_suspected {
+            history.suspected_at = now;
+        }
+        history.is_suspected = is_suspected;
+    }
+
+    pub(super) fn keeps_out(&self, id: &NodeId) -> bool {
+        self.removed.get(id).is_some_and(|history| history.is_kept_out)
+    }
+
+    /// Lets members return whose time is up, and forgets old removals.
+    pub(super) fn expire(&mut self, now: Duration) {
+        self.removed.retain(|_, history| {
+            let age = now.saturating_sub(history.suspected_at);
+            history.is_kept_out &= age < KEPT_OUT;
+            age < REMEMBERED
+        });
+    }
+
+    /// When the next member may return.
+    pub(super) fn next_return(&self) -> Option<Duration> {
+        let kept_out = self.removed.values().filter(|history| history.is_kept_out);
+        kept_out.map(|history| history.suspected_at.saturating_add(KEPT_OUT)).min()
+    }
+}
