@@ -94,7 +94,7 @@
 pub use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
 #[cfg(feature = "stream")]
 pub use crate::handle::ChangeStream;
-#[cfg(feature = "tower")]
-pub use crate::handle::Discover;
 #[cfg(feature = "tokio")]
 pub use crate::handle::{Changes, PoolBuilder};
+#[cfg(feature = "tower")]
+pub use crate::handle::{Discover, Endpoint, Reconnecting};

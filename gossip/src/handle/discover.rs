@@ -18,8 +18,11 @@ impl Pool {
     ///
     /// `connect` makes the service of a member when it is added, and again when it is
     /// [updated](Change::Updated); the new service replaces the old one. It must not block, so
-    /// return a service that connects lazily. When the node stops, all services are removed and the
-    /// balancer gets [`Stopped`] as its error.
+    /// return a service that connects lazily. When the node stops, all services are removed, and
+    /// from then on every item is the error [`Stopped`], so that every call to the balancer fails.
+    ///
+    /// A balancer drops a service whose `poll_ready` fails, and this never learns of it. Unless
+    /// your services cannot fail there, use [`discover_reconnecting`](Self::discover_reconnecting).
     ///
     /// ```
     /// use gossip::Node;
@@ -47,15 +50,14 @@ impl Pool {
     /// # }
     /// ```
     pub fn discover<S, F: FnMut(&Peer) -> S>(&self, connect: F) -> Discover<F> {
-        Discover { changes: self.changes().stream(), node: Some(self.node().clone()), connect }
+        Discover { changes: self.changes().stream(), node: self.node().clone(), connect }
     }
 }
 
 /// The members of a pool as services. Created by [`Pool::discover`].
 pub struct Discover<F> {
     changes: ChangeStream,
-    /// `None` once the error has been returned.
-    node: Option<Node>,
+    node: Node,
     connect: F,
 }
 
@@ -72,9 +74,8 @@ impl<S, F: FnMut(&Peer) -> S> Stream for Discover<F> {
                 Some(Ok(discover::Change::Insert(peer.id().clone(), (self.connect)(&peer))))
             }
             Some(Change::Removed(peer)) => Some(Ok(discover::Change::Remove(peer.id().clone()))),
-            // A balancer takes the end of the stream for a pool that no longer changes, so return
-            // an error first.
-            None => self.node.take().map(|node| Err(node.why_stopped())),
+            // If the stream ended, a balancer would wait for a service for ever.
+            None => Some(Err(self.node.why_stopped())),
         })
     }
 }

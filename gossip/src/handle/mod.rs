@@ -42,6 +42,8 @@ mod pool;
 
 #[cfg(feature = "tower")]
 mod discover;
+#[cfg(feature = "tower")]
+mod reconnect;
 #[cfg(feature = "stream")]
 mod stream;
 
@@ -56,6 +58,8 @@ pub use lease::{Expired, Lease, Permit};
 pub use lifecycle::LeaveOutcome;
 pub use members::Watch;
 pub use pool::{Changes, Pool, PoolBuilder};
+#[cfg(feature = "tower")]
+pub use reconnect::{Endpoint, Reconnecting};
 #[cfg(feature = "stream")]
 pub use stream::{ChangeStream, EventStream, MemberStream};
 pub use suspicion::HeldOpinion;

@@ -246,5 +246,86 @@ async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopp
         assert_eq!(request().await.expect("served"), "moved");
     }
     client.shutdown().await;
-    assert!(request().await.is_err());
+    for _ in 0..3 {
+        assert!(request().await.is_err());
+    }
+}
+
+/// A service that fails to become ready while `up` is false.
+#[cfg(feature = "tower")]
+struct Connection {
+    up: std::sync::Arc<std::sync::atomic::AtomicBool>,
+}
+
+#[cfg(feature = "tower")]
+impl tower::Service<()> for Connection {
+    type Response = ();
+    type Error = tower::BoxError;
+    type Future = std::future::Ready<Result<(), Self::Error>>;
+
+    fn poll_ready(
+        &mut self,
+        _: &mut std::task::Context<'_>,
+    ) -> std::task::Poll<Result<(), Self::Error>> {
+        let is_up = self.up.load(std::sync::atomic::Ordering::Relaxed);
+        std::task::Poll::Ready(if is_up { Ok(()) } else { Err("refused".into()) })
+    }
+
+    fn call(&mut self, (): ()) -> Self::Future {
+        std::future::ready(Ok(()))
+    }
+}
+
+#[cfg(feature = "tower")]
+#[tokio::test]
+async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_member_is_in_the_pool() {
+    use std::cell::RefCell;
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicBool, Ordering};
+
+    use tokio::time::{Instant, pause, resume, sleep, timeout};
+    use tower::ServiceExt as _;
+    use tower::balance::p2c::Balance;
+    use tower::load::Constant;
+
+    const MINUTE: Duration = Duration::from_secs(60);
+    // On its own thread, the node keeps real time.
+    let node = builder("one", &[]).start_on_thread().await.expect("starts");
+    let (up, connected) = (Arc::new(AtomicBool::new(false)), RefCell::new(Vec::new()));
+    let services = pool(&node).await.discover_reconnecting(|_| {
+        connected.borrow_mut().push(Instant::now());
+        Connection { up: up.clone() }
+    });
+    let mut balancer = Balance::new(Constant::new(services, 0));
+    // In tenths of a second, since the last call.
+    let pauses = || -> Vec<u128> {
+        connected.take().windows(2).map(|pair| (pair[1] - pair[0]).as_millis() / 100).collect()
+    };
+
+    pause();
+    assert!(timeout(Duration::from_secs(20), balancer.ready()).await.is_err());
+    assert_eq!(pauses(), [1, 2, 4, 8, 16, 32, 50, 50]);
+    up.store(true, Ordering::Relaxed);
+    timeout(MINUTE, balancer.ready()).await.expect("offered again").expect("ready");
+
+    // A service that works is not replaced, and the backoff starts anew after it.
+    sleep(MINUTE).await;
+    balancer.ready().await.expect("ready");
+    assert_eq!(connected.take().len(), 1);
+    up.store(false, Ordering::Relaxed);
+    assert!(timeout(Duration::from_secs(1), balancer.ready()).await.is_err());
+    assert_eq!(pauses(), [2, 4]);
+
+    // A member that has left the pool during the pause is not offered.
+    resume();
+    node.set_draining(true).await.expect("fits");
+    pause();
+    assert!(timeout(MINUTE, balancer.ready()).await.is_err());
+    assert!(connected.take().is_empty());
+
+    resume();
+    node.shutdown().await;
+    for _ in 0..3 {
+        assert!(soon("the error", balancer.ready()).await.is_err());
+    }
 }
