@@ -94,6 +94,12 @@ impl Agent {
         self.0.metadata.set(self.node(), key, value).await
     }
 
+    /// Makes the member ready for a limited time. True if that has changed its metadata.
+    pub(crate) async fn set_ready_for(&self, ttl: Duration) -> Result<bool, Problem> {
+        self.refuse_if_leaving()?;
+        self.0.metadata.set_ready_for(self.node(), ttl).await
+    }
+
     /// All usable members, ready or not. The member keeps it current from the first call on.
     pub(crate) async fn pool(&self) -> Result<&Pool, NodeError> {
         let build = || {

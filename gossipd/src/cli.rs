@@ -94,11 +94,7 @@ pub(crate) enum Command {
     #[command(subcommand)]
     State(command::state::StateCommand),
     /// Say whether this member's application is ready for work. Pools leave it out while it is not
-    SetReady {
-        /// true or false
-        #[arg(action = clap::ArgAction::Set)]
-        ready: bool,
-    },
+    SetReady(own::SetReady),
     /// Take this member out of all pools. It stays a member, and keeps its vote and its leases
     Drain,
     /// End draining
@@ -181,7 +177,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Keys(keys) => keys.run(&shell).await?,
             Command::Meta(meta) => meta.run(&shell).await?,
             Command::State(state) => state.run(&shell).await?,
-            Command::SetReady { ready } => own::switch(&shell, "/v1/ready", ready).await?,
+            Command::SetReady(ready) => ready.run(&shell).await?,
             Command::Drain => own::switch(&shell, "/v1/drain", true).await?,
             Command::Undrain => own::switch(&shell, "/v1/drain", false).await?,
             Command::Pause(pause) => pause.run(&shell).await?,

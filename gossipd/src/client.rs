@@ -59,6 +59,11 @@ pub(crate) fn in_path(name: &str) -> impl std::fmt::Display {
     utf8_percent_encode(name, NON_ALPHANUMERIC)
 }
 
+/// Writes a duration as a query value. It is rounded up, so that only zero becomes zero.
+pub(crate) fn in_query(duration: Duration) -> String {
+    format!("{}ms", duration.as_nanos().div_ceil(1_000_000))
+}
+
 impl Client {
     pub(crate) async fn connect(socket: &Path) -> Result<Self, Failure> {
         let missing = |source: io::Error| match source.kind() {

@@ -6,6 +6,7 @@
 
 pub(crate) mod handover;
 mod lease;
+mod watchdog;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -22,7 +23,9 @@ use tokio::time::{sleep, timeout};
 use self::handover::Holder;
 pub(crate) use self::lease::{ClientLease, Stream};
 use self::lease::{Phase, sleep_until};
+use self::watchdog::Watchdog;
 use crate::answer::Problem;
+use crate::clock::Moment;
 
 /// How long after the time limit the voters may still grant a free lease, so that a limit of zero
 /// can succeed. The command line waits for one second.
@@ -59,6 +62,7 @@ pub(crate) struct Granted {
     /// Keeps an exit of this agent from freeing its leases. An agent that has inherited leases
     /// needs none.
     work: Option<ExternalWork>,
+    watchdog: Option<Watchdog>,
     turn: OwnedMutexGuard<()>,
     slot: Arc<Slot>,
 }
@@ -90,12 +94,14 @@ impl ClientLeases {
         slots.iter().filter_map(|slot| slot.held().clone()).collect()
     }
 
-    /// Waits for a lease, for at most `wait` and [`DECISION_TIME`].
+    /// Waits for a lease, for at most `wait` and [`DECISION_TIME`]. From the grant on, the client
+    /// has to check it at least once per `watchdog`.
     pub(crate) async fn acquire(
         &self,
         node: &Node,
         lease: &LeaseName,
         wait: Option<Duration>,
+        watchdog: Option<Duration>,
     ) -> Result<Granted, Problem> {
         let slot = self.slot(lease);
         let limit = sleep(wait.unwrap_or(Duration::MAX));
@@ -122,7 +128,8 @@ impl ClientLeases {
             );
             Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "storage", message)
         })?;
-        Ok(Granted { lease, work: Some(work), turn, slot })
+        let watchdog = watchdog.map(|period| Watchdog::start(period, Moment::now()));
+        Ok(Granted { lease, work: Some(work), watchdog, turn, slot })
     }
 
     /// Registers the holder of a lease, and returns the task that serves it until the lease is
@@ -130,12 +137,12 @@ impl ClientLeases {
     pub(crate) fn serve(
         &self,
         node: &Node,
-        Granted { lease, work, turn, slot }: Granted,
+        Granted { lease, work, watchdog, turn, slot }: Granted,
         id: Option<String>,
         stream: Option<Stream>,
     ) -> impl Future<Output = ()> + use<> {
         let (held, serve) =
-            ClientLease::new(node.clone(), lease, id, stream, self.phase.subscribe());
+            ClientLease::new(node.clone(), lease, id, watchdog, stream, self.phase.subscribe());
         *slot.held() = Some(held.clone());
         async move {
             serve.await;
@@ -216,6 +223,8 @@ impl ClientLeases {
             lease: held.name().clone(),
             id: held.id().map(str::to_owned),
             recalled: held.is_recalled(),
+            watchdog_period: held.watchdog_period(),
+            watchdog_expired: held.has_watchdog_expired(),
         };
         let holders = self.all().iter().map(holder).collect();
         self.phase.send_replace(Phase::HandedOver(renewals));
@@ -231,8 +240,9 @@ impl ClientLeases {
             tracing::info!(lease = %name, token = %lease.token(), "this agent has taken over the \
                 lease");
             let holder = holders.iter().find(|holder| holder.lease == name);
-            let granted =
-                Granted { lease, work: None, turn: slot.turn.clone().lock_owned().await, slot };
+            let watchdog = holder.and_then(|holder| holder.watchdog(Moment::now()));
+            let turn = slot.turn.clone().lock_owned().await;
+            let granted = Granted { lease, work: None, watchdog, turn, slot };
             tokio::spawn(self.serve(
                 node,
                 granted,

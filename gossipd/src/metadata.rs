@@ -3,13 +3,15 @@
 //!
 //! A stored change overrides the options, unless the option for its key has been edited since. That
 //! a member has become ready is not stored: after a restart with `--not-ready`, its application may
-//! be starting too.
+//! be starting too. A readiness with a time limit is stored as its end, *not ready*, because the
+//! limit does not survive a restart.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::http::StatusCode;
 use gossip::{Metadata, Node};
@@ -92,6 +94,25 @@ impl OwnMetadata {
     ) -> Result<bool, Problem> {
         let mut changes = self.changes.lock().await;
         let changed = apply(node, key, value).await?;
+        self.note(&mut changes, key, value);
+        drop(changes);
+        self.store().await?;
+        Ok(changed)
+    }
+
+    /// Makes the member ready for a limited time, and returns once it is stored that a restart ends
+    /// that. True if it has changed the metadata.
+    pub(crate) async fn set_ready_for(&self, node: &Node, ttl: Duration) -> Result<bool, Problem> {
+        let mut changes = self.changes.lock().await;
+        let changed = node.set_ready_for(ttl).await?;
+        self.note(&mut changes, Metadata::READY, Some("false"));
+        drop(changes);
+        self.store().await?;
+        Ok(changed)
+    }
+
+    /// Notes the value that an entry is to have after a restart.
+    fn note(&self, changes: &mut Changes, key: &str, value: Option<&str>) {
         let option = self.options.value(key);
         if value == option {
             changes.remove(key);
@@ -101,9 +122,6 @@ impl OwnMetadata {
                 Change { value: value.map(str::to_owned), option: option.map(str::to_owned) },
             );
         }
-        drop(changes);
-        self.store().await?;
-        Ok(changed)
     }
 
     /// Writes the changes, if the file differs.

@@ -16,6 +16,7 @@ use crate::core::crypto::{Entry, Keys};
 use crate::core::types::quorum_status::Denial;
 use crate::core::types::time::Now;
 use crate::core::view::LeaseName;
+use crate::error::SetError;
 use crate::input_error::CommandError;
 
 /// A closure to run on the core.
@@ -29,6 +30,8 @@ pub(crate) enum Command {
     Acquire(LeaseName, LeaseReply),
     /// Release a lease, or withdraw the request for it.
     Release(LeaseName, oneshot::Sender<Result<bool, CommandError>>),
+    /// Make the node ready for this long, and say whether its metadata has changed.
+    ReadyFor(Duration, oneshot::Sender<Result<bool, SetError>>),
     /// The seeds now resolve to these addresses.
     Seeds(Vec<SocketAddr>),
     /// Reconcile the lease handles with the core, because one has changed, and reply when done.

@@ -25,6 +25,7 @@ pub(crate) mod storage;
 pub(crate) mod storage_writer;
 pub(crate) mod store_thread;
 mod task;
+mod timed_readiness;
 mod timer;
 mod wakeups;
 mod wrong_clock;

@@ -2,6 +2,7 @@
 //! work.
 
 use std::net::SocketAddr;
+use std::time::Duration;
 
 use super::{Node, NodeError};
 use crate::driver::Command;
@@ -71,6 +72,46 @@ impl Node {
         self.set_reserved(Metadata::READY, ready_value(ready)).await
     }
 
+    /// Says that this node is ready for work for the next `ttl`. Unless the call is repeated by
+    /// then, the node becomes not ready, and logs `gossip.readiness_expired`.
+    ///
+    /// A node on [its own thread](crate::Builder::start_on_thread) stays in the pools even if the
+    /// application hangs. To prevent that, start it [not ready](crate::Builder::ready), and call
+    /// this after each successful health check. A repeated call sends nothing, and returns false.
+    ///
+    /// Each call replaces the time limit, and [`set_ready`](Self::set_ready) cancels it. While it
+    /// runs, the entry [`Metadata::READY`] is `timed`. A process that
+    /// [takes over](crate::Builder::start_from) has the readiness of its builder.
+    ///
+    /// ```
+    /// # use std::time::Duration;
+    /// # use gossip::Node;
+    /// # async fn is_healthy() -> bool { true }
+    /// # #[tokio::main(flavor = "current_thread")]
+    /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    /// let node = Node::builder("demo", "n1").ready(false).start_on_thread().await?;
+    /// loop {
+    ///     if is_healthy().await {
+    ///         node.set_ready_for(Duration::from_secs(10)).await?;
+    ///     }
+    /// #   break;
+    ///     tokio::time::sleep(Duration::from_secs(2)).await;
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// As for [`set_ready`](Self::set_ready).
+    pub async fn set_ready_for(&self, ttl: Duration) -> Result<bool, NodeError> {
+        if ttl.is_zero() {
+            return self.set_ready(false).await;
+        }
+        let changed = self.request(|answer| Command::ReadyFor(ttl, answer)).await??;
+        self.show_in_pools(changed).await
+    }
+
     /// Says whether this node is draining. Pools leave it out while it is. It stays a member and
     /// keeps its leases.
     ///
@@ -104,6 +145,11 @@ impl Node {
             Some(value) => self.set_metadata(key, value).await?,
             None => self.remove_metadata(key).await?,
         };
+        self.show_in_pools(changed).await
+    }
+
+    /// Returns `changed` once this node's own pools show the change.
+    async fn show_in_pools(&self, changed: bool) -> Result<bool, NodeError> {
         if changed {
             // Pools collect changes for a while, but the caller must see its own change in them on
             // return.

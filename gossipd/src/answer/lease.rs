@@ -55,6 +55,9 @@ pub(crate) struct Held {
     pub(crate) good_for: Duration,
     /// The same as a moment on the clocks of the host.
     pub(crate) until: Moment,
+    /// Whether the holder has failed to check the lease in time. Nothing more is promised then.
+    #[serde(default)]
+    pub(crate) watchdog_expired: bool,
 }
 
 impl Held {
@@ -68,7 +71,8 @@ impl Held {
 pub(crate) enum HeldState {
     /// The lease is valid.
     Held,
-    /// A client has recalled it, or the agent is leaving: finish, and release it.
+    /// A client has recalled it, the agent is leaving, or the watchdog has expired: finish, and
+    /// release it.
     Recalled,
     /// It is over.
     Lost,

@@ -8,12 +8,16 @@ use std::fs::{self, OpenOptions};
 use std::io::{self, ErrorKind, Read as _, Write as _};
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
 use gossip::exit::Handover;
 use gossip::lease::LeaseName;
 use rustix::fs::{Mode, OFlags};
 use serde::{Deserialize, Serialize};
+
+use super::watchdog::Watchdog;
+use crate::clock::Moment;
 
 /// A handover is much shorter.
 const LEN_MAX: u64 = 1 << 20;
@@ -24,6 +28,22 @@ pub(crate) struct Holder {
     pub(super) lease: LeaseName,
     pub(super) id: Option<String>,
     pub(super) recalled: bool,
+    #[serde(default)]
+    pub(super) watchdog_period: Option<Duration>,
+    #[serde(default)]
+    pub(super) watchdog_expired: bool,
+}
+
+impl Holder {
+    /// The watchdog under the next agent. One that has not expired starts anew, because the client
+    /// could not check while no agent answered.
+    pub(super) fn watchdog(&self, now: Moment) -> Option<Watchdog> {
+        let period = self.watchdog_period?;
+        if self.watchdog_expired {
+            return Some(Watchdog::expired(period));
+        }
+        Some(Watchdog::start(period, now))
+    }
 }
 
 /// The reader is usually a later release than the writer, so new fields must be optional.

@@ -4,6 +4,10 @@
 //! on working for as long as it was promised, so the agent keeps the lease that long, and the
 //! client may resume it on another connection. The agent releases the lease at once only if the
 //! client says that it has finished, or if the cgroup that the client has named is empty.
+//!
+//! A client with a [`Watchdog`] also has to check its lease regularly. Once it has failed to, it is
+//! promised nothing more. It may still wake up and work, so the agent keeps the lease until the
+//! client has finished, or until the longest promise has passed.
 
 use std::collections::BTreeMap;
 use std::future::pending;
@@ -15,6 +19,7 @@ use gossip::lease::{Epoch, LeaseName};
 use tokio::sync::{mpsc, watch};
 use tokio::time::sleep;
 
+use super::watchdog::Watchdog;
 use crate::answer::{Held, HeldState};
 use crate::cgroup::Cgroup;
 use crate::clock::Moment;
@@ -54,6 +59,7 @@ pub(crate) struct ClientLease {
     limit: Mutex<Option<Moment>>,
     /// The end of the longest promise to the client.
     promised: Mutex<Moment>,
+    watchdog: Option<Mutex<Watchdog>>,
     resumed: mpsc::Sender<Stream>,
 }
 
@@ -75,6 +81,7 @@ impl ClientLease {
         node: Node,
         lease: gossip::lease::Lease,
         id: Option<String>,
+        watchdog: Option<Watchdog>,
         stream: Option<Stream>,
         phase: watch::Receiver<Phase>,
     ) -> (Arc<Self>, impl Future<Output = ()>) {
@@ -85,11 +92,14 @@ impl ClientLease {
             stage: watch::Sender::new(Stage::Held),
             limit: Mutex::default(),
             promised: Mutex::default(),
+            watchdog: watchdog.map(Mutex::new),
             resumed,
         });
         if stream.is_none() {
             // The previous agent has promised no more than this.
-            *held.limit() = Some(held.expiry(Moment::now()).unwrap_or_default());
+            let expiry = held.expiry(Moment::now()).unwrap_or_default();
+            *held.limit() = Some(expiry);
+            *held.promised() = expiry;
         }
         (held.clone(), async move { held.serve(&node, stream, streams, phase).await })
     }
@@ -115,6 +125,22 @@ impl ClientLease {
         *self.stage.borrow() == Stage::Recalled
     }
 
+    /// How often the client has to check the lease, if it has to.
+    pub(crate) fn watchdog_period(&self) -> Option<Duration> {
+        self.watchdog().map(|watchdog| watchdog.period())
+    }
+
+    /// Notes that the client has checked the lease.
+    pub(crate) fn feed_watchdog(&self) {
+        if let Some(mut watchdog) = self.watchdog() {
+            watchdog.feed(Moment::now());
+        }
+    }
+
+    pub(crate) fn has_watchdog_expired(&self) -> bool {
+        self.watchdog().is_some_and(|watchdog| watchdog.left(Moment::now()).is_zero())
+    }
+
     /// Notes that no process works under the lease any more.
     pub(crate) fn finish(&self) {
         self.enter(Stage::Finished);
@@ -137,6 +163,9 @@ impl ClientLease {
     /// For how long the client can rely on the lease from now on, and until when. `None` if it
     /// cannot.
     pub(crate) fn promise(&self) -> Option<(Duration, Moment)> {
+        if self.has_watchdog_expired() {
+            return None;
+        }
         let now = Moment::now();
         let expiry = self.expiry(now).filter(|_| *self.stage.borrow() < Stage::Finished)?;
         let good_for = self.limit().unwrap_or(expiry).until_first(now).min(expiry.until_first(now));
@@ -170,6 +199,10 @@ impl ClientLease {
         self.limit.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    fn watchdog(&self) -> Option<MutexGuard<'_, Watchdog>> {
+        Some(self.watchdog.as_ref()?.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
     fn enter(&self, stage: Stage) {
         self.stage.send_if_modified(|now| std::mem::replace(now, stage.max(*now)) < stage);
     }
@@ -188,7 +221,8 @@ impl ClientLease {
     ) -> Vec<u8> {
         let (lease, token, genesis) =
             (self.name().clone(), self.token(), self.lease.cluster_id().to_string());
-        let held = Held { state, lease, token, genesis, length, good_for, until };
+        let watchdog_expired = self.has_watchdog_expired();
+        let held = Held { state, lease, token, genesis, length, good_for, until, watchdog_expired };
         let mut line = serde_json::to_vec(&held).unwrap_or_default();
         line.push(b'\n');
         line
@@ -210,7 +244,7 @@ impl ClientLease {
         let is_lost = loop {
             let attend = async {
                 match &stream {
-                    Some(stream) => self.renew(node, stream, &mut length).await,
+                    Some(stream) => self.attend(node, stream, &mut length).await,
                     None => self.keep().await,
                 }
             };
@@ -230,7 +264,8 @@ impl ClientLease {
                 }
                 () = emptied => self.finish(),
                 () = attend => {
-                    if self.lease.check().is_err() {
+                    let may_work = !self.works_until().until_last(Moment::now()).is_zero();
+                    if self.lease.check().is_err() || (self.has_watchdog_expired() && !may_work) {
                         break true;
                     }
                     let Some(ended) = stream.take() else { break false };
@@ -250,6 +285,35 @@ impl ClientLease {
         }
         // This fails if the node has stopped or handed over. Then there is nothing to release here.
         _ = node.release(self.name().as_str()).await;
+    }
+
+    /// Serves a client that is connected. Returns when the connection or the lease has ended, or
+    /// when the watchdog has expired and the client may no longer work.
+    async fn attend(&self, node: &Node, stream: &Stream, length: &mut Duration) {
+        tokio::select! {
+            biased;
+            () = self.renew(node, stream, length) => {}
+            () = self.watchdog_expiry() => {}
+        }
+        if self.has_watchdog_expired() {
+            tracing::warn!(lease = %self.name(), "the holder has not checked the lease within its \
+                watchdog's time, so the lease is released: find out why the holder hangs");
+            let recall = self.line(HeldState::Recalled, *length, Duration::ZERO, Moment::now());
+            stream.out.send(recall).await;
+            sleep_until(self.works_until()).await;
+        }
+    }
+
+    /// Waits until the watchdog has expired, which is never if there is none.
+    async fn watchdog_expiry(&self) {
+        loop {
+            let left = self.watchdog().map(|watchdog| watchdog.left(Moment::now()));
+            match left {
+                None => pending().await,
+                Some(Duration::ZERO) => return,
+                Some(left) => sleep(left).await,
+            }
+        }
     }
 
     /// Sends the expiry: at first, when the lease is recalled, and to a client that reads renewals

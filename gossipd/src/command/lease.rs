@@ -11,7 +11,7 @@ use axum::http::Method;
 use clap::Subcommand;
 use gossip::lease::LeaseName;
 
-use super::Shell;
+use super::{Shell, period};
 use crate::answer::{self, Held, Leases, Released};
 use crate::args::value::duration;
 use crate::client::{Deadline, in_path};
@@ -29,7 +29,7 @@ pub(crate) enum Lease {
     /// 69 if the agent cannot be asked
     ///
     /// In a command that runs under the lease, only its own grant counts, and not that of a later
-    /// command. There it also waits for an agent that is being restarted.
+    /// command. There it also waits for an agent that is being restarted, and feeds the --watchdog.
     Check {
         /// Name of the lease
         #[arg(value_parser = lease)]
@@ -58,9 +58,9 @@ pub(crate) enum Lease {
 /// a process hangs in the kernel.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Exit status: that of the command, or 128 and the signal that ended it; \
-                        124 if it was ended because the lease was lost or wanted back; 126 or \
-                        127 if it cannot be started; 69 the agent could not be asked, 75 out of \
-                        time.")]
+                        124 if it was ended because the lease was lost or wanted back, or by the \
+                        watchdog; 126 or 127 if it cannot be started; 69 the agent could not be \
+                        asked, 75 out of time.")]
 pub(crate) struct Hold {
     /// Name of the lease
     #[arg(value_parser = lease)]
@@ -73,8 +73,12 @@ pub(crate) struct Hold {
     /// fifth of a lease]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     grace: Option<Duration>,
-    /// If the command was ended because the lease was lost or wanted back, wait for the lease and
-    /// run it again instead of exiting
+    /// End the command and release the lease unless the command runs `gossipd lease check` at least
+    /// this often, counted from its start
+    #[arg(long, value_name = "DURATION", value_parser = period)]
+    watchdog: Option<Duration>,
+    /// If the command was ended because the lease was lost or wanted back, or by the watchdog, wait
+    /// for the lease and run it again instead of exiting
     #[arg(long)]
     again: bool,
     /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and
@@ -91,13 +95,14 @@ impl Lease {
     pub(crate) async fn run(self, shell: &Shell) -> Result<ExitCode, Failure> {
         match self {
             #[cfg(target_os = "linux")]
-            Self::Hold(Hold { name, wait, grace, again, command }) => {
+            Self::Hold(Hold { name, wait, grace, watchdog, again, command }) => {
                 let socket = shell.socket.clone();
                 return crate::guard::run(&crate::guard::Task {
                     socket,
                     lease: name,
                     wait,
                     grace,
+                    watchdog,
                     again,
                     command,
                 })
@@ -139,9 +144,17 @@ async fn check(shell: &Shell, name: &LeaseName) -> Result<ExitCode, Failure> {
     // If the agent is not back within a lease length, the guard has ended the command.
     let deadline =
         Deadline::after(variable(Held::LENGTH_VARIABLE).and_then(|length| duration(&length).ok()));
-    let ask = async || Ok((Moment::now(), shell.agent().await?.get("/v1/leases").await?));
-    let (asked, answer) = deadline.retry(ask).await?;
-    let lease = answer.parse::<Leases>()?.leases.into_iter().find(|lease| lease.lease == *name);
+    let mut path = format!("/v1/leases/{}", in_path(name.as_str()));
+    if let Some(token) = token.as_ref().and_then(|token| token.parse::<u64>().ok()) {
+        // This feeds the watchdog.
+        path = format!("{path}?token={token}");
+    }
+    let ask = async || Ok((Moment::now(), shell.agent().await?.get(&path).await?));
+    let (asked, lease) = match deadline.retry(ask).await {
+        Ok((asked, answer)) => (asked, Some(answer.parse::<answer::Lease>()?)),
+        Err(Failure::Refused(problem)) if problem.is_not_found() => (Moment::now(), None),
+        Err(failure) => return Err(failure),
+    };
     let held = |lease: &answer::Lease| {
         let good_for =
             Duration::try_from_secs_f64(lease.good_for.unwrap_or_default()).unwrap_or_default();

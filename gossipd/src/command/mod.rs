@@ -17,10 +17,20 @@ pub(crate) mod watch;
 pub(crate) mod why;
 
 use std::path::PathBuf;
+use std::time::Duration;
 
+use crate::args::value::duration;
 use crate::client::{Answer, Client};
 use crate::failure::Failure;
 use crate::print;
+
+/// Parses the time within which something has to be repeated.
+fn period(text: &str) -> Result<Duration, String> {
+    match duration(text)? {
+        Duration::ZERO => Err("that would expire at once: write for instance 10s".to_owned()),
+        period => Ok(period),
+    }
+}
 
 /// What a command needs to ask the agent, and to print.
 #[derive(Debug)]

@@ -8,10 +8,10 @@ use clap::Subcommand;
 use gossip::report::Report;
 use serde_json::{Map, Value};
 
-use super::Shell;
+use super::{Shell, period};
 use crate::answer::{Changed, Leases, Length};
 use crate::args::value::duration;
-use crate::client::{Answer, in_path};
+use crate::client::{Answer, in_path, in_query};
 use crate::failure::Failure;
 use crate::print::{self, plain};
 
@@ -33,6 +33,35 @@ impl Meta {
             Self::Remove { .. } => agent.call(Method::DELETE, &path, None::<&()>).await?,
         };
         print_changed(shell, &answer)
+    }
+}
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct SetReady {
+    /// true or false
+    #[arg(action = clap::ArgAction::Set)]
+    ready: bool,
+    /// Become not ready after that long, unless the call is repeated. For health checks
+    #[arg(long, value_name = "DURATION", value_parser = period)]
+    ttl: Option<Duration>,
+}
+
+impl SetReady {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+        let Some(ttl) = self.ttl else { return switch(shell, "/v1/ready", self.ready).await };
+        if !self.ready {
+            return Err(Failure::Arguments(format!(
+                "--ttl {ttl:?} is for `set-ready true` only, since a member never becomes ready by \
+                 itself: leave it out"
+            )));
+        }
+        let path = format!("/v1/ready?ttl={}", in_query(ttl));
+        match shell.agent().await?.call(Method::POST, &path, None::<&()>).await {
+            Err(Failure::Refused(problem)) if problem.error == "method" => Err(Failure::Failed(
+                "the agent is of an earlier release, which has no --ttl: upgrade it".to_owned(),
+            )),
+            answer => print_changed(shell, &answer?),
+        }
     }
 }
 

@@ -16,6 +16,8 @@ pub(crate) struct Task {
     pub(crate) wait: Option<Duration>,
     /// How long the command has between SIGTERM and SIGKILL.
     pub(crate) grace: Option<Duration>,
+    /// How often the command has to run `lease check`, at least.
+    pub(crate) watchdog: Option<Duration>,
     /// Whether to wait for the lease again after it was lost.
     pub(crate) again: bool,
     pub(crate) command: Vec<OsString>,

@@ -249,9 +249,16 @@ impl Guard {
     }
 
     fn apply(&mut self, renewal: &Held) {
+        if renewal.watchdog_expired {
+            self.why = "was not checked within --watchdog";
+        }
         if renewal.state == HeldState::Lost {
             // Whatever was promised before, another node may be granted the lease now.
             return self.plan.kill();
+        }
+        if renewal.watchdog_expired {
+            // The agent keeps its last promise, and makes no other.
+            return self.plan.end_after_grace(Moment::now());
         }
         self.plan.renew(renewal.until, renewal.length);
         if renewal.state == HeldState::Recalled {

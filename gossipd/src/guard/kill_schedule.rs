@@ -67,6 +67,12 @@ impl Plan {
         self.latest.get_or_insert(latest);
     }
 
+    /// Makes SIGTERM due at once, and SIGKILL after the grace period unless the lease ends sooner.
+    pub(super) fn end_after_grace(&mut self, now: Moment) {
+        let end = now.plus(self.grace());
+        self.latest = Some(self.latest.map_or(end, |latest| latest.earliest(end)));
+    }
+
     /// Makes SIGKILL due at once.
     pub(super) fn kill(&mut self) {
         self.killing = true;
@@ -174,6 +180,17 @@ mod tests {
             assert!(matches!(plan.step(now), Step::Wait(_)), "{quarter}");
         }
         assert_eq!(next(&mut plan, 10 * SECOND), (10 * SECOND + 450 * MS, Step::Kill));
+    }
+
+    #[test]
+    fn a_hung_command_gets_the_grace_period_but_no_more_than_was_promised() {
+        for (until, killed) in [(60 * SECOND, 6 * SECOND), (3 * SECOND, 2900 * MS)] {
+            let mut plan = Plan::new(at(until), 60 * SECOND, Some(5 * SECOND));
+            plan.end_after_grace(at(SECOND));
+            assert_eq!(plan.step(at(SECOND)), Step::Terminate);
+            plan.end_after_grace(at(2 * SECOND));
+            assert_eq!(next(&mut plan, 2 * SECOND), (killed, Step::Kill));
+        }
     }
 
     #[test]

@@ -42,6 +42,7 @@
 //! | the node is cut off | SIGTERM, then SIGKILL, before the lease expires | after that |
 //! | the agent is killed or stopped | the same: nothing renews the lease | after that |
 //! | the agent hands over to a new process | keep running if the new agent renews the lease in time | not at all, or after the expiry |
+//! | the command hangs, and has a `--watchdog` | the agent stops renewing, and says so: SIGTERM, then SIGKILL | once they are dead, or the last renewal has run out |
 //! | the agent is asked to leave | SIGTERM. The agent waits for them | once they have ended |
 //! | the relay, the outer guard or the whole group is killed | the inner guard kills them | once they are dead |
 //! | the inner guard is killed | the kernel kills the command, and the outer guard the rest | once they are dead |

@@ -15,7 +15,7 @@ use super::log::Log;
 use super::start::Context;
 use crate::answer::{Held, HeldState, Leases, Problem};
 use crate::cgroup;
-use crate::client::{Client, Deadline, in_path};
+use crate::client::{Client, Deadline, in_path, in_query};
 use crate::clock::Moment;
 use crate::failure::Failure;
 
@@ -78,11 +78,14 @@ impl Session {
         }
         let wait =
             deadline.left().map(|wait| format!("&wait={}ms", wait.as_micros().div_ceil(1000)));
-        let path = format!("{}&renewals", path(task, id));
+        // Resuming repeats the watchdog, so that a next agent that has none refuses.
+        let watchdog = task.watchdog.map(|period| format!("&watchdog={}", in_query(period)));
+        let path = format!("{}&renewals{}", path(task, id), watchdog.unwrap_or_default());
         let asked = Moment::now();
         let mut renewals =
             Renewals::open(client, Method::POST, &(path.clone() + &wait.unwrap_or_default()))
-                .await?;
+                .await
+                .map_err(explain_unknown_watchdog)?;
         let granted = deadline.run(renewals.next()).await;
         let granted = granted.ok_or_else(|| Failure::NoAnswer { socket: task.socket.clone() })?;
         let granted = granted.ok_or_else(|| Failure::Refused(Problem::leaving()))?;
@@ -150,6 +153,17 @@ pub(super) async fn release(task: &Task, id: &str) {
 
 fn path(task: &Task, id: &str) -> String {
     format!("/v1/leases/{}?id={id}", in_path(task.lease.as_str()))
+}
+
+/// Replaces the words with which an earlier agent refuses the parameter.
+fn explain_unknown_watchdog(failure: Failure) -> Failure {
+    match failure {
+        Failure::Refused(problem) if problem.message.contains("unknown field `watchdog`") => {
+            let message = "the agent is of an earlier release, which has no --watchdog: upgrade it";
+            Failure::Failed(message.to_owned())
+        }
+        other => other,
+    }
 }
 
 /// Refuses a grace period that would end the command while all is well. This happens before the

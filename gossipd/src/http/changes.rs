@@ -8,8 +8,9 @@ use axum::Json;
 use axum::http::{Method, StatusCode};
 use gossip::Metadata;
 use gossip::report::Report;
+use serde::Deserialize;
 
-use super::request::{JsonBody, Named, Text};
+use super::request::{JsonBody, Named, Params, Text, positive_duration};
 use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;
 use crate::answer::{Changed, Length, Problem, Voters};
@@ -37,8 +38,34 @@ pub(super) async fn remove_metadata(ToUse(agent): ToUse, Named(key): Named) -> D
     change(&agent, &key, None).await
 }
 
+/// The parameters for readiness.
+#[derive(Debug, Deserialize)]
+pub(super) struct Readiness {
+    /// How long it lasts.
+    ttl: Option<String>,
+}
+
+/// Says that the member is ready for a limited time. This is not a parameter of `PUT`, because
+/// earlier agents would ignore it there, and stay ready for ever.
+pub(super) async fn set_ready_for(
+    ToUse(agent): ToUse,
+    Params(Readiness { ttl }): Params<Readiness>,
+) -> Done {
+    let ttl = ttl.ok_or_else(|| {
+        Problem::invalid("ttl is missing: add for instance ?ttl=10s, or use PUT for no limit")
+    })?;
+    Ok(Json(Changed { changed: agent.set_ready_for(positive_duration("ttl", &ttl)?).await? }))
+}
+
 /// `PUT` says that the member is ready, and `DELETE` that it is not.
-pub(super) async fn set_ready(ToUse(agent): ToUse, method: Method) -> Done {
+pub(super) async fn set_ready(
+    ToUse(agent): ToUse,
+    method: Method,
+    Params(Readiness { ttl }): Params<Readiness>,
+) -> Done {
+    if let Some(ttl) = ttl {
+        return Err(Problem::invalid(format!("ttl: {method} takes no ttl={ttl}: use POST")));
+    }
     change(&agent, Metadata::READY, (method == Method::DELETE).then_some("false")).await
 }
 

@@ -5,13 +5,13 @@ use std::time::Duration;
 use axum::Json;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
-use gossip::lease::LeaseName;
+use gossip::lease::{Epoch, LeaseName};
 use gossip::voters::View;
 use serde::Deserialize;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
-use super::request::{Flag, Named, Params};
+use super::request::{Flag, Named, Params, positive_duration};
 use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;
 use crate::answer::{Changed, Lease, Leases, Problem, Released};
@@ -33,11 +33,27 @@ pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Proble
     Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()) }))
 }
 
+/// The parameters for reading a lease.
+#[derive(Debug, Deserialize)]
+pub(super) struct Check {
+    /// The token of the client's own grant. Only a request with it feeds the watchdog, so that a
+    /// monitor keeps no hung holder alive.
+    token: Option<Epoch>,
+}
+
 pub(super) async fn lease(
     ToRead(agent): ToRead,
+    may_hold: Result<ToUse, Problem>,
     Named(name): Named,
+    Params(check): Params<Check>,
 ) -> Result<Json<Lease>, Problem> {
     let name = parse(&name)?;
+    if let Some(token) = check.token {
+        may_hold?;
+        if let Some(hold) = agent.client_leases().get(&name).filter(|hold| hold.token() == token) {
+            hold.feed_watchdog();
+        }
+    }
     let view = agent.node().view().await?;
     agent.client_leases().refuse_if_handing_over()?;
     view.and_then(|view| describe(&agent, &view, &name)).map(Json).ok_or_else(|| not_held(&name))
@@ -46,7 +62,8 @@ pub(super) async fn lease(
 fn describe(agent: &Agent, view: &View, name: &LeaseName) -> Option<Lease> {
     let grant = view.leases.get(name)?;
     let hold = agent.client_leases().get(name).filter(|hold| hold.token() == grant.token);
-    let recalled = hold.as_ref().is_some_and(|hold| hold.is_recalled());
+    let recalled =
+        hold.as_ref().is_some_and(|hold| hold.is_recalled() || hold.has_watchdog_expired());
     let good_for =
         hold.and_then(|hold| hold.promise()).map(|(good_for, _)| good_for.as_micros() as f64 / 1e6);
     Some(Lease {
@@ -71,6 +88,9 @@ pub(super) struct Ask {
     /// Whether the client reads renewals.
     #[serde(default)]
     renewals: Flag,
+    /// How often the client checks the lease, at least. Earlier agents refuse the parameter, so no
+    /// client holds a lease without the watchdog that it has asked for.
+    watchdog: Option<String>,
 }
 
 impl Ask {
@@ -79,6 +99,10 @@ impl Ask {
             duration(wait).map_err(|problem| Problem::invalid(format!("wait: {problem}")))
         };
         self.wait.as_ref().map(read).transpose()
+    }
+
+    fn watchdog(&self) -> Result<Option<Duration>, Problem> {
+        self.watchdog.as_ref().map(|text| positive_duration("watchdog", text)).transpose()
     }
 }
 
@@ -89,7 +113,7 @@ pub(super) async fn hold(
     Params(ask): Params<Ask>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (name, wait) = (parse(&name)?, ask.wait()?);
+    let (name, wait, watchdog) = (parse(&name)?, ask.wait()?, ask.watchdog()?);
     if ask.id.as_ref().is_some_and(|id| id.is_empty() || id.len() > ID_MAX) {
         return Err(Problem::invalid(format!(
             "id: choose a word of 1 to {ID_MAX} bytes that nobody else knows"
@@ -99,7 +123,7 @@ pub(super) async fn hold(
     let granted = tokio::select! {
         biased;
         () = agent.left() => return Err(Problem::leaving()),
-        granted = agent.client_leases().acquire(agent.node(), &name, wait) => granted?,
+        granted = agent.client_leases().acquire(agent.node(), &name, wait, watchdog) => granted?,
     };
     // The client may have been moved to another group while it waited.
     let (renewals, cgroup) = (ask.renewals.0, cgroup.filter(|cgroup| !cgroup.is_empty()));
@@ -121,7 +145,7 @@ pub(super) async fn resume(
     Params(ask): Params<Ask>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let name = parse(&name)?;
+    let (name, watchdog) = (parse(&name)?, ask.watchdog()?);
     let id = ask.id.ok_or_else(|| {
         Problem::invalid("id is missing: give the one with which the lease was acquired")
     })?;
@@ -131,6 +155,14 @@ pub(super) async fn resume(
     let hold = hold.ok_or_else(|| {
         Problem::not_found(format!("lease \"{name}\" is not held here with this id"))
     })?;
+    if let Some(watchdog) = watchdog
+        && hold.watchdog_period() != Some(watchdog)
+    {
+        return Err(Problem::invalid(format!(
+            "watchdog: lease \"{name}\" has no watchdog of {watchdog:?}: give the one with which \
+             it was acquired"
+        )));
+    }
     let renewals = ask.renewals.0;
     Ok(stream::open(LINES, async move |out| hold.resume(Stream { out, renewals, cgroup }).await))
 }

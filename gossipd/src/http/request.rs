@@ -12,6 +12,7 @@ use serde::{Deserialize, Deserializer};
 use tokio::time::timeout;
 
 use crate::answer::Problem;
+use crate::args::value::duration;
 
 /// The size limit of a request's head, and of its body, in bytes.
 pub(super) const REQUEST_MAX: usize = 16 << 10;
@@ -31,6 +32,17 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Params<T> {
             .await
             .map(|Query(params)| Self(params))
             .map_err(refuse)
+    }
+}
+
+/// Reads a parameter that is a duration above zero.
+pub(super) fn positive_duration(name: &str, text: &str) -> Result<Duration, Problem> {
+    match duration(text) {
+        Ok(Duration::ZERO) => Err(Problem::invalid(format!(
+            "{name}: {text} would expire at once: write for instance 10s"
+        ))),
+        Ok(length) => Ok(length),
+        Err(problem) => Err(Problem::invalid(format!("{name}: {problem}"))),
     }
 }
 

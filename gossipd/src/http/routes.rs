@@ -49,7 +49,10 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
             get(leases::lease).post(leases::hold).put(leases::resume).delete(leases::give_back),
         ),
         ("v1/metadata/{key}", put(changes::set_metadata).delete(changes::remove_metadata)),
-        ("v1/ready", put(changes::set_ready).delete(changes::set_ready)),
+        (
+            "v1/ready",
+            put(changes::set_ready).post(changes::set_ready_for).delete(changes::set_ready),
+        ),
         ("v1/drain", put(changes::set_draining).delete(changes::set_draining)),
         ("v1/voters", put(changes::change_voters)),
         ("v1/lease-length", put(changes::change_lease_length)),

@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use serde_json::{Value, json};
 
-use crate::agents::Agent;
+use crate::agents::{Agent, eventually};
 
 fn metadata(agent: &Agent) -> Value {
     agent.get("/v1/members/n1")["metadata"].clone()
@@ -48,6 +48,27 @@ fn a_restart_never_makes_a_member_ready() {
     agent.ask(&["set-ready", "false"]);
     agent.restart("n1", &[]);
     assert_eq!(agent.status("GET", "/readyz").1, "not_ready");
+}
+
+#[test]
+fn a_readiness_with_a_time_limit_ends_by_itself_and_with_a_restart() {
+    let mut agent = Agent::start("n1", None, &[]);
+    agent.ask(&["set-ready", "true", "--ttl", "50ms"]);
+    eventually("the expiry", || agent.status("GET", "/readyz").1 == "not_ready");
+    agent.ask(&["set-ready", "true", "--ttl", "1h"]);
+    assert_eq!(agent.status("GET", "/readyz").0, 200);
+    agent.restart("n1", &[]);
+    assert_eq!(agent.status("GET", "/readyz").1, "not_ready");
+
+    for args in [["set-ready", "false", "--ttl", "1s"], ["set-ready", "true", "--ttl", "0"]] {
+        assert_eq!(agent.run(&args).status.code(), Some(2), "{args:?}");
+    }
+    for (method, query) in [("PUT", "?ttl=1s"), ("POST", ""), ("POST", "?ttl=0")] {
+        assert_eq!(agent.status(method, &format!("/v1/ready{query}")).0, 400, "{method} {query}");
+    }
+    agent.ask(&["set-ready", "true"]);
+    agent.restart("n1", &[]);
+    assert_eq!(agent.status("GET", "/readyz").0, 200);
 }
 
 #[test]

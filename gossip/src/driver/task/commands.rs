@@ -43,6 +43,9 @@ impl Task {
                         _ = done.send(());
                     }
                 }
+                Command::ReadyFor(ttl, answer) => {
+                    _ = answer.send(self.readiness.renew(&mut self.core, self.clocks.now(), ttl));
+                }
                 Command::Keys(request) => self.network.handle_keys(&self.core, request),
                 Command::Feeds(request) => {
                     self.feeds.handle(&self.core, self.clocks.boot(), request);

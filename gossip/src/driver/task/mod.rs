@@ -40,6 +40,7 @@ use super::leases::Leases;
 use super::no_voters::NoVotersWarning;
 use super::storage_writer::StorageWriter;
 use super::store_thread::StoreThread;
+use super::timed_readiness::TimedReadiness;
 use super::wrong_clock::WrongClock;
 use crate::core::Node as Core;
 use crate::store::StoreReply;
@@ -71,6 +72,7 @@ struct Task {
     rejoiner: Rejoiner,
     leases: Leases,
     feeds: Feeds,
+    readiness: TimedReadiness,
     no_voters: NoVotersWarning,
     handles: Handles,
     publisher: Publisher,
@@ -158,7 +160,7 @@ impl Task {
         }
     }
 
-    /// Handles the core's timeout and resolves seed names, each if it is due.
+    /// Handles the core's timeout, resolves seed names and ends readiness, each if it is due.
     fn on_alarm(&mut self) {
         let now = self.clocks.now();
         // The alarm also fires for the deadlines of other parts, and sometimes early.
@@ -166,6 +168,7 @@ impl Task {
             self.core.handle_timeout(now);
         }
         self.seeds.handle_timeout(now.boot, &mut self.core, &self.clocks);
+        self.readiness.handle_timeout(&mut self.core, now);
     }
 }
 

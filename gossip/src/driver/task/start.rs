@@ -30,6 +30,7 @@ use crate::driver::seeds::Seeds;
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage_writer::{Opened, StorageWriter};
 use crate::driver::store_thread::StoreThread;
+use crate::driver::timed_readiness::TimedReadiness;
 use crate::driver::timer::Alarm;
 use crate::driver::wrong_clock::{OnWrongClock, WrongClock};
 use crate::{Config, Event, Identity, Metadata};
@@ -146,6 +147,7 @@ pub(crate) fn start(
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         no_voters: NoVotersWarning::default(),
         feeds: Feeds::default(),
+        readiness: TimedReadiness::default(),
         publisher,
     };
     let span = tracing::info_span!("gossip", node = %task.core.identity().id);

@@ -53,6 +53,7 @@ impl Task {
             self.network.due(now),
             self.leases.next_watchdog_deadline(),
             self.feeds.due(&self.core),
+            self.readiness.due(),
             self.core.poll_timeout(),
             self.rejoiner.due(),
         ];

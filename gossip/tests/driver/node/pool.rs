@@ -66,6 +66,40 @@ async fn a_pool_follows_readiness_metadata_draining_and_leaving() {
 }
 
 #[tokio::test]
+async fn a_readiness_with_a_time_limit_ends_unless_it_is_renewed_or_replaced() {
+    const SHORT: Duration = Duration::from_millis(50);
+    let one = builder("one", &[]).ready(false).start().await.expect("starts");
+    let two = start("two", &[one.addr()]).await;
+    let (own, theirs) = (pool(&one).await, pool(&two).await);
+    assert!(one.set_ready_for(Duration::MAX).await.expect("fits"));
+    assert!(own.snapshot().rank().is_some());
+    sized(&theirs, 2).await;
+
+    // The expiry needs no room.
+    for key in 0.. {
+        if one.set_metadata(format!("k{key}"), "").await.is_err() {
+            break;
+        }
+    }
+    assert!(!one.set_ready_for(SHORT).await.expect("runs"), "a renewal changes nothing");
+    sized(&theirs, 1).await;
+
+    // The other node's later expiry shows that the short time has passed.
+    for is_cancelled in [false, true] {
+        two.set_ready(true).await.expect("runs");
+        one.set_ready_for(SHORT).await.expect("fits");
+        let replaced =
+            if is_cancelled { one.set_ready(true).await } else { one.set_ready_for(LONG).await };
+        replaced.expect("runs");
+        two.set_ready_for(2 * SHORT).await.expect("fits");
+        soon("the expiry", theirs.wait_for(|members| members.rank().is_none()))
+            .await
+            .expect("runs");
+        assert!(own.snapshot().rank().is_some(), "{is_cancelled}");
+    }
+}
+
+#[tokio::test]
 async fn a_crashed_member_is_removed_when_its_hold_time_ends() {
     let one = start("one", &[]).await;
     let two = start("two", &[one.addr()]).await;

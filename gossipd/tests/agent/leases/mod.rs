@@ -15,4 +15,5 @@ mod rounds;
 mod systemd;
 mod terminal;
 mod upgrade;
+mod watchdog;
 mod writer;
