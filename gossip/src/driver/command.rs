@@ -1,14 +1,14 @@
 //! The commands that handles send to the task, and their replies.
 
-use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::error::KeyFileError;
+use super::error::{KeyFileError, StartError};
 use super::feeds;
 use super::handover::Handover;
+use super::seeds::Seed;
 use super::shared_status::LeaseCell;
 use crate::NodeId;
 use crate::core::Node as Core;
@@ -32,8 +32,11 @@ pub(crate) enum Command {
     Release(LeaseName, oneshot::Sender<Result<bool, CommandError>>),
     /// Make the node ready for this long, and say whether its metadata has changed.
     ReadyFor(Duration, oneshot::Sender<Result<bool, SetError>>),
-    /// The seeds now resolve to these addresses.
-    Seeds(Vec<SocketAddr>),
+    /// The seeds resolve to other addresses now. The task reads them itself, because the seeds may
+    /// be replaced while this waits in the queue.
+    SeedsResolved,
+    /// Replace the seeds.
+    SetSeeds(Vec<Seed>, oneshot::Sender<Result<(), StartError>>),
     /// Reconcile the lease handles with the core, because one has changed, and reply when done.
     Reconcile(Option<oneshot::Sender<()>>),
     /// A request about keys.

@@ -72,6 +72,19 @@ impl Names {
         self.answers.clone()
     }
 
+    /// Drops the answers and the waiting lookups of names that are no longer wanted.
+    pub(super) fn retain(&self, is_wanted: impl Fn(&str) -> bool) {
+        let mut queue = self.shared.lock();
+        for name in std::mem::take(&mut queue.waiting) {
+            if is_wanted(&name) {
+                queue.waiting.push_back(name);
+            } else {
+                queue.unfinished.remove(&name);
+            }
+        }
+        self.shared.answers.send_modify(|answers| answers.retain(|name, _| is_wanted(name)));
+    }
+
     /// Starts a lookup of `HOST:PORT`, unless one is unfinished.
     pub(super) fn request(&self, name: &str) {
         let mut queue = self.shared.lock();

@@ -84,6 +84,24 @@ impl Seeds {
         Ok(seeds)
     }
 
+    /// Other seeds for the same node. Names that are in both lists keep their addresses.
+    pub(crate) fn replaced_by(&self, seeds: Vec<Seed>) -> Result<Self, StartError> {
+        let mut next = Self::new(seeds, self.bound, self.advertised)?;
+        let mut known = self.answers.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        known.retain(|name, _| next.has_name(name));
+        next.answers = Arc::new(Mutex::new(known));
+        // The threads are shared, so that lookups that hang cannot pile up.
+        next.names = self.names.clone();
+        next.names.retain(|name| next.has_name(name));
+        Ok(next)
+    }
+
+    /// The addresses of the other nodes among the seeds, as far as they are known.
+    pub(crate) fn addrs(&self) -> Vec<SocketAddr> {
+        let answers = self.names.answers().borrow().clone();
+        self.learn(answers).others
+    }
+
     /// Whether this socket can send to `addr`: a socket of one family cannot reach the other.
     fn can_reach(&self, addr: &SocketAddr) -> bool {
         addr.is_ipv4() == self.bound.is_ipv4()
@@ -131,7 +149,7 @@ impl Seeds {
         }
     }
 
-    /// Sends the addresses of the seeds to the node's task whenever an answer changes them. `sent`
+    /// Tells the node's task whenever an answer changes the addresses of the seeds. `sent`
     /// is what the task has now.
     pub(crate) async fn forward_changes(
         self,
@@ -151,7 +169,7 @@ impl Seeds {
             if !resolved.others.is_empty() && resolved.others != sent {
                 sent = resolved.others;
                 let Some(task) = task.upgrade() else { return };
-                _ = task.send(Command::Seeds(sent.clone())).await;
+                _ = task.send(Command::SeedsResolved).await;
             }
             if answers.changed().await.is_err() {
                 return;
@@ -166,6 +184,10 @@ impl Seeds {
         })
     }
 
+    fn has_name(&self, name: &str) -> bool {
+        self.host_names().any(|known| known == name)
+    }
+
     /// Returns the lookup results as soon as they satisfy `done`, or after `limit`.
     async fn wait_until(&self, limit: Duration, done: fn(&Resolved) -> bool) -> Resolved {
         let mut answers = self.names.answers();
@@ -176,6 +198,8 @@ impl Seeds {
     /// Merges the latest answers. A name that fails to resolve keeps its addresses, because the
     /// host has probably not moved.
     fn learn(&self, mut answers: Answers) -> Resolved {
+        // A lookup may end after its name was replaced.
+        answers.retain(|name, _| self.has_name(name));
         let pending =
             self.host_names().filter(|name| !answers.contains_key(*name)).cloned().collect();
         let foreign =

@@ -1,8 +1,10 @@
 //! The error of requests to a running node.
 
+use std::sync::Arc;
+
 use crate::error::{
     BroadcastError, CommandError, ConfigError, IdError, KeyFileError, MetadataError, SetError,
-    Stopped,
+    StartError, Stopped,
 };
 use crate::input_error::shown_as_messages;
 use crate::lease::{Denial, LeaseName};
@@ -24,6 +26,10 @@ pub enum NodeError {
     /// The key file was rejected. The node keeps its current keys.
     #[error(transparent)]
     Keys(#[from] KeyFileError),
+    /// A seed is invalid: [`StartError::Seed`] or [`StartError::SeedFamily`]. The node keeps its
+    /// current seeds.
+    #[error(transparent)]
+    Seed(Arc<StartError>),
     /// The broadcast exceeds a limit. Nothing was sent.
     #[error(transparent)]
     Tell(#[from] BroadcastError),

@@ -13,6 +13,8 @@ mod lifecycle;
 
 mod members;
 
+mod seeds;
+
 mod events;
 
 mod suspicion;

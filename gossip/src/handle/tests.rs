@@ -92,7 +92,7 @@ async fn a_new_incarnation_uses_the_current_seed_addresses() {
     let (socket, after) = silent_socket();
     let node = builder().seed(before.to_string()).start().await.expect("starts");
     let first = incarnation(&node).await;
-    assert!(node.shared.commands.send(Command::Seeds(vec![after])).await.is_ok());
+    node.set_seeds([after.to_string()]).await.expect("valid");
     refuse(&node, [Refusal::Incarnation { highest: first }]).await;
     with_timeout("the rejoin", node.rejoined(first)).await.expect("runs");
     let own = node.identity().await.expect("runs").instance_id();
@@ -204,4 +204,24 @@ async fn differing_initial_voters_are_logged() {
         nodes.push(voter.start().await.expect("starts"));
     }
     warned(&warnings, "gossip.founders_differ", || ()).await;
+}
+
+/// The resolver answers the second seed, a name, without asking a server.
+#[tokio::test]
+async fn nodes_that_started_apart_meet_through_new_seeds() {
+    for host in ["127.0.0.1", "127.1"] {
+        let start = |name| {
+            let builder = Node::builder(CLUSTER, name).bind(([127, 0, 0, 1], 0).into());
+            builder.configure(|c| c.interval(Duration::from_millis(20))).start()
+        };
+        let (a, b) = (start("a").await.expect("starts"), start("b").await.expect("starts"));
+        for bad in ["no port", "[::1]:7001"] {
+            let error = a.set_seeds([bad]).await.expect_err(bad);
+            assert!(matches!(error, NodeError::Seed(_)) && error.to_string().contains(bad));
+        }
+        let mut events = b.events();
+        a.set_seeds([format!("{host}:{}", b.addr().port())]).await.expect("valid");
+        let joined = async { while !matches!(events.next().await, Some(Event::Joined { .. })) {} };
+        with_timeout("joining", joined).await;
+    }
 }

@@ -155,14 +155,28 @@ async fn a_slow_name_does_not_delay_the_start_and_its_answer_reaches_the_running
     assert_eq!((&*first, began.elapsed()), (&[local(7003)][..], ALL_NAMES_WAIT));
 
     let (task, mut commands) = mpsc::channel(1);
-    tokio::spawn(seeds.forward_changes(first, task.downgrade()));
+    tokio::spawn(seeds.clone().forward_changes(first, task.downgrade()));
     sleep(Duration::from_secs(100)).await;
     assert!(commands.is_empty());
     tokio::time::resume();
     SLOW.wait();
     let command =
         timeout(Duration::from_secs(30), commands.recv()).await.expect("the answer is used");
-    assert!(matches!(command, Some(Command::Seeds(all)) if all == [local(7002), local(7003)]));
+    assert!(matches!(command, Some(Command::SeedsResolved)));
+    assert_eq!(seeds.addrs(), [local(7002), local(7003)]);
+}
+
+#[tokio::test]
+async fn replaced_seeds_keep_the_addresses_of_the_names_that_stay() {
+    let seeds = resolved_by(&["a:7002", "b:7003"], |name| {
+        vec![local(if name == "a:7002" { 7002 } else { 7003 })]
+    });
+    seeds.look_up();
+    seeds.wait_until(Duration::MAX, |resolved| resolved.pending.is_empty()).await;
+    let list = vec![Seed::Name("b:7003".to_owned()), Seed::Addr(local(7004))];
+    let next = seeds.replaced_by(list).expect("one family");
+    assert_eq!(next.addrs(), [local(7003), local(7004)]);
+    assert_eq!(next.names.answers().borrow().len(), 1);
 }
 
 #[tokio::test]

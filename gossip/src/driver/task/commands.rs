@@ -33,9 +33,9 @@ impl Task {
                     // The caller may have stopped waiting.
                     _ = answer.send(self.leases.release(&mut self.core, &lease));
                 }
-                Command::Seeds(addrs) => {
-                    self.seeds.set_addrs(&addrs);
-                    self.core.set_seeds(self.clocks.now(), addrs);
+                Command::SeedsResolved => self.seeds.apply_answers(&mut self.core, &self.clocks),
+                Command::SetSeeds(seeds, answer) => {
+                    _ = answer.send(self.seeds.replace(seeds, &mut self.core, &self.clocks));
                 }
                 Command::Reconcile(done) => {
                     self.leases.reconcile(&mut self.core);

@@ -9,7 +9,8 @@ use tokio::task::JoinHandle;
 use crate::core::Node as Core;
 use crate::driver::clock::Clocks;
 use crate::driver::command::Command;
-use crate::driver::seeds::Seeds;
+use crate::driver::error::StartError;
+use crate::driver::seeds::{Seed, Seeds};
 
 /// How often seed names are resolved even if nothing seems wrong, because a host may have been
 /// replaced. A round figure: less loads the name servers, and more keeps a stale address longer.
@@ -19,26 +20,52 @@ const LOOKUP_INTERVAL: Duration = Duration::from_secs(60);
 pub(super) struct SeedRefresh {
     seeds: Seeds,
     addrs: Vec<SocketAddr>,
-    /// Sends new addresses to the task as commands. Present if any seed is a name.
+    task: WeakSender<Command>,
+    /// Tells the task of new addresses. Present if any seed is a name.
     forwarder: Option<JoinHandle<()>>,
     lookup_due: Duration,
 }
 
 impl SeedRefresh {
     pub(super) fn start(seeds: Seeds, addrs: Vec<SocketAddr>, task: WeakSender<Command>) -> Self {
-        let mut forwarder = None;
-        if seeds.can_change() {
-            forwarder = Some(tokio::spawn(seeds.clone().forward_changes(addrs.clone(), task)));
+        let mut refresh = Self { seeds, addrs, task, forwarder: None, lookup_due: LOOKUP_INTERVAL };
+        refresh.restart_forwarder();
+        refresh
+    }
+
+    fn restart_forwarder(&mut self) {
+        self.stop();
+        self.forwarder = None;
+        if self.seeds.can_change() {
+            let changes = self.seeds.clone().forward_changes(self.addrs.clone(), self.task.clone());
+            self.forwarder = Some(tokio::spawn(changes));
         }
-        Self { seeds, addrs, forwarder, lookup_due: LOOKUP_INTERVAL }
     }
 
     pub(super) fn addrs(&self) -> &[SocketAddr] {
         &self.addrs
     }
 
-    pub(super) fn set_addrs(&mut self, addrs: &[SocketAddr]) {
-        addrs.clone_into(&mut self.addrs);
+    /// Gives the core the latest addresses of the seeds.
+    pub(super) fn apply_answers(&mut self, core: &mut Core, clocks: &Clocks) {
+        self.addrs = self.seeds.addrs();
+        core.set_seeds(clocks.now(), self.addrs.clone());
+    }
+
+    /// Replaces the seeds, unless one has the other address family.
+    pub(super) fn replace(
+        &mut self,
+        seeds: Vec<Seed>,
+        core: &mut Core,
+        clocks: &Clocks,
+    ) -> Result<(), StartError> {
+        if seeds != self.seeds.seeds {
+            self.seeds = self.seeds.replaced_by(seeds)?;
+            self.apply_answers(core, clocks);
+            self.restart_forwarder();
+            self.look_up(clocks);
+        }
+        Ok(())
     }
 
     /// When the next periodic lookup is due, if any seed is a name.
