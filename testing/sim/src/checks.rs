@@ -8,6 +8,7 @@ use super::check::{Check, HonestOpinions, OwnPause, OwnerWrites};
 use super::clocks::TruthInside;
 use super::commands::CommandsAreAlone;
 use super::decided::{NoTwoInQuorum, OneViewChain, SuspectedByMajority};
+use super::forgotten::ForgottenStayOut;
 use super::observed::SuspectedByObservers;
 use super::state::CopiesWereStates;
 use super::told::SameOrder;
@@ -18,6 +19,7 @@ pub struct Checks {
     owner_writes: OwnerWrites,
     honest_opinions: HonestOpinions,
     own_pause: OwnPause,
+    forgotten_stay_out: ForgottenStayOut,
     one_view_chain: OneViewChain,
     no_two_in_quorum: NoTwoInQuorum,
     suspected_by_majority: SuspectedByMajority,
@@ -36,6 +38,7 @@ impl Checks {
             owner_writes: OwnerWrites::default(),
             honest_opinions: HonestOpinions::default(),
             own_pause: OwnPause::new(interval),
+            forgotten_stay_out: ForgottenStayOut::default(),
             one_view_chain: OneViewChain::default(),
             no_two_in_quorum: NoTwoInQuorum::default(),
             suspected_by_majority: SuspectedByMajority::default(),
@@ -56,6 +59,7 @@ impl Check for Checks {
             &mut self.owner_writes,
             &mut self.honest_opinions,
             &mut self.own_pause,
+            &mut self.forgotten_stay_out,
             &mut self.one_view_chain,
             &mut self.no_two_in_quorum,
             &mut self.suspected_by_majority,

@@ -152,11 +152,37 @@ impl Scenario {
             Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
         let scenario = if seed % 7 >= 5 { scenario.with_refusals() } else { scenario };
         let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
+        let scenario = if seed % 11 == 10 { scenario.with_lossy_start() } else { scenario };
         if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) {
             scenario.with_churn(&mut rng)
+        } else if voters == 0 {
+            scenario.with_forgetting_in_a_pause()
         } else {
             scenario
         }
+    }
+
+    /// Loses half of all datagrams while the hosts start. This draws no random numbers.
+    fn with_lossy_start(mut self) -> Self {
+        let until = 40 * self.interval_ms * super::MS;
+        self.faults.insert(0, Scheduled { from: 0, until, fault: Fault::Net(Rule::Loss(0.5)) });
+        self
+    }
+
+    /// Pauses a node while another crashes, is forgotten, and is replaced under a new name. The
+    /// rest of the schedule stays the same.
+    #[must_use]
+    pub fn with_forgetting_in_a_pause(mut self) -> Self {
+        let mut rng = Rng::new(self.seed.rotate_left(32));
+        // The first three hosts are the seeds, which the replacement needs.
+        let (host, at) = (3 + rng.index(self.hosts - 3), rng.between(30, 60));
+        let paused = (host + 1 + rng.index(self.hosts - 1)) % self.hosts;
+        let replace = Fault::Replace { host, spare: self.hosts + self.spares, same_addr: false };
+        self.spares += 1;
+        self.forget_after = 20;
+        self = self.with(at, at + 80, Fault::Pause(paused)).with(at + 1, at + 60, replace);
+        self.faults.sort_by_key(|fault| fault.from);
+        self
     }
 
     /// Adds exits, most of them of a node that holds a lease which another wants. The rest of the

@@ -30,6 +30,7 @@ pub mod decided;
 pub mod exits;
 pub mod fault;
 pub mod fingerprint;
+pub mod forgotten;
 pub mod frame;
 pub mod host;
 mod inbox;

@@ -131,6 +131,22 @@ pub fn digests_agree_always(world: &mut World) {
     }));
 }
 
+/// Nodes that go on passing on every record that they have ever seen, one in each heartbeat.
+pub fn passes_on_old_records(world: &mut World) {
+    let (config, mut seen, mut turn) = (world.config.clone(), Vec::new(), 0);
+    world.tamper = Some(forge(&config, move |_, frame, items| {
+        for item in items.iter().filter(|item| matches!(item, Item::Record(_))) {
+            if !seen.contains(item) {
+                seen.push(item.clone());
+            }
+        }
+        if matches!(frame.head, Head::Heartbeat(_)) && items.len() <= 1 && !seen.is_empty() {
+            turn += 1;
+            items.push(seen[turn % seen.len()].clone());
+        }
+    }));
+}
+
 /// A partition that does not heal when it should: n1 does not hear n0.
 pub fn stays_cut(world: &mut World) {
     world.network.rules.push((usize::MAX, super::network::Rule::OneWay(vec![0], vec![1])));

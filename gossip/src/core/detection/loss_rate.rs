@@ -10,6 +10,15 @@ const GAP_MAX: u64 = 16;
 /// The highest assumed probability that a relay reaches a live neighbour. The relay may have
 /// crashed too. With this value, a failed relay counts as a factor of ten.
 const REACH_MAX: f64 = 0.9;
+/// From this rate on, a network is lossy: most exchanges of four datagrams fail.
+const LOSSY_MIN: f64 = 0.2;
+/// The probability that all of [`LossRate::probes_needed`] fail although their target runs. A
+/// failed check makes every other node check too, so it must be far below one in the number of
+/// members.
+const ALL_LOST: f64 = 1e-4;
+/// The most probes needed. They are enough for somewhat more than 50 % loss. With more, a crash
+/// just after an outage, which raises the estimate, would be noticed later.
+const PROBES_MAX: u32 = 40;
 
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct LossRate(f64);
@@ -21,6 +30,21 @@ impl LossRate {
             self.0 += GAIN * (1.0 - self.0);
         }
         self.0 -= GAIN * self.0;
+    }
+
+    pub(super) fn is_lossy(self) -> bool {
+        self.0 >= LOSSY_MIN
+    }
+
+    /// How many direct probes must fail before loss no longer explains that.
+    pub(super) fn probes_needed(self) -> u32 {
+        let fails = 1.0 - (1.0 - self.0) * (1.0 - self.0);
+        let (mut probes, mut all_fail) = (1, fails);
+        while all_fail > ALL_LOST && probes < PROBES_MAX {
+            probes += 1;
+            all_fail *= fails;
+        }
+        probes
     }
 
     /// The evidence, in units of φ, that one failed indirect probe gives. The probe and its reply

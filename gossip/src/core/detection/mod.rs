@@ -172,6 +172,16 @@ impl Detection {
         doubted + self.retired.doubts().count() > self.trusted().count()
     }
 
+    /// Whether so many datagrams are lost that long exchanges seldom succeed.
+    pub(crate) fn is_lossy(&self) -> bool {
+        self.loss.is_lossy()
+    }
+
+    /// How many direct probes must fail before loss no longer explains that.
+    pub(crate) fn probes_needed(&self) -> u32 {
+        self.loss.probes_needed()
+    }
+
     /// Whether this node trusts no neighbour and has timed out on at least one.
     pub(crate) fn is_cut_off(&self) -> bool {
         self.trusted().next().is_none() && self.has_doubts()

@@ -7,6 +7,7 @@ mod dead_member_addrs;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
 pub(crate) mod seeds;
+mod unmet_seeds;
 
 use std::collections::{BTreeSet, VecDeque};
 use std::net::SocketAddr;

@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::dead_member_addrs::DeadAddrs;
+use super::unmet_seeds::UnmetSeeds;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::detection::Detection;
@@ -21,12 +22,16 @@ pub(crate) struct Seeds {
     pub(crate) dead: DeadAddrs,
     /// The latest addresses that were contacted to reach a specific member, oldest first.
     expected: VecDeque<(SocketAddr, Key)>,
+    unmet: UnmetSeeds,
+    /// When this incarnation started, and when its youth last caused a lookup of the seeds' names.
+    started: Duration,
+    looked_up: Duration,
     rounds: u32,
     answered: bool,
     /// Whether a node has refused this one since the last round, which shows that the cluster is
     /// reachable.
     refused: bool,
-    /// Whether a member is missing, so that the driver should resolve the seeds' names again.
+    /// Whether a member may be missing, so that the driver should resolve the seeds' names again.
     outdated: bool,
     /// Whether this node has caught up with another one, or is the first.
     ready: bool,
@@ -44,8 +49,8 @@ impl Seeds {
     /// lost requests could put it into a foreign cluster. With more, it stays alone for longer.
     pub(crate) const AWAITED_RETRIES: u32 = 3;
 
-    pub(crate) fn new(addrs: Vec<SocketAddr>) -> Self {
-        let mut seeds = Self::default();
+    pub(crate) fn new(addrs: Vec<SocketAddr>, now: Duration) -> Self {
+        let mut seeds = Self { started: now, looked_up: now, ..Self::default() };
         seeds.replace(addrs);
         seeds
     }
@@ -61,7 +66,26 @@ impl Seeds {
         self.refused = true;
     }
 
-    /// Whether the driver should resolve the seeds' names again. True once per round.
+    /// Notes that the node at `addr` will not admit this one, so that only the rounds try it again.
+    pub(crate) fn note_rejection(&mut self, addr: SocketAddr) {
+        self.unmet.give_up_on(addr);
+    }
+
+    /// Runs once per interval.
+    pub(crate) fn tick(
+        &mut self,
+        cx: &mut Context,
+        membership: &Membership,
+        detection: &Detection,
+    ) {
+        let now = cx.now.boot;
+        if now < self.started + YOUTH && now >= self.looked_up + YOUNG_LOOKUP_GAP {
+            (self.outdated, self.looked_up) = (true, now);
+        }
+        self.unmet.tick(cx, membership, detection);
+    }
+
+    /// Whether the driver should resolve the seeds' names again. True once for each cause.
     pub(crate) fn poll_refresh(&mut self) -> bool {
         std::mem::take(&mut self.outdated)
     }
@@ -111,14 +135,18 @@ impl Seeds {
             self.stored <= self.addrs.len(),
             "the seeds from the store are part of the list"
         );
+        let before = self.addrs.clone();
         self.addrs.splice(..self.addrs.len() - self.stored, addrs);
+        self.unmet.update(&before, &self.addrs);
     }
 
     /// Replaces the seeds that come from the record in a store, and keeps the configured ones.
     pub(crate) fn replace_stored(&mut self, addrs: Vec<SocketAddr>) {
+        let before = self.addrs.clone();
         self.addrs.truncate(self.addrs.len() - self.stored);
         self.stored = addrs.len();
         self.addrs.extend(addrs);
+        self.unmet.update(&before, &self.addrs);
     }
 
     /// Contacts all seeds until one answers. Later rounds are slower and never end: each contacts
@@ -217,6 +245,12 @@ impl Seeds {
     }
 }
 
+/// For how long after its start a node expects the seeds' names to lag behind the nodes that have
+/// started with it. It is ten times the 30 s for which Kubernetes' DNS caches an answer.
+const YOUTH: Duration = Duration::from_secs(300);
+/// The time between two lookups meanwhile. With more, clusters that have formed apart would not
+/// merge within 10 s. With less, a large deployment would load the name servers.
+const YOUNG_LOOKUP_GAP: Duration = Duration::from_secs(5);
 /// The time between two rounds while a voter is absent. It is a round figure. A voter that has
 /// moved is found only by these requests, so with more, the majority stays weak for longer. With
 /// less, every node loads the seeds during a long outage.
@@ -269,7 +303,7 @@ fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection
 /// Whether this node contacts a seed in this round although no member is missing. Only a random few
 /// do, because one request heals a partition, and the load on the seeds must not grow with the
 /// cluster.
-fn is_chosen(cx: &mut Context, membership: &Membership) -> bool {
+pub(super) fn is_chosen(cx: &mut Context, membership: &Membership) -> bool {
     let members = membership.members.len();
     members <= Seeds::SEED_REQUESTS_PER_ROUND
         || cx.rng.below(members) < Seeds::SEED_REQUESTS_PER_ROUND

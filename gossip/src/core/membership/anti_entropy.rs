@@ -5,10 +5,15 @@
 //! differs, the other replies with the digests of its 64 parts, or with its versions if there are
 //! few. Then each sends what the other lacks. No datagram grows with the cluster, and agreement
 //! costs four bytes.
+//!
+//! That takes up to five datagrams in a row, and repairs a few parts at a time. While members join
+//! over a lossy network, it is too slow, so a node *walks* through its table and sends the versions
+//! at once.
 
 use std::time::Duration;
 
 use super::anti_entropy_table::Table;
+use super::stale_records::StaleRecords;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::{Context, Route};
 use crate::core::types::identity::Key;
@@ -19,6 +24,10 @@ pub(crate) struct AntiEntropy {
     next: Duration,
     /// The time between two exchanges. It doubles with each one, until the table changes.
     gap_intervals: u32,
+    /// Until when more new members are expected.
+    growing_until: Duration,
+    /// Where the walk goes on.
+    walk_from: u64,
 }
 
 impl AntiEntropy {
@@ -29,6 +38,31 @@ impl AntiEntropy {
 
     pub(super) fn reset_backoff(&mut self) {
         self.gap_intervals = 0;
+    }
+
+    pub(super) fn note_new_member(&mut self, cx: &Context) {
+        self.growing_until = cx.now.boot + GROWING_INTERVALS * cx.config.interval;
+    }
+
+    /// Whether this node has learnt of a new member lately, and so may have missed others.
+    pub(crate) fn is_growing(&self, cx: &Context) -> bool {
+        cx.now.boot < self.growing_until
+    }
+
+    /// Sends the next versions of the table to a peer whose digest differs, once in an interval.
+    pub(crate) fn walk(&mut self, cx: &mut Context, members: Table<'_>, route: Route) {
+        if cx.now.boot < self.next {
+            return;
+        }
+        self.next = cx.now.boot + cx.config.interval;
+        cx.counters.syncs += 1;
+        for _ in 0..WALK_DATAGRAMS_MAX {
+            let last = send_versions(cx, members, route, Key(self.walk_from), Key(u64::MAX));
+            self.walk_from = last.0.wrapping_add(1);
+            if self.walk_from == 0 {
+                break;
+            }
+        }
     }
 
     /// Starts an exchange if the peer's digest has differed since `since` for longer than the grace
@@ -69,6 +103,13 @@ const REPLY_DATAGRAMS_MAX: usize = 8;
 /// Collecting items for those datagrams stops here, so that a wide range of keys does not copy the
 /// whole table.
 const OFFERS_MAX: usize = 4 * VERSIONS_MAX;
+/// The most datagrams in one step of a walk. They hold the versions of over a hundred members. With
+/// fewer, so many would not find each other within seconds at 50 % loss.
+const WALK_DATAGRAMS_MAX: usize = 3;
+/// For how long after the latest new member a node may walk. At 50 % loss, it has then asked for
+/// each of a hundred members so often that none is missing. With more, loss would cost traffic for
+/// longer.
+const GROWING_INTERVALS: u32 = 100;
 /// How long dissemination gets to resolve a difference. With less, most updates would start
 /// needless exchanges. With more, a missed update stays missing longer.
 const GRACE_INTERVALS: u32 = 3;
@@ -119,14 +160,14 @@ pub(crate) fn on_summary(
 }
 
 /// Sends the versions in a range of keys. If not all fit, the range is shortened to end at the last
-/// one that does.
+/// one that does. Returns the end of the range.
 fn send_versions(
     cx: &mut Context,
     members: Table<'_>,
     (to, tag): Route,
     first: Key,
     mut last: Key,
-) {
+) -> Key {
     let stamps: Vec<Stamp> = members.stamps(first, last).take(STAMPS_READ_MAX).collect();
     loop {
         let fitting: Vec<Item> =
@@ -141,21 +182,21 @@ fn send_versions(
         let cut = fitted < fitting.len() || fitted == STAMPS_READ_MAX;
         if !cut || fitted == 0 || stamps[fitted - 1].key == last {
             cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
-            return;
+            return last;
         }
         last = stamps[fitted - 1].key;
     }
 }
 
 /// Handles a peer's versions in a range of keys: sends what the peer lacks, and requests what this
-/// node lacks.
+/// node lacks. Returns the members that it has held back because their records are `stale`.
 pub(crate) fn on_versions(
     cx: &mut Context,
-    members: Table<'_>,
+    (members, stale): (Table<'_>, &StaleRecords),
     (to, tag): Route,
     (first, last): (Key, Key),
     items: &[Item],
-) {
+) -> Vec<Key> {
     let mut theirs = Vec::new();
     for item in items {
         if let Item::Stamp(stamp) = item {
@@ -167,21 +208,25 @@ pub(crate) fn on_versions(
     let within = theirs.iter().all(|s| first <= s.key && s.key <= last);
     if !sorted || !within || first > last {
         cx.counters.senseless += 1;
-        return;
+        return Vec::new();
     }
-    let mut offers = Vec::new();
+    let (mut offers, mut held) = (Vec::new(), Vec::new());
     for (key, slot) in members.range(first, last) {
         let own = slot.stamp(key);
         let their = theirs.binary_search_by_key(&key, |stamp| stamp.key).ok().map(|at| theirs[at]);
         if their.is_none_or(|their| their.record < own.record) {
-            offers.push(Item::Record(slot.record.clone()));
+            if stale.contains(key) {
+                held.push(key);
+            } else {
+                offers.push(Item::Record(slot.record.clone()));
+            }
         }
         if let Some(opinions) = &slot.opinions
             && their.is_none_or(|their| their.opinions < own.opinions)
         {
             offers.push(Item::Opinions(opinions.clone()));
         }
-        if offers.len() >= OFFERS_MAX {
+        if offers.len() + held.len() >= OFFERS_MAX {
             break;
         }
     }
@@ -193,6 +238,7 @@ pub(crate) fn on_versions(
     }
     cx.send_all(to, tag, &Head::Delta, &offers, REPLY_DATAGRAMS_MAX);
     cx.send_all(to, tag, &Head::Want, &wants, 1);
+    held
 }
 
 fn lacks(members: Table<'_>, their: &Stamp) -> bool {
@@ -203,18 +249,29 @@ fn lacks(members: Table<'_>, their: &Stamp) -> bool {
     own.record < their.record || own.opinions < their.opinions
 }
 
-/// Sends the records and opinions that a peer requested.
-pub(crate) fn on_want(cx: &mut Context, members: Table<'_>, (to, tag): Route, items: &[Item]) {
-    let mut wanted = Vec::new();
+/// Sends the records and opinions that a peer requested. Returns the members that it has held back
+/// because their records are `stale`.
+pub(crate) fn on_want(
+    cx: &mut Context,
+    (members, stale): (Table<'_>, &StaleRecords),
+    (to, tag): Route,
+    items: &[Item],
+) -> Vec<Key> {
+    let (mut wanted, mut held) = (Vec::new(), Vec::new());
     for item in items {
         if let Item::Want(key) = item
             && let Some(slot) = members.of(*key)
         {
-            wanted.push(Item::Record(slot.record.clone()));
+            if stale.contains(*key) {
+                held.push(*key);
+            } else {
+                wanted.push(Item::Record(slot.record.clone()));
+            }
             wanted.extend(slot.opinions.clone().map(Item::Opinions));
         }
     }
     cx.send_all(to, tag, &Head::Delta, &wanted, 2 * REPLY_DATAGRAMS_MAX);
+    held
 }
 
 /// The first and the last key of the whole table, of a bucket, or of a part of one.

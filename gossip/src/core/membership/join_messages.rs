@@ -39,7 +39,32 @@ impl Membership {
         (instance, reads): (InstanceId, Minor),
         addressee: Option<Key>,
     ) {
-        let items = [self.own_item(), self.cluster_item(false), self.caller(cx, addressee)];
+        self.identify(cx, to, (instance, reads), self.caller(cx, addressee));
+    }
+
+    /// Sends this node's record again to a seed that has not been heard. Until some node has
+    /// admitted this one, it does not claim to have joined: a seed that waits for its own seeds
+    /// would ignore it.
+    pub(crate) fn repeat_answer(
+        &self,
+        cx: &mut Context,
+        to: SocketAddr,
+        seed: &Identity,
+        is_admitted: bool,
+    ) {
+        let joined = self.has_cluster_id() || (is_admitted && !self.awaits_seeds(cx));
+        let caller = Item::More(More::Caller(Caller { joined, addressee: None }));
+        self.identify(cx, to, (seed.instance_id(), Minor::announced(seed.boot)), caller);
+    }
+
+    fn identify(
+        &self,
+        cx: &mut Context,
+        to: SocketAddr,
+        (instance, reads): (InstanceId, Minor),
+        caller: Item,
+    ) {
+        let items = [self.own_item(), self.cluster_item(false), caller];
         cx.write(to, instance.tag(), reads, &Head::Hello { reply: false }, |encoder| {
             items.iter().all(|item| encoder.push(item))
         });
@@ -131,8 +156,11 @@ impl Membership {
         let mut next = Key(cx.rng.word());
         for _ in 0..WELCOME_RECORDS_MAX {
             let Some((key, slot)) = self.members.at_or_after(next) else { break };
-            if key != self.own && !encoder.push(&Item::Record(slot.record.clone())) {
-                break;
+            if key != self.own && !self.stale.contains(key) {
+                let fits = encoder.push(&Item::Record(slot.record.clone()));
+                if !fits {
+                    break;
+                }
             }
             next = Key(key.0.wrapping_add(1));
         }

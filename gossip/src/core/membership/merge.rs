@@ -66,6 +66,7 @@ impl Membership {
             addr: record.addr,
         });
         self.rings.add(key);
+        self.anti_entropy.note_new_member(cx);
     }
 
     /// Notes that a record was merged, and queues it for dissemination if `forward` is set.

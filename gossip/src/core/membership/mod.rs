@@ -21,6 +21,7 @@ pub(crate) mod retransmit_queue;
 mod rings;
 pub(crate) mod roster;
 pub(crate) mod slot;
+mod stale_records;
 pub(crate) mod storage_rollback;
 mod trie;
 pub(crate) mod unreachable;
@@ -34,6 +35,7 @@ use self::anti_entropy::AntiEntropy;
 use self::members::{Members, Merged};
 use self::retransmit_queue::{Kind, Topic, UpdateQueue};
 use self::rings::Rings;
+use self::stale_records::StaleRecords;
 use self::storage_rollback::Rollbacks;
 use self::void_opinions::VoidOpinions;
 use self::voter_addrs::VoterAddrs;
@@ -61,6 +63,7 @@ pub(crate) struct Membership {
     pub(crate) updates: UpdateQueue,
     pub(crate) anti_entropy: AntiEntropy,
     void: VoidOpinions,
+    pub(crate) stale: StaleRecords,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
     superseded: Vec<Subject>,
@@ -84,6 +87,7 @@ impl Membership {
             updates: UpdateQueue::new(2 * cx.config.members_max),
             anti_entropy: AntiEntropy::default(),
             void: VoidOpinions::default(),
+            stale: StaleRecords::default(),
             rollbacks: Rollbacks::default(),
             superseded: Vec::new(),
             voter_addrs: VoterAddrs::default(),
@@ -142,8 +146,22 @@ impl Membership {
 
     /// Piggybacks updates on a heartbeat.
     pub(crate) fn piggyback(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
-        if !self.updates.is_empty() {
-            self.updates.fill(encoder, &self.members, retransmit, peers);
+        if self.updates.is_empty() {
+            return;
+        }
+        if self.stale.is_active() {
+            // A leave record brings nobody back.
+            let (stale, members) = (&self.stale, &self.members);
+            self.updates.drop_records(|key| stale.contains(key) && members.listed(key).is_some());
+        }
+        self.updates.fill(encoder, &self.members, retransmit, peers);
+    }
+
+    /// Notes that this process has not run for `length`.
+    pub(crate) fn handle_local_pause(&mut self, cx: &Context, length: Duration) {
+        // With voters nobody is forgotten, and new nodes get the tombstones with the view.
+        if !self.has_voters(cx) {
+            self.stale.handle_local_pause(cx, length);
         }
     }
 

@@ -85,6 +85,16 @@ impl UpdateQueue {
         self.len = self.by_transmits.iter().map(VecDeque::len).sum();
     }
 
+    /// Drops the queued records of the members for which `is_unwanted` is true.
+    pub(super) fn drop_records(&mut self, is_unwanted: impl Fn(Key) -> bool) {
+        for topics in &mut self.by_transmits {
+            let before = topics.len();
+            topics.retain(|topic| topic.kind != Kind::Record || !is_unwanted(topic.key));
+            self.len -= before - topics.len();
+            self.record_count -= before - topics.len();
+        }
+    }
+
     fn insert(&mut self, transmits: usize, topic: Topic) {
         if self.by_transmits.len() <= transmits {
             self.by_transmits.resize_with(transmits + 1, VecDeque::new);

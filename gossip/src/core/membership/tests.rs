@@ -160,9 +160,17 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
                 anti_entropy::on_summary(cx, table, back, bucket, &sums);
             }
             Head::Versions { first, last } => {
-                anti_entropy::on_versions(cx, table, back, (first, last), &items);
+                anti_entropy::on_versions(
+                    cx,
+                    (table, &StaleRecords::default()),
+                    back,
+                    (first, last),
+                    &items,
+                );
             }
-            Head::Want => anti_entropy::on_want(cx, table, back, &items),
+            Head::Want => {
+                anti_entropy::on_want(cx, (table, &StaleRecords::default()), back, &items);
+            }
             Head::Delta => {
                 for item in items {
                     let crate::wire::Item::Record(record) = item else { panic!("{item:?}") };

@@ -85,14 +85,15 @@ impl Node {
         Ok(())
     }
 
-    /// Replaces the seeds, for instance after their names have been resolved again.
+    /// Replaces the seeds, for instance after their names have been resolved again. The node soon
+    /// contacts the new addresses at which it knows no member.
     pub fn set_seeds(&mut self, now: Now, seeds: Vec<SocketAddr>) {
         self.advance(now);
         self.seeds.replace(seeds);
     }
 
-    /// Whether the driver should resolve the seeds' names again, because a node is missing. True
-    /// once per round of join requests.
+    /// Whether the driver should resolve the seeds' names again, because a node is missing or
+    /// this one has started lately. True once per round of join requests, or every 5 s.
     pub fn poll_seed_refresh(&mut self) -> bool {
         self.seeds.poll_refresh()
     }

@@ -11,7 +11,7 @@ use crate::core::membership::anti_entropy;
 use crate::core::membership::members::Merged;
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::{Record, Status};
-use crate::wire::{Frame, Head, Item, Minor, More, Tag};
+use crate::wire::{Frame, Head, Item, Minor, More, Reach, Reachability, Tag};
 
 impl Node {
     pub(super) fn on_frame(&mut self, from: SocketAddr, frame: &Frame, items: &[Item], len: usize) {
@@ -33,6 +33,11 @@ impl Node {
             // reachable.
             let (tracker, mut env) = self.reachability_and_surroundings();
             tracker.check_rumour(&mut env, key, frame.from);
+        }
+        if self.membership.stale.is_active()
+            && let Some(key) = self.membership.members.by_instance(frame.from)
+        {
+            self.membership.stale.confirm(&self.cx, key);
         }
         self.note_heard(frame.from);
         match &frame.head {
@@ -82,16 +87,26 @@ impl Node {
         let Some(to) = self.detection.route(frame.from) else { return };
         let cx = &mut self.cx;
         let members = self.membership.members.table_for(frame.reads);
-        match &frame.head {
+        let tables = (members, &self.membership.stale);
+        let held = match &frame.head {
             Head::Summary { bucket, sums } => {
-                anti_entropy::on_summary(cx, members, to, *bucket, sums);
+                return anti_entropy::on_summary(cx, members, to, *bucket, sums);
             }
             Head::Versions { first, last } => {
-                anti_entropy::on_versions(cx, members, to, (*first, *last), items);
+                anti_entropy::on_versions(cx, tables, to, (*first, *last), items)
             }
             _ => {
-                anti_entropy::on_want(cx, members, to, items);
+                let held = anti_entropy::on_want(cx, tables, to, items);
                 self.membership.send_leave_records(cx, to, items);
+                held
+            }
+        };
+        // The peer may lack these members because they are gone, so that counts as its report. A
+        // member that answers the check is sent in the next exchange.
+        for key in held {
+            if let Some(slot) = self.membership.members.of(key) {
+                let (incarnation, reach) = (slot.incarnation(), Reach::Unreachable);
+                self.on_reachability(frame.from, Reachability { key, incarnation, reach }, false);
             }
         }
     }
@@ -181,6 +196,7 @@ impl Node {
             return Merged::Ended { highest };
         }
         let merged = self.membership.learn(&mut self.cx, view, record);
+        self.membership.stale.confirm(&self.cx, key);
         match &merged {
             Merged::New | Merged::NewIncarnation(_) => {
                 if matches!(merged, Merged::New) {

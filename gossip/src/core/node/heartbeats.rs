@@ -148,6 +148,9 @@ impl Node {
             // Equal digests show that this node has caught up.
             return self.become_ready();
         };
+        if self.detection.is_lossy() && self.membership.anti_entropy.is_growing(&self.cx) {
+            return self.membership.anti_entropy.walk(&mut self.cx, members, to);
+        }
         let is_busy = self.membership.updates.is_flood() || self.is_in_mass_failure();
         self.membership.anti_entropy.on_difference(
             &mut self.cx,

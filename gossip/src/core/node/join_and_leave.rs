@@ -167,6 +167,7 @@ impl Node {
             }
             _ => return,
         };
+        self.seeds.note_rejection(from);
         let is_new_seed = self.seeds.has(from) && self.lifecycle.note_foreign_seed(from);
         if is_new_seed {
             self.cx.events.push(event);
@@ -265,7 +266,7 @@ impl Node {
         }
         let is_foreign = self.refuse_if_foreign(from, frame, record, cluster);
         if is_foreign {
-            return;
+            return self.seeds.note_rejection(from);
         }
         self.handle_observed_addr(from, frame, observed);
         self.update_lost_addr(from, frame.from);
@@ -343,6 +344,7 @@ impl Node {
             return;
         }
         self.seeds.note_refusal();
+        self.seeds.note_rejection(by);
         if let Refusal::BelowFloor { highest } = reason
             && self.quorum.ignores_floor_refusal(highest)
         {

@@ -169,7 +169,7 @@ impl Node {
             name_probes: NameProbes::default(),
             reachability: ReachabilityTracker::default(),
             mass_failure: MassFailure::default(),
-            seeds: Seeds::new(seeds),
+            seeds: Seeds::new(seeds, now.boot),
             quorum: Quorum::new(now, start),
             verdicts: Verdicts::default(),
             health: VoterMonitor::default(),
@@ -294,6 +294,7 @@ impl Node {
             return;
         };
         self.detection.handle_local_pause(&mut self.cx, length);
+        self.membership.handle_local_pause(&self.cx, length);
         self.mass_failure.handle_local_pause(length);
         self.quorum.handle_local_pause(length);
         if length >= self.cx.config.pause_reported {
@@ -329,10 +330,12 @@ impl Node {
         if self.detection.has_old_voucher_links() && !self.quorum.relies_on_vouchers() {
             self.assign_rates();
         }
+        self.seeds.tick(&mut self.cx, &self.membership, &self.detection);
         self.join_absent_voters();
         self.update_clocks();
         self.tick_state();
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
+        self.membership.stale.tick(&self.cx);
         self.tick_mass_failure();
         // Views arrive through the neighbours, so a node that has lost them asks the voters.
         if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours()

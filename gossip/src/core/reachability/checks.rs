@@ -74,13 +74,16 @@ struct Check {
 }
 
 impl Check {
-    fn has_sent_all(&self) -> bool {
+    /// `probes_needed` is the number of rounds that the present loss calls for.
+    fn has_sent_all(&self, probes_needed: u32) -> bool {
         // One round is sent in each interval. In five, an observer asks all its other neighbours to
         // relay. A second opinion needs fewer rounds than a first one, and a retry is repeated
         // anyway.
         let rounds = match self.target.cause {
-            Cause::Silent => 5,
-            Cause::ReportedUnreachable | Cause::ReportedForgotten | Cause::Rumoured(_) => 3,
+            Cause::Silent => probes_needed.max(5),
+            Cause::ReportedUnreachable | Cause::ReportedForgotten | Cause::Rumoured(_) => {
+                probes_needed.max(3)
+            }
             Cause::Retry => 1,
         };
         self.rounds >= rounds
@@ -116,9 +119,10 @@ impl Checks {
         let rtt = detection.trusted().filter_map(|peer| peer.acks.rtt()).max().unwrap_or_default();
         let timeout = (interval / 2).max(2 * rtt).min(env.cx.config.silence_max);
 
+        let probes_needed = detection.probes_needed();
         let (mut failed, mut due) = (Vec::new(), Vec::new());
         for (&key, check) in &self.open {
-            if check.has_sent_all() {
+            if check.has_sent_all(probes_needed) {
                 if now >= check.sent + timeout {
                     failed.push(check.target);
                 }

@@ -13,7 +13,7 @@ use gossip::wire::{Item, More};
 use gossip::{Config, ConfigBuilder, Event, NodeId, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::host::Host;
-use gossip_sim::mutant::forge;
+use gossip_sim::mutant::{forge, passes_on_old_records};
 use gossip_sim::network::Rule;
 use gossip_sim::pools::{pool, pools_are_exact};
 use gossip_sim::run::{env, run};
@@ -326,6 +326,49 @@ fn a_member_is_forgotten_on_request_and_hearsay_does_not_bring_it_back() {
     let said = events(&mut world, 20 * SECOND);
     assert!(!said.iter().any(|(_, event)| matches!(event, Event::Joined { .. })), "{said:?}");
     assert_eq!((listing(&world), pools_are_exact(&world)), (vec![5], Ok(())));
+}
+
+/// The node that joins has no tombstone, and the paused one still takes the member for reachable.
+#[test]
+fn a_paused_node_brings_no_forgotten_member_back_for_nodes_that_joined_later() {
+    for seed in 0..env("SIM_CHURN_SEEDS", 6) {
+        let nodes = [6, 20, 6, 20, 6, 100][seed as usize % 6];
+        let settings = config(100).forget_after(Duration::from_secs(3));
+        let mut world = World::new(settings.build().expect("valid"), nodes, seed);
+        world.start_all();
+        world.run_for(Duration::from_secs(3));
+        // The paused node is a seed in some runs, so that join requests wait in its socket.
+        let (paused, victim) = (2 + seed as usize / 2 % 2, nodes - 1);
+        world.pause(paused);
+        // So does a new record of the member.
+        let now = world.hosts[victim].now(world.now);
+        let member = world.hosts[victim].node.as_mut().expect("it runs");
+        member.set_metadata(now, "last", "words").expect("it fits");
+        world.run_for(Duration::from_millis(300));
+        world.crash(victim);
+        world.run_for(Duration::from_secs(5));
+        let id = world.hosts[victim].id.clone();
+        assert!(node(&world, 0).member(&id).is_none(), "seed {seed}: it is forgotten");
+        for _ in 0..nodes / 3 {
+            add_node(&mut world);
+        }
+        world.run_for(Duration::from_secs(2));
+        world.unpause(paused);
+        // This one joins while the paused node catches up.
+        add_node(&mut world);
+        let said = events(&mut world, 5 * SECOND);
+        let back = said
+            .iter()
+            .find(|(_, event)| matches!(event, Event::Joined { id: joined, .. } if *joined == id));
+        assert_eq!((back, pools_are_exact(&world)), (None, Ok(())), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_node_that_passes_on_forgotten_members_is_caught() {
+    let scenario = Scenario::calm(1, 8, 100).with_forgetting_in_a_pause();
+    run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
+    crate::all_caught(&[(&scenario, &passes_on_old_records, &["forgotten"], "old records")]);
 }
 
 #[test]

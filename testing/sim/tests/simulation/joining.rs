@@ -1,12 +1,18 @@
-//! A process that starts at a used address or under a used name.
+//! Joining under heavy loss, with seeds that are down or appear late, and at a used address or
+//! under a used name.
+//!
+//! `SIM_JOIN_SEEDS=1000 cargo test -p gossip-sim --test simulation joining -- --nocapture` runs
+//! more seeds.
 
 use std::time::Duration;
 
+use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
 use gossip::{Config, Event};
-use gossip_sim::SECOND;
 use gossip_sim::network::Rule;
 use gossip_sim::pools::{pool, pools_are_exact};
+use gossip_sim::run::env;
 use gossip_sim::world::{World, config};
+use gossip_sim::{MS, Nanos, SECOND};
 
 use crate::membership::events;
 
@@ -133,4 +139,139 @@ fn a_restart_at_another_address_raises_no_alarm() {
         assert_eq!(said.iter().find(|(_, event)| is_alarm(event)), None, "seed {seed}");
         assert_eq!(pools_are_exact(&world), Ok(()), "seed {seed}");
     }
+}
+
+/// Hosts with the default settings, none of which has started.
+fn default_world(hosts: usize, voters: usize, seed: u64) -> World {
+    let config = Config::builder("sim").voters((0..voters).map(|n| format!("n{n}")));
+    let mut world = World::new(config.build().expect("valid"), hosts, seed);
+    world.notes_heard = false;
+    if voters > 0 {
+        world.give_disks();
+    }
+    world
+}
+
+/// Runs until the pools of all running nodes are whole at once, or for a minute. Returns how long
+/// that took.
+fn time_until_whole(world: &mut World) -> Nanos {
+    let running: Vec<usize> =
+        (0..world.hosts.len()).filter(|&host| world.hosts[host].is_up()).collect();
+    let tracker =
+        |&host: &usize| Tracker::new(world.hosts[host].id.clone(), Filter::default(), HOLD_DEFAULT);
+    let (began, mut pools) = (world.now, Vec::from_iter(running.iter().map(tracker)));
+    while world.now < began + 60 * SECOND
+        && pools.iter().any(|pool| pool.snapshot().len() < running.len())
+    {
+        world.run_for(Duration::from_millis(100));
+        for (&host, pool) in running.iter().zip(&mut pools) {
+            let members = world.hosts[host].node.iter().flat_map(|node| node.members());
+            pool.update(Duration::from_nanos(world.now), members);
+        }
+    }
+    world.now - began
+}
+
+/// Prints the distribution of the times, and checks that at most one in a hundred exceeds `limit`.
+/// With random loss, no limit holds for all.
+fn assert_within(case: &str, mut times: Vec<(Nanos, u64)>, limit: Nanos) {
+    times.sort_unstable();
+    let late = times.iter().filter(|(time, _)| *time > limit).count();
+    let (median, (longest, seed)) = (times[times.len() / 2].0, times[times.len() - 1]);
+    let summary = format!(
+        "{case}: median {} ms, longest {} ms (seed {seed}), {late} of {} late",
+        median / MS,
+        longest / MS,
+        times.len()
+    );
+    println!("{summary}");
+    assert!(100 * late <= times.len(), "{summary}");
+}
+
+fn form_at_half_loss(hosts: usize, seeds: u64, limit: Nanos) {
+    for voters in [0, 3] {
+        let mut times = Vec::new();
+        for seed in 0..seeds {
+            let mut world = default_world(hosts, voters, seed);
+            world.network.rules.push((0, Rule::Loss(0.5)));
+            let config = world.config.clone();
+            // A single seed is the bottleneck. Of three, each may gather a cluster of its own.
+            let list = 0..[1, 3][(seed as usize + voters) % 2];
+            for host in 0..hosts {
+                let others = Vec::from_iter(list.clone().filter(|&other| other != host));
+                start(&mut world, host, &config, &others);
+            }
+            times.push((time_until_whole(&mut world), seed));
+        }
+        assert_within(&format!("{hosts} nodes, {voters} voters"), times, limit);
+    }
+}
+
+#[test]
+fn ten_nodes_form_a_cluster_in_five_seconds_at_half_loss() {
+    form_at_half_loss(10, env("SIM_JOIN_SEEDS", 10), 5 * SECOND);
+}
+
+#[test]
+fn a_hundred_nodes_form_a_cluster_in_fifteen_seconds_at_half_loss() {
+    form_at_half_loss(100, env("SIM_JOIN_SEEDS", 10).div_ceil(10), 15 * SECOND);
+}
+
+/// The running seed waits for the other one, and meanwhile ignores nodes that have joined a
+/// cluster.
+#[test]
+fn a_seed_whose_own_seed_is_down_admits_new_nodes_at_half_loss() {
+    let mut times = Vec::new();
+    for seed in 0..env("SIM_JOIN_SEEDS", 10) {
+        let mut world = default_world(5, 0, seed);
+        world.network.rules.push((0, Rule::Loss(0.5)));
+        let config = world.config.clone();
+        start(&mut world, 0, &config, &[4]);
+        (1..4).for_each(|host| start(&mut world, host, &config, &[0, 4]));
+        times.push((time_until_whole(&mut world), seed));
+    }
+    assert_within("one of two seeds is down", times, 10 * SECOND);
+}
+
+#[test]
+fn seeds_that_are_down_get_few_requests() {
+    for (seeds, first_max, later_max) in [(&[1][..], 100, 70), (&[1, 2, 3], 130, 200)] {
+        let mut world = default_world(4, 0, 1);
+        let config = world.config.clone();
+        start(&mut world, 0, &config, seeds);
+        let [first, _, later] = [60, 120, 600].map(|seconds| {
+            let before = world.hosts[0].sent;
+            world.run_for(Duration::from_secs(seconds));
+            world.hosts[0].sent - before
+        });
+        println!(
+            "seeds {seeds:?}: {first} requests in the first minute, {later} in ten later ones"
+        );
+        assert!(first <= first_max && later <= later_max, "{first}, {later}");
+    }
+}
+
+/// At first the name gives each pod only itself and the first of its group of three. Later it gives
+/// all pods, but only to a node that looks it up again.
+#[test]
+fn pods_behind_a_lagging_name_merge_within_ten_seconds() {
+    let mut times = Vec::new();
+    for seed in 0..env("SIM_JOIN_SEEDS", 10) {
+        let (hosts, voters) = ([6, 20][seed as usize % 2], [0, 0, 5][seed as usize % 3]);
+        let mut world = default_world(hosts, voters, seed);
+        let config = world.config.clone();
+        for host in 0..hosts {
+            let first = Vec::from_iter(Some(host - host % 3).filter(|&first| first != host));
+            start(&mut world, host, &config, &first);
+        }
+        world.run_for(Duration::from_millis(1_000 + 7_919 * seed % 40_000));
+        assert_eq!(pool(&world.hosts[0]).len(), 3);
+        // The driver consumes each request for a lookup at once.
+        for node in world.hosts.iter_mut().flat_map(|host| &mut host.node) {
+            node.poll_seed_refresh();
+        }
+        world.lookups = true;
+        times.push((time_until_whole(&mut world), seed));
+    }
+    assert_within("a lagging name", times, 10 * SECOND);
 }

@@ -1,0 +1,51 @@
+//! The checker that forgotten members stay forgotten.
+
+use std::collections::BTreeMap;
+
+use gossip::{Event, Incarnation, NodeId};
+
+use super::Nanos;
+use super::check::Check;
+use super::world::World;
+
+/// A node never lists a crashed member that was forgotten well before the node started.
+///
+/// Across a bad network, some nodes may not have noticed the crash yet. So only members count that
+/// were forgotten on a sound one.
+#[derive(Debug, Clone, Default)]
+pub struct ForgottenStayOut {
+    /// When each crashed incarnation was first forgotten.
+    forgotten: BTreeMap<(NodeId, Incarnation), Nanos>,
+}
+
+impl ForgottenStayOut {
+    /// The intervals in which the other running nodes find the member unreachable too.
+    const SPREAD: Nanos = 20;
+}
+
+impl Check for ForgottenStayOut {
+    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
+        if !world.network.rules.is_empty() {
+            self.forgotten.clear();
+            return Ok(());
+        }
+        for event in events {
+            match event {
+                Event::Forgotten { id, incarnation }
+                    if world.host_called(id).is_some_and(|host| host.node.is_none()) =>
+                {
+                    self.forgotten.entry((id.clone(), *incarnation)).or_insert(world.now);
+                }
+                Event::Joined { id, incarnation, .. } => {
+                    if let Some(at) = self.forgotten.get(&(id.clone(), *incarnation))
+                        && at + Self::SPREAD * world.interval() < world.hosts[host].started
+                    {
+                        return Err(format!("forgotten: n{host} has learnt of {id}"));
+                    }
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
