@@ -10,6 +10,8 @@ pub(crate) struct Published {
     pub(crate) snapshot: Snapshot,
     /// Whether the core has caught up.
     pub(crate) caught_up: bool,
+    /// The version of this node's state that other members have confirmed.
+    pub(crate) flushed: u64,
 }
 
 #[derive(Debug, Default)]
@@ -21,13 +23,17 @@ impl StateFeed {
         let old = self.0.borrow();
         let changed = core.state().filter(|snapshot| !snapshot.is_same(&old.snapshot));
         let caught_up = core.is_state_caught_up();
-        if changed.is_none() && caught_up == old.caught_up {
+        let flushed = core.flushed_state_version();
+        if changed.is_none() && caught_up == old.caught_up && flushed == old.flushed {
             return;
         }
         let snapshot = changed.unwrap_or(&old.snapshot).clone();
         drop(old);
         // The old snapshot is freed after the lock that readers take is released.
-        let old = self.0.send_replace(Published { snapshot: snapshot.clone(), caught_up }).snapshot;
+        let old = self
+            .0
+            .send_replace(Published { snapshot: snapshot.clone(), caught_up, flushed })
+            .snapshot;
         for (member, state) in snapshot.iter() {
             // Warn only when a member becomes stale, and not at every later change.
             if state.status() == Status::Stale

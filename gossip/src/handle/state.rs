@@ -118,6 +118,24 @@ impl State {
         self.write(Batch::new().remove(key)).await
     }
 
+    /// Waits until other members have all that this node has written so far, so that it survives a
+    /// crash of this node: at least half of the neighbours that it trusts, and at least one. They
+    /// pass it on to the rest.
+    ///
+    /// The only member of a cluster has nobody to wait for. A node that is cut off waits until it
+    /// is not, so use a timeout. [`Node::leave`] flushes by itself.
+    pub async fn flush(&self) -> Result<(), Stopped> {
+        let shared = self.node.shared.shared_status.clone();
+        let begun = self.node.ask(move |core, now| {
+            let version = core.flush_state(now);
+            // Publish before answering, so that the result of an earlier flush does not count.
+            shared.state.publish(core);
+            version
+        });
+        let version = begun.await?;
+        self.wait(|published| published.flushed >= version).await.map(drop)
+    }
+
     /// The state of all members at this moment. This does not allocate.
     pub fn snapshot(&self) -> Snapshot {
         self.node.shared.shared_status.state.0.borrow().snapshot.clone()

@@ -113,6 +113,10 @@ pub(crate) async fn leave(shell: &Shell) -> Result<(), Failure> {
                 vote_not_handed_over = true;
                 continue;
             }
+            Report::StateNotHandedOver { message, .. } => {
+                eprintln!("{}", plain(&message));
+                continue;
+            }
             _ => continue,
         };
         if reason != "left" {

@@ -16,12 +16,15 @@ use gossip::state::VALUE_MAX;
 use super::Shell;
 use crate::answer::{Entries, Entry, StateChange, StateSizes, Value};
 use crate::args::value::duration;
-use crate::client::{Answer, in_path};
+use crate::client::{Answer, Deadline, in_path};
 use crate::failure::Failure;
 use crate::print::{self, Table, plain};
 
 /// How many characters of a value a table or a line of `watch` shows.
 const SHOWN_MAX: usize = 80;
+/// How much longer than `--wait` the command waits for the agent, whose own answer explains more.
+/// It is a round figure that covers sending the largest value to a busy agent.
+const ANSWER_MARGIN: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum StateCommand {
@@ -39,6 +42,11 @@ pub(crate) enum StateCommand {
         /// Remove the key after this time, unless it is set again
         #[arg(long, value_name = "DURATION", value_parser = duration)]
         ttl: Option<Duration>,
+        /// Wait until other members have the key, for 5s or as in --wait=30s. Status 75 if they do
+        /// not
+        #[arg(long, value_name = "DURATION", value_parser = duration)]
+        #[arg(num_args = 0..=1, require_equals = true, default_missing_value = "5s")]
+        wait: Option<Duration>,
     },
     /// Print a member's value, byte for byte unless the output is a terminal. Status 1 if there is
     /// no such key
@@ -72,17 +80,22 @@ pub(crate) enum StateCommand {
 impl StateCommand {
     pub(crate) async fn run(self, shell: &Shell) -> Result<(), Failure> {
         match self {
-            Self::Set { key, value, file, ttl } => {
+            Self::Set { key, value, file, ttl, wait } => {
                 let value = file
                     .map_or_else(|| Ok(value.unwrap_or_default().into_vec()), |file| read(&file))?;
-                let ttl = ttl.map(|ttl| format!("?ttl={}us", ttl.as_micros())).unwrap_or_default();
-                shell.done(
-                    &shell
-                        .agent()
-                        .await?
-                        .put_bytes(&format!("/v1/state/{}{ttl}", in_path(&key)), value)
-                        .await?,
-                )
+                let mut path = format!("/v1/state/{}", in_path(&key));
+                let mut separator = '?';
+                for (name, length) in [("ttl", ttl), ("wait", wait)] {
+                    if let Some(length) = length {
+                        path += &format!("{separator}{name}={}us", length.as_micros());
+                        separator = '&';
+                    }
+                }
+                let mut agent = shell.agent().await?;
+                if let Some(wait) = wait {
+                    agent = agent.until(Deadline::after(Some(wait.saturating_add(ANSWER_MARGIN))));
+                }
+                shell.done(&agent.put_bytes(&path, value).await?)
             }
             Self::Remove { key } => {
                 let path = format!("/v1/state/{}", in_path(&key));

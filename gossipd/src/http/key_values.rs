@@ -59,12 +59,14 @@ impl<S: Send + Sync> FromRequest<S> for ValueBody {
 #[serde(deny_unknown_fields)]
 pub(super) struct SetParams {
     ttl: Option<String>,
+    /// How long to wait for other members to confirm the write.
+    wait: Option<String>,
 }
 
 pub(super) async fn set(
     ToUse(agent): ToUse,
     Named(key): Named,
-    Params(SetParams { ttl }): Params<SetParams>,
+    Params(SetParams { ttl, wait }): Params<SetParams>,
     ValueBody(value, _permit): ValueBody,
 ) -> Result<Json<Written>, Problem> {
     let batch = match ttl.as_deref().map(duration) {
@@ -72,7 +74,21 @@ pub(super) async fn set(
         Some(Ok(ttl)) => Batch::new().set_with_ttl(key, value, ttl),
         Some(Err(problem)) => return Err(Problem::invalid(format!("ttl: {problem}"))),
     };
-    write(&agent, batch).await
+    let wait = wait.as_deref().map(duration).transpose();
+    let wait = wait.map_err(|problem| Problem::invalid(format!("wait: {problem}")))?;
+    let written = write(&agent, batch).await?;
+    if let Some(wait) = wait {
+        timeout(wait, agent.node().state().flush()).await.map_err(|_| unconfirmed(wait))??;
+    }
+    Ok(written)
+}
+
+fn unconfirmed(wait: Duration) -> Problem {
+    let message = format!(
+        "the key is set here, but too few members have confirmed it within {wait:?}: wait longer, \
+         or run `gossipd doctor`"
+    );
+    Problem::new(StatusCode::GATEWAY_TIMEOUT, Problem::LATE, message)
 }
 
 pub(super) async fn remove(

@@ -430,6 +430,12 @@ pub enum Event {
         /// The number of dropped events.
         lost: u64,
     },
+    /// This node is leaving, and too few of its neighbours have confirmed its last
+    /// [state](crate::state) in time. Its last writes may be lost.
+    StateNotHandedOver {
+        /// The version that was not confirmed.
+        version: u64,
+    },
 }
 
 /// The status of one incarnation of a member according to the voters.

@@ -89,6 +89,8 @@ pub enum RejoinReason {
 enum Phase {
     #[default]
     Running,
+    /// Waiting until `until` at most for the neighbours to confirm this node's key/value state.
+    Flushing { until: Duration },
     /// Releasing all leases, and waiting until `until` at most for the voters to record the leave.
     Departing { until: Duration },
     /// Sending the leave notice to the neighbours.
@@ -165,9 +167,10 @@ impl Lifecycle {
     pub(crate) fn check_running(&self) -> Result<(), CommandError> {
         match self.phase {
             Phase::Running => Ok(()),
-            Phase::Departing { .. } | Phase::Leaving(_) | Phase::Stopped(End::Left { .. }) => {
-                Err(CommandError::Left)
-            }
+            Phase::Flushing { .. }
+            | Phase::Departing { .. }
+            | Phase::Leaving(_)
+            | Phase::Stopped(End::Left { .. }) => Err(CommandError::Left),
             Phase::Stopped(End::Superseded { .. }) => Err(CommandError::Superseded),
             Phase::Stopped(End::StoreReplaced { .. }) => Err(CommandError::StoreReplaced),
             Phase::Stopped(End::WrongStore { .. }) => Err(CommandError::WrongStore),
@@ -178,6 +181,19 @@ impl Lifecycle {
         self.phase = Phase::Stopped(end);
         cx.timers.clear();
         cx.note_change();
+    }
+
+    /// Starts a leave by waiting for the neighbours to confirm this node's key/value state.
+    pub(crate) fn flush(&mut self, until: Duration) {
+        self.phase = Phase::Flushing { until };
+    }
+
+    /// Until when the leave waits for that, while it does.
+    pub(crate) fn flush_deadline(&self) -> Option<Duration> {
+        match self.phase {
+            Phase::Flushing { until } => Some(until),
+            _ => None,
+        }
     }
 
     /// Starts waiting for the voters to record the leave.

@@ -187,7 +187,9 @@ impl Node {
     /// Leaves gracefully: notifies the other nodes, [waits for
     /// acknowledgements](crate::Event::LeaveDone) and stops.
     ///
-    /// The node first releases its leases, and the voters, if any, record that it has left. They do
+    /// The node first releases its leases, and hands its key/value state to its neighbours, or
+    /// reports [`StateNotHandedOver`](crate::Event::StateNotHandedOver) after `leave_timeout`. Then
+    /// the voters, if any, record that it has left. They do
     /// not record this for a voter: it stays a voter until it is replaced, so that a restart does
     /// not cost the cluster a vote. With a [store](crate::store) or
     /// [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter first hands its vote to another
@@ -199,19 +201,33 @@ impl Node {
     /// [`CommandError`] if the node is already leaving or has stopped.
     pub fn leave(&mut self, now: Now) -> Result<(), CommandError> {
         self.begin_command(now)?;
+        if !self.has_own_state() {
+            self.depart();
+            return Ok(());
+        }
+        // The leases need not wait for the state. The record of the leave must, because the other
+        // nodes then stop talking to this one.
+        self.lifecycle.flush(self.cx.now.boot + self.cx.config.leave_timeout);
+        self.quorum.leave(false);
+        self.drain_quorum();
+        self.flush_state(now);
+        Ok(())
+    }
+
+    /// The part of a leave that follows the flush of key/value state.
+    pub(super) fn depart(&mut self) {
         let records_leave = self.view().is_some() && !self.is_voter();
         self.quorum.leave(records_leave);
         self.drain_quorum();
         let hands_over_vote = self.begin_voter_leave();
         if hands_over_vote {
-            return Ok(());
+            return;
         }
         if self.quorum.is_idle() {
             self.start_leave();
         } else {
             self.lifecycle.depart(self.cx.now.boot + self.cx.config.leave_timeout);
         }
-        Ok(())
     }
 
     /// Advances the clocks, and fails unless the node accepts commands.

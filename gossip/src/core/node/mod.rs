@@ -19,6 +19,7 @@ mod queries;
 mod quorum;
 mod reachability;
 mod state;
+mod state_flush;
 mod store;
 mod transmit;
 mod views;
@@ -51,6 +52,7 @@ use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
 use crate::core::probing::Prober;
 use crate::core::reachability::ReachabilityTracker;
+use crate::core::state::Departures;
 use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::knowledge::Knowledge;
 use crate::core::status::verdicts::Verdicts;
@@ -125,6 +127,7 @@ pub struct Node {
     own_address: OwnAddress,
     clocks: Clocks,
     state: Replication,
+    departures: Departures,
     /// When a datagram other than a heartbeat was last sent or received.
     last_exchange: Duration,
     scratch: Vec<Item>,
@@ -181,6 +184,7 @@ impl Node {
             own_address: OwnAddress::new(addr),
             clocks: Clocks::default(),
             state: Replication::default(),
+            departures: Departures::default(),
             last_exchange: now.boot,
             scratch: Vec::new(),
             cx,
@@ -354,6 +358,7 @@ impl Node {
         }
         self.tick_store();
         self.continue_voter_leave();
+        self.continue_flush();
     }
 
     fn send_heartbeats(&mut self) {

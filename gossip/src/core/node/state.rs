@@ -10,14 +10,14 @@ use crate::core::context::{Context, is_same_addr};
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
 use crate::core::state::{
-    Batch, CatchUp, Cluster, Members, Replicator, Snapshot, Stats, WriteError, cookie,
+    Batch, CatchUp, Cluster, Departures, Members, Replicator, Snapshot, Stats, WriteError, cookie,
 };
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
 use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMessage};
 
 /// The first minor version that replicates state.
-const SINCE: Minor = Minor::REACHABILITY;
+pub(super) const SINCE: Minor = Minor::REACHABILITY;
 /// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a
 /// new neighbour. With less, a few lost heartbeats would let it finish without that neighbour. With
 /// more, a crashed neighbour delays it for longer.
@@ -28,6 +28,8 @@ const UNHEARD_INTERVALS: u32 = 10;
 pub(super) struct Replication {
     pub(super) replicator: Option<Box<Replicator>>,
     pub(super) catch_up: CatchUp,
+    /// See [`Node::flushed_state_version`].
+    pub(super) flushed: u64,
     /// The key for cookies.
     secret: [u64; 2],
     /// How many datagrams the socket's receive buffer holds, if the driver has said.
@@ -55,6 +57,7 @@ struct Surroundings<'a> {
     cx: &'a Context,
     membership: &'a Membership,
     detection: &'a Detection,
+    departures: &'a Departures,
     secret: [u64; 2],
 }
 
@@ -62,6 +65,12 @@ impl Members for Surroundings<'_> {
     fn find(&self, key: Key) -> Option<(&Identity, bool)> {
         let members = &self.membership.members;
         Some((&members.listed(key)?.record.identity, members.of(key).is_some()))
+    }
+
+    fn departed(&self, key: Key) -> Option<&Identity> {
+        let announced = self.membership.members.leave_record(key).map(|record| &record.identity);
+        let both = announced.into_iter().chain(self.departures.get(key));
+        both.max_by_key(|identity| identity.incarnation)
     }
 }
 
@@ -149,6 +158,7 @@ impl Node {
         }
         if previous.identity().id != own.id || previous.identity().boot != own.boot {
             state.catch_up = CatchUp::default();
+            state.flushed = 0;
         }
     }
 
@@ -159,9 +169,9 @@ impl Node {
     }
 
     fn state_and_cluster(&mut self) -> (&mut Replication, Surroundings<'_>) {
-        let Self { state, cx, membership, detection, .. } = self;
+        let Self { state, cx, membership, detection, departures, .. } = self;
         let secret = state.secret;
-        (state, Surroundings { cx, membership, detection, secret })
+        (state, Surroundings { cx, membership, detection, departures, secret })
     }
 
     pub(super) fn tick_state(&mut self) {
@@ -269,6 +279,7 @@ impl Node {
                 &message.0,
                 &cluster,
             );
+            self.continue_flush();
         }
     }
 

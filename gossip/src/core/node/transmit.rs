@@ -79,7 +79,8 @@ impl Node {
             encoder.push(&Item::More(More::Pace(pace)));
         }
         if peer.reads >= Minor::REACHABILITY {
-            if let Some(summary) = self.state.replicator.as_ref().and_then(|state| state.summary())
+            if let Some(summary) =
+                self.state.replicator.as_ref().and_then(|state| state.summary(instance))
             {
                 encoder.push(&Item::More(More::StateSummary(summary)));
             }

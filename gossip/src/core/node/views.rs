@@ -97,6 +97,7 @@ impl Node {
     fn remove_member(&mut self, key: Key, left: bool) {
         let view = self.quorum.view().map(Arc::as_ref);
         let Some(record) = self.membership.remove_ended(key, view) else { return };
+        self.departures.insert(&record.identity);
         let Identity { id, incarnation, storage, .. } = &record.identity;
         if left {
             self.cx.events.push(Event::Left { id: id.clone(), incarnation: *incarnation });

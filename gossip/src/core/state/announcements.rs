@@ -3,6 +3,9 @@
 //! Each node numbers the changes to its copies. A neighbour keeps a cursor into these numbers, and
 //! asks for what lies beyond it when a heartbeat shows a higher number and another digest. So a
 //! lost offer is noticed, and no regular message lists all members.
+//!
+//! The digest omits the copies of gone members, so it cannot show that a neighbour has missed their
+//! last writes. A node therefore sends it inverted until that neighbour has asked beyond them.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -30,7 +33,13 @@ pub(super) struct Link {
     skipped: u64,
     /// The neighbour has asked for the changes after this number.
     asked: Option<u64>,
+    /// The highest number after which it has asked, and so knows all changes.
+    asked_max: u64,
     push_due: bool,
+    /// The version of this node's own state that the neighbour is known to have.
+    confirmed: u64,
+    /// The neighbour's changes up to this number include no version that is yet to be confirmed.
+    unconfirmed_after: u64,
     pub(super) round_trip: RoundTrip,
     pub(super) return_path: ReturnPath,
     /// A transfer is first a download, and then waits to be applied.
@@ -54,17 +63,57 @@ impl Link {
             download.on_heartbeat();
         }
         let Some(summary) = summary else { return };
-        // With equal digests, neither side has anything to tell the other, whatever offers were
-        // lost.
+        // With equal digests, neither side has anything to tell the other about reachable members,
+        // whatever offers were lost.
         if summary.digest == store.digest() {
             self.cursor = self.cursor.max(summary.latest);
-            self.skipped = store.latest();
+        }
+        if store.agrees_with(summary) {
+            self.confirm(store.own_version(), summary.latest);
+            if !self.may_lack_gone(store) {
+                self.skipped = store.latest();
+            }
         }
         self.list_due = self.cursor < summary.latest;
     }
 
+    pub(super) fn is_list_due(&self) -> bool {
+        self.list_due
+    }
+
     pub(super) fn on_list(&mut self, after: u64) {
         self.asked = Some(after);
+        self.asked_max = self.asked_max.max(after);
+    }
+
+    /// Whether the neighbour may not know of a change to the copy of a gone member.
+    pub(super) fn may_lack_gone(&self, store: &Store) -> bool {
+        self.asked_max < store.gone_change()
+    }
+
+    /// The version of this node's own state that the neighbour is known to have.
+    pub(super) fn confirmed(&self) -> u64 {
+        self.confirmed
+    }
+
+    /// Notes which version of this node's state the neighbour had at its change `latest`.
+    fn confirm(&mut self, version: u64, latest: u64) {
+        if version >= self.confirmed {
+            self.confirmed = version;
+            self.unconfirmed_after = self.unconfirmed_after.max(latest);
+        }
+    }
+
+    /// Notes that this node has a new version, and awaits no earlier one. The neighbour's listing
+    /// of it can then begin here, and stays short.
+    pub(super) fn on_own_write(&mut self) {
+        self.unconfirmed_after = self.unconfirmed_after.max(self.cursor);
+    }
+
+    /// Asks for a listing that names the neighbour's copy of this node's state, if it has changed.
+    pub(super) fn ask_for_confirmation(&mut self) {
+        self.cursor = self.cursor.min(self.unconfirmed_after);
+        self.list_due = true;
     }
 
     /// Records an offer. It keeps the offers of at most `max` owners.
@@ -82,6 +131,10 @@ impl Link {
             });
         }
         for &copy in &offer.copies {
+            // A version beyond this node's own was lost in a rollback, and confirms nothing.
+            if store.is_own(copy.at) && !store.is_ahead_of_own(copy.at) {
+                self.confirm(copy.at.version, offer.latest);
+            }
             match self.offered.get(&copy.at.owner) {
                 // The network has reordered two offers.
                 Some(&(_, until)) if until > offer.until => {}

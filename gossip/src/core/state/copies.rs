@@ -13,6 +13,7 @@ use super::write_batch::{Batch, WriteError};
 use crate::config::Config;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::hash;
+use crate::wire::StateSummary;
 use crate::wire::state::{COUNTER_MAX, Offered, Position};
 use crate::wire::varint::Reader;
 
@@ -24,6 +25,8 @@ const COPY_OVERHEAD: usize = 512;
 pub(crate) trait Members {
     /// A listed member, and whether it is reachable.
     fn find(&self, key: Key) -> Option<(&Identity, bool)>;
+    /// The last process of a member that this node has recently stopped listing.
+    fn departed(&self, key: Key) -> Option<&Identity>;
 }
 
 /// Identifies a process. It stays the same when the process rejoins in a new incarnation, so its
@@ -103,6 +106,10 @@ pub(super) struct Store {
     /// The cost of all copies, and of those of gone members, which make way for others.
     cost: usize,
     gone_cost: usize,
+    /// No copy of a gone member has changed after this number.
+    gone_change: u64,
+    /// Whether a copy of an unlisted member has arrived since the last review.
+    is_review_due: bool,
     dropped: Dropped,
     /// Whether a copy was dropped since the flag was last cleared.
     has_dropped: bool,
@@ -122,6 +129,8 @@ impl Store {
             digest: 0,
             cost: 0,
             gone_cost: 0,
+            gone_change: 0,
+            is_review_due: false,
             dropped: Dropped::default(),
             has_dropped: false,
             snapshot: Snapshot::default(),
@@ -134,6 +143,20 @@ impl Store {
 
     pub(super) fn digest(&self) -> u64 {
         self.digest
+    }
+
+    /// Whether the sender of `summary` has the same versions of all reachable members.
+    pub(super) fn agrees_with(&self, summary: StateSummary) -> bool {
+        summary.digest == self.digest || summary.digest == !self.digest
+    }
+
+    /// No copy of a gone member has changed after this number. Zero if there is none.
+    pub(super) fn gone_change(&self) -> u64 {
+        if self.gone_cost > 0 { self.gone_change } else { 0 }
+    }
+
+    pub(super) fn is_review_due(&self) -> bool {
+        self.is_review_due
     }
 
     pub(super) fn snapshot(&self) -> &Snapshot {
@@ -197,9 +220,14 @@ impl Store {
         }
     }
 
+    /// Whether `at` is a version of this process's state.
+    pub(super) fn is_own(&self, at: Position) -> bool {
+        at.owner == self.own_key && at.run == run_of(&self.own)
+    }
+
     /// Whether `at` is a version of this process's state that it has not reached.
     pub(super) fn is_ahead_of_own(&self, at: Position) -> bool {
-        at.owner == self.own_key && at.run == run_of(&self.own) && at.version > self.own_version()
+        self.is_own(at) && at.version > self.own_version()
     }
 
     pub(super) fn need(&self, Offered { at, size }: Offered, members: &impl Members) -> Need {
@@ -208,9 +236,12 @@ impl Store {
             return Need::Nothing;
         }
         let reachable = reachability(members, at.owner, at.run);
-        // The last writes of a member that has gone still reach the nodes that have its earlier
-        // ones.
-        if (reachable.is_none() && have.is_none()) || self.dropped.is_after(at) {
+        // The last writes of a member that has gone still reach the nodes that knew it, unless they
+        // have already dropped its state.
+        let is_known = reachable.is_some()
+            || have.is_some()
+            || (has_departed(members, at) && !self.dropped.has_run(at));
+        if !is_known || self.dropped.is_after(at) {
             return Need::Unknown;
         }
         let held = self.copies.get(&at.owner);
@@ -253,9 +284,14 @@ impl Store {
         // The copy of a member that is no longer listed still knows its name.
         let id = match self.copies.get(&owner) {
             Some(held) => held.id.clone(),
-            None => members.find(owner)?.0.id.clone(),
+            None => match members.find(owner) {
+                Some((identity, _)) => identity.id.clone(),
+                None => members.departed(owner)?.id.clone(),
+            },
         };
         let reachable = reachability(members, owner, run);
+        let is_departed = has_departed(members, offered.at);
+        self.is_review_due |= is_departed;
         self.update(owner, &id, run, |held| {
             if held.run == run {
                 held.replica.apply(Header { version, size }, delta)?;
@@ -268,9 +304,11 @@ impl Store {
                 held.unlisted = None;
             }
             held.stale = false;
-            // For an owner that is not listed, the next review decides.
+            // For any other owner that is not listed, the next review decides.
             if let Some(reachable) = reachable {
                 held.gone = !reachable;
+            } else if is_departed {
+                held.gone = true;
             }
             Some(())
         })?;
@@ -300,6 +338,7 @@ impl Store {
         kept: Duration,
         members: &impl Members,
     ) -> Option<Duration> {
+        self.is_review_due = false;
         let mut changed = Vec::new();
         let mut expired = Vec::new();
         let mut next = None;
@@ -409,6 +448,9 @@ impl Store {
         self.digest ^= held.digest(owner);
         self.cost += held.cost();
         self.gone_cost += held.gone_cost();
+        if held.gone {
+            self.gone_change = self.gone_change.max(held.change);
+        }
         self.copies.insert(owner, held);
         debug_assert!(
             self.gone_cost <= self.cost,
@@ -426,4 +468,10 @@ impl Store {
 fn reachability(members: &impl Members, owner: Key, run: u64) -> Option<bool> {
     let (identity, reachable) = members.find(owner)?;
     (run_of(identity) == run).then_some(reachable)
+}
+
+/// Whether the process that wrote `at` has recently gone, and no other has taken its name.
+fn has_departed(members: &impl Members, at: Position) -> bool {
+    members.find(at.owner).is_none()
+        && members.departed(at.owner).is_some_and(|identity| run_of(identity) == at.run)
 }

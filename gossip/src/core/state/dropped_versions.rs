@@ -55,6 +55,11 @@ impl Dropped {
             .is_some_and(|last| last.at.run == at.run && last.at.version > at.version)
     }
 
+    /// Whether this node has had any version of the process that wrote `at`.
+    pub(super) fn has_run(&self, at: Position) -> bool {
+        self.owners.get(&at.owner).is_some_and(|last| last.at.run == at.run)
+    }
+
     /// Forgets the versions that were awaited for too long. Returns when the next one is due.
     pub(super) fn review(
         &mut self,

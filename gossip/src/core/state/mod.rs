@@ -6,7 +6,9 @@
 //! | `batch`, `snapshot`, `changes`, `stats` | the public types for writers and readers |
 //! | `table`, `replica`, `expiry` | one member's keys, the deltas between their versions, and times to live |
 //! | `store`, `dropped` | all copies, their limits, the log of their changes, and the versions of former ones |
+//! | `departures` | the members whose last writes may still arrive |
 //! | `link`, `return_path` | offers: which neighbour has what; and whether it receives at its address |
+//! | `flush` | asking whether the neighbours have this node's own state |
 //! | `caught_up` | whether a node that has joined has the state of the cluster |
 //! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
 //! | `replicator` | the state machine that `Node` drives |
@@ -17,9 +19,11 @@ mod changes;
 mod compression;
 mod congestion;
 mod copies;
+mod departures;
 mod download;
 mod download_scheduler;
 mod dropped_versions;
+mod flush;
 mod key_expiry;
 mod replica;
 mod replicator;
@@ -36,6 +40,7 @@ use std::time::Duration;
 pub(crate) use self::caught_up::CatchUp;
 pub use self::changes::{Change, Cursor};
 pub(crate) use self::copies::Members;
+pub(crate) use self::departures::Departures;
 pub(crate) use self::replicator::{Cluster, Replicator};
 pub(crate) use self::return_path::cookie;
 pub use self::size_limits::{KEY_MAX, VALUE_MAX};

@@ -6,6 +6,7 @@ use super::announcements::Link;
 use super::congestion::Steps;
 use super::copies::{Members, Need, Store};
 use super::download_scheduler::{self, Links, Puller};
+use super::flush::Flush;
 use super::key_expiry::Expiry;
 use super::snapshot::Snapshot;
 use super::stats::Stats;
@@ -50,6 +51,7 @@ pub(crate) trait Cluster: Members {
 pub(crate) struct Replicator {
     store: Store,
     expiry: Expiry,
+    flush: Option<Flush>,
     links: Links,
     puller: Puller,
     uploads: Uploads,
@@ -81,6 +83,7 @@ impl Replicator {
         let mut replicator = Self {
             store: Store::new(config, own),
             expiry: Expiry::default(),
+            flush: None,
             links: Links::new(),
             puller: Puller::new(config, rng.word() as u32),
             uploads: Uploads::new(config.state_rate, rng.word() as u32),
@@ -123,10 +126,38 @@ impl Replicator {
         self.uploads.set_compression_rate(bytes_per_second);
     }
 
-    /// What to put in heartbeats.
-    pub(crate) fn summary(&self) -> Option<StateSummary> {
-        (self.store.latest() > 0)
-            .then_some(StateSummary { latest: self.store.latest(), digest: self.store.digest() })
+    /// What to put in a heartbeat to this neighbour.
+    pub(crate) fn summary(&self, to: InstanceId) -> Option<StateSummary> {
+        let store = &self.store;
+        let may_lack_gone = match self.links.get(&to) {
+            Some(link) => link.may_lack_gone(store),
+            None => store.gone_change() > 0,
+        };
+        let digest = if may_lack_gone { !store.digest() } else { store.digest() };
+        (store.latest() > 0).then_some(StateSummary { latest: store.latest(), digest })
+    }
+
+    /// Starts asking the neighbours whether they have this node's present state, and returns its
+    /// version.
+    pub(crate) fn begin_flush(&mut self, now: Duration) -> u64 {
+        let version = self.store.own_version();
+        self.flush = Some(Flush::new(now, version));
+        self.may_send = true;
+        version
+    }
+
+    pub(crate) fn end_flush(&mut self) {
+        self.flush = None;
+    }
+
+    /// The version that the neighbours are being asked for.
+    pub(crate) fn flushing(&self) -> Option<u64> {
+        self.flush.as_ref().map(Flush::version)
+    }
+
+    /// The version of this node's own state that a neighbour is known to have.
+    pub(crate) fn confirmed_by(&self, neighbour: InstanceId) -> u64 {
+        self.links.get(&neighbour).map_or(0, Link::confirmed)
     }
 
     /// Whether this node has some version of each copy that a neighbour had at this change number,
@@ -183,7 +214,13 @@ impl Replicator {
 
     /// Applies a write to this node's own state, and returns the resulting version.
     pub(crate) fn write(&mut self, now: Duration, batch: &Batch) -> Result<u64, WriteError> {
+        let before = self.store.own_version();
         self.store.write(batch)?;
+        if self.store.own_version() > before && self.flush.is_none() {
+            for link in self.links.values_mut() {
+                link.on_own_write();
+            }
+        }
         self.expiry.record(now, batch);
         self.may_send = true;
         Ok(self.store.own_version())
@@ -194,7 +231,8 @@ impl Replicator {
         link.on_heartbeat(summary, &self.store);
         // Most heartbeats give nothing to send, and then `poll` need not look at any link.
         self.may_send |= !link.return_path.is_confirmed()
-            || summary.is_some_and(|summary| summary.digest != self.store.digest());
+            || summary.is_some_and(|summary| !self.store.agrees_with(summary))
+            || link.is_list_due();
     }
 
     /// Handles a message from a neighbour. The caller has checked that it came from that
@@ -247,8 +285,9 @@ impl Replicator {
     pub(crate) fn tick(&mut self, now: Duration, cluster: &impl Cluster) {
         self.update_links(cluster);
         self.uploads.tick(now, |to| self.links.contains_key(&to));
-        let is_due =
-            self.reviewed != Some(cluster.revision()) || self.review_at.is_some_and(|at| at <= now);
+        let is_due = self.reviewed != Some(cluster.revision())
+            || self.store.is_review_due()
+            || self.review_at.is_some_and(|at| at <= now);
         // A review visits every copy, so it runs only when the members have changed or a copy is
         // due.
         if is_due && now >= self.rejoining_until {
@@ -336,6 +375,7 @@ impl Replicator {
             has_work.then_some(self.steps.ready_at()),
             self.uploads.next_poll(),
             self.expiry.next(),
+            self.flush.as_ref().map(Flush::ask_at),
         ];
         transfers.chain(others.into_iter().flatten()).min()
     }
@@ -357,6 +397,16 @@ impl Replicator {
         }
         if self.pushed_change < self.store.latest() && self.push_at <= now {
             self.push(now);
+        }
+        if let Some(flush) = &mut self.flush
+            && flush.ask_at() <= now
+        {
+            flush.note_asked(now, self.interval);
+            for link in self.links.values_mut() {
+                if link.confirmed() < flush.version() {
+                    link.ask_for_confirmation();
+                }
+            }
         }
     }
 

@@ -156,6 +156,9 @@ impl Report {
             Event::VoteNotHandedOver { has_store } => {
                 Self::VoteNotHandedOver { has_store: *has_store, message: event.to_string() }
             }
+            Event::StateNotHandedOver { version } => {
+                Self::StateNotHandedOver { version: *version, message: event.to_string() }
+            }
             Event::HistoryAwaited => Self::HistoryAwaited { message: event.to_string() },
             Event::Outdated { id, reads } => {
                 Self::Outdated { node: id.clone(), reads: reads.get(), message: event.to_string() }

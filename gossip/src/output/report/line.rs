@@ -382,6 +382,14 @@ pub enum Report {
         /// The same in words, and what to do.
         message: String,
     },
+    /// The node is leaving, and too few members have confirmed its last key/value state.
+    #[non_exhaustive]
+    StateNotHandedOver {
+        /// The version that was not confirmed.
+        version: u64,
+        /// The same in words, and what to do.
+        message: String,
+    },
     /// A member runs a release that is too old for the cluster version.
     #[non_exhaustive]
     Outdated {

@@ -144,6 +144,10 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::VoteNotHandedOver { .. } => {
             f.write_str("this voter leaves, and no other member has taken its vote")
         }
+        Event::StateNotHandedOver { version } => write!(
+            f,
+            "this node leaves, and too few members have confirmed version {version} of its state"
+        ),
         Event::HistoryAwaited => {
             f.write_str("this cluster has voters, but no node has sent its view")
         }
@@ -250,6 +254,9 @@ fn advice(event: &Event) -> Option<&'static str> {
             "keep its data directory until it runs again or the voters have changed, and stop no \
              other voter meanwhile"
         }
+        Event::StateNotHandedOver { .. } => {
+            "its last writes may be lost, so flush the state before leaving, or raise leave_timeout"
+        }
         Event::TakeoverCancelled { .. } => {
             "if this repeats, check that UDP passes between that node and the voters"
         }
@@ -324,6 +331,9 @@ pub(crate) fn log_problem(event: &Event) {
         }
         Event::VoteNotHandedOver { has_store: true } => {
             tracing::info!("gossip.vote_not_handed_over");
+        }
+        Event::StateNotHandedOver { version } => {
+            warn!(version, advice, "gossip.state_not_handed_over");
         }
         Event::HistoryAwaited => warn!(advice, "gossip.history_awaited"),
         Event::Outdated { id, reads } => warn!(?id, reads = reads.get(), advice, "gossip.outdated"),

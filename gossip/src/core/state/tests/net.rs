@@ -17,6 +17,7 @@ pub(super) const MS: Duration = Duration::from_millis(1);
 #[derive(Debug, Clone, Default)]
 pub(super) struct View {
     pub(super) members: BTreeMap<Key, (Identity, bool)>,
+    pub(super) departed: Option<Identity>,
     pub(super) neighbours: Vec<usize>,
     pub(super) revision: u64,
     round_trip: Duration,
@@ -25,6 +26,10 @@ pub(super) struct View {
 impl Members for View {
     fn find(&self, key: Key) -> Option<(&Identity, bool)> {
         self.members.get(&key).map(|(identity, reachable)| (identity, *reachable))
+    }
+
+    fn departed(&self, key: Key) -> Option<&Identity> {
+        self.departed.as_ref().filter(|identity| identity.id.key() == key)
     }
 }
 
@@ -93,6 +98,7 @@ impl Net {
             (0..count as u8).map(identity).map(|it| (it.id.key(), (it, true))).collect();
         let view = |own: usize| View {
             members: members.clone(),
+            departed: None,
             neighbours: (0..count)
                 .filter(|other| (1..=reach).contains(&other.abs_diff(own)))
                 .collect(),
@@ -195,7 +201,8 @@ impl Net {
                 if ticks {
                     self.nodes[at].tick(self.now, &self.views[at]);
                     for to in self.views[at].neighbours.clone() {
-                        self.send(at, to, 60, Input::Heartbeat(self.nodes[at].summary()));
+                        let summary = self.nodes[at].summary(InstanceId(to as u64));
+                        self.send(at, to, 60, Input::Heartbeat(summary));
                     }
                 }
                 self.drain(at);

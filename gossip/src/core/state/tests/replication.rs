@@ -421,3 +421,48 @@ fn damaged_messages_cause_no_panic_and_exceed_no_limit() {
     }
     assert!(failed > 10, "the damage has too little effect: {failed}");
 }
+
+/// Node 2 is cut off while node 0 writes and leaves. The digests of the others are then equal.
+#[test]
+fn the_last_write_of_a_departed_member_reaches_a_node_that_missed_it() {
+    for has_written_before in [true, false] {
+        let mut net = Net::new(3, 2, MS, &config().state_kept(10 * SECOND), 1);
+        net.write(usize::from(!has_written_before), &blob(10));
+        net.run(SECOND);
+        net.isolated = Some(2);
+        net.write(0, &blob(20));
+        net.run(SECOND);
+        for at in [1, 2] {
+            net.list(at, &identity(0), None);
+            net.views[at].departed = Some(identity(0));
+        }
+        net.run(SECOND);
+        net.isolated = Some(0);
+        net.run(SECOND);
+        assert_eq!(status(&net, 2, 0), Some((Status::Gone, 20)));
+        let messages = net.messages;
+        net.run(5 * SECOND);
+        assert_eq!(net.messages, messages, "nothing is sent once all agree");
+        net.run(6 * SECOND);
+        assert_eq!((status(&net, 1, 0), status(&net, 2, 0)), (None, None), "it is kept only once");
+    }
+}
+
+/// The other members keep writing, so no two digests are equal.
+#[test]
+fn a_flush_is_confirmed_by_exactly_the_neighbours_that_have_the_write() {
+    let mut net = Net::new(4, 3, 5 * MS, &config(), 1);
+    (net.loss, net.isolated) = (0.1, Some(3));
+    net.write(0, &blob(50_000));
+    let version = net.nodes[0].begin_flush(net.now);
+    let confirmed = |net: &Net, by: usize| net.nodes[0].confirmed_by(InstanceId(by as u64));
+    for round in 0..=255 {
+        net.write(1, &Batch::new().set("round", [round]));
+        net.write(2, &Batch::new().set("round", [round]));
+        net.run(10 * MS);
+        for by in 1..4 {
+            assert!(confirmed(&net, by) <= net.copy(by, 0).map_or(0, MemberState::version));
+        }
+    }
+    assert_eq!([1, 2, 3].map(|by| confirmed(&net, by)), [version, version, 0]);
+}

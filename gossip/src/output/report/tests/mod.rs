@@ -125,6 +125,11 @@ fn what_is_said_about_the_store_is_written_as_documented() {
             "vote_not_handed_over",
             json!({ "has_store": false }),
         ),
+        (
+            Event::StateNotHandedOver { version: 7 },
+            "state_not_handed_over",
+            json!({ "version": 7 }),
+        ),
         (Event::TakenOver { epoch: Epoch::GENESIS }, "taken_over", json!({ "epoch": 0 })),
     ] {
         let line = written(Report::of(&id("n1"), &event, |_| String::new()).expect("has a line"));

@@ -325,5 +325,6 @@ pub(super) fn every_event() -> Vec<Event> {
         TakenOver { epoch },
         VoteNotHandedOver { has_store: false },
         Lagged { lost: 17 },
+        StateNotHandedOver { version: 7 },
     ]
 }
