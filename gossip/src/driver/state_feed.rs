@@ -39,8 +39,12 @@ impl StateFeed {
             if state.status() == Status::Stale
                 && old.of(member).is_none_or(|state| state.status() != Status::Stale)
             {
-                let advice = "its state does not fit: raise state_member_max or state_total_max \
-                              on this node";
+                let advice = if state.exceeds_limits() {
+                    "its state does not fit: raise state_member_max or state_total_max on this node"
+                } else {
+                    "its state does not arrive: check that datagrams of 1,200 bytes pass in both \
+                     directions, and that the link is not overloaded"
+                };
                 tracing::warn!(%member, advice, "gossip.state_stale");
             }
         }

@@ -158,6 +158,12 @@ impl Node {
             let members = ("gossip_state_members", "Members whose key/value state this node holds");
             all.add(Kind::Gauge, members, &[("status", &status.to_string())], count as f64);
         }
+        let versions = snapshot.iter().map(|(_, state)| state.versions_behind()).max();
+        let help = "The most versions by which a copy of key/value state is behind";
+        all.gauge("gossip_state_behind_versions", help, versions.unwrap_or(0) as f64);
+        let longest = snapshot.iter().map(|(_, state)| state.behind_for()).max();
+        let help = "The longest that a copy of key/value state has waited for a newer version";
+        all.gauge("gossip_state_behind_seconds", help, longest.unwrap_or_default().as_secs_f64());
         let own = snapshot.of(&self.identity().id).map_or((0, 0), |own| (own.len(), own.size()));
         let total = snapshot
             .iter()

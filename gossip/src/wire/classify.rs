@@ -31,9 +31,8 @@ pub(crate) fn is_state_message(plain: &[u8]) -> bool {
     // wire.
     const DELTA: u8 = 12;
     const MORE: u8 = 5;
-    let kinds = super::state::Message::KINDS;
     matches!(
         plain.get(usize::from(KIND_AT)..),
-        Some(&[DELTA, MORE, kind, ..]) if kinds.contains(&u16::from(kind))
+        Some(&[DELTA, MORE, kind, ..]) if super::state::Message::is_kind(kind.into())
     )
 }

@@ -189,7 +189,7 @@ impl More {
             StateRounds::KIND => Self::StateRounds(StateRounds(
                 *bytes.first().ok_or("a number of rounds is missing")?,
             )),
-            _ if Message::KINDS.contains(&kind) => {
+            _ if Message::is_kind(kind) => {
                 let message = Message::decode(kind, bytes)
                     .ok_or("a message about state is too short or out of range")?;
                 Self::State(StateMessage(Box::new(message)))

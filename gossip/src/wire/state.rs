@@ -107,6 +107,14 @@ impl Piece {
     }
 }
 
+/// Two neighbours can have one transfer in each lane at a time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Lane {
+    /// For small changes only, which then overtake large ones. Nodes of 0.3.0 do not answer in it.
+    Express,
+    Main,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Message {
     /// Asks for an offer of the changes after this number.
@@ -118,6 +126,7 @@ pub(crate) enum Message {
     /// pieces. The stamp is the sender's clock in microseconds, modulo 2³², so that each piece
     /// gives a round trip even if it was asked for twice.
     Pull {
+        lane: Lane,
         transfer: u32,
         stamp: u32,
         credit: u32,
@@ -145,7 +154,7 @@ impl Message {
     const FETCH_KIND: u16 = 20;
     const PIECE_KIND: u16 = 21;
     const COOKIE_KIND: u16 = 22;
-    pub(super) const KINDS: std::ops::RangeInclusive<u16> = Self::LIST_KIND..=Self::COOKIE_KIND;
+    const EXPRESS_PULL_KIND: u16 = 40;
     /// The most copies in an offer or a pull. With this and the next two limits, every message fits
     /// in an encrypted datagram. A copy takes up to 28 bytes. With fewer, a newcomer would need
     /// more round trips to list and pull all members.
@@ -156,6 +165,10 @@ impl Message {
     /// The length of each piece but the last. It nearly fills an encrypted datagram. Receivers
     /// reject pieces of any other length, so it is part of the wire format.
     pub(crate) const PIECE_LEN: usize = 1120;
+
+    pub(super) fn is_kind(kind: u16) -> bool {
+        matches!(kind, Self::LIST_KIND..=Self::COOKIE_KIND | Self::EXPRESS_PULL_KIND)
+    }
 
     pub(crate) fn encode(&self) -> (u16, Vec<u8>) {
         let mut bytes = Vec::new();
@@ -175,14 +188,17 @@ impl Message {
                 }
                 Self::OFFER_KIND
             }
-            Self::Pull { transfer, stamp, credit, after } => {
+            Self::Pull { lane, transfer, stamp, credit, after } => {
                 put_ids(to, [transfer, stamp]);
                 put(to, (*credit).into());
                 put(to, after.len() as u64);
                 for position in after {
                     position.encode(to);
                 }
-                Self::PULL_KIND
+                match lane {
+                    Lane::Express => Self::EXPRESS_PULL_KIND,
+                    Lane::Main => Self::PULL_KIND,
+                }
             }
             Self::Fetch { transfer, stamp, pieces } => {
                 put_ids(to, [transfer, stamp]);
@@ -228,7 +244,8 @@ impl Message {
                     copies: from.list(Self::COPIES_MAX, Offered::decode)?,
                 })
             }
-            Self::PULL_KIND => Self::Pull {
+            Self::PULL_KIND | Self::EXPRESS_PULL_KIND => Self::Pull {
+                lane: if kind == Self::PULL_KIND { Lane::Main } else { Lane::Express },
                 transfer: read_id(from)?,
                 stamp: read_id(from)?,
                 credit: from.len(Self::FETCH_MAX)? as u32,
@@ -295,16 +312,23 @@ mod tests {
     use crate::codec::limits::DATAGRAM_MAX;
     use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
 
-    fn samples(number: u64, copies: usize, len: usize) -> [Message; 6] {
+    fn samples(number: u64, copies: usize, len: usize) -> [Message; 7] {
         let (at, small) = (
             Position { owner: Key(1), run: 2, version: number },
             number.min(u32::MAX.into()) as u32,
         );
         let offered = vec![Offered { at, size: small }; copies];
+        let pull = |lane| Message::Pull {
+            lane,
+            transfer: 3,
+            stamp: 6,
+            credit: 4,
+            after: vec![at; copies],
+        };
         [
             Message::List { after: number },
             Message::Offer(Offer { after: number, until: number, latest: number, copies: offered }),
-            Message::Pull { transfer: 3, stamp: 6, credit: 4, after: vec![at; copies] },
+            pull(Lane::Main),
             Message::Fetch {
                 transfer: 3,
                 stamp: 6,
@@ -319,6 +343,7 @@ mod tests {
                 bytes: vec![0xab; len],
             }),
             Message::Cookie { cookie: 7, is_echo: true },
+            pull(Lane::Express),
         ]
     }
 
@@ -335,6 +360,7 @@ mod tests {
             (20, "030000000600000001ac02"),
             (21, "030000000600000005000000ac02ac0202abab"),
             (22, "070000000000000001"),
+            (40, "0300000006000000040101000000000000000200000000000000ac02"),
         ];
         assert_eq!(encoded, golden.map(|(kind, hex)| (kind, hex.to_owned())));
         let summary = StateSummary { latest: 300, digest: 7 };

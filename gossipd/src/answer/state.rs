@@ -28,12 +28,28 @@ pub(crate) struct StateSize {
     pub(crate) keys: usize,
     /// The size as limits count it.
     pub(crate) bytes: usize,
+    /// How far the copy is behind, and for how many seconds. Earlier agents do not say.
+    #[serde(default)]
+    pub(crate) versions_behind: u64,
+    #[serde(default)]
+    pub(crate) behind_for: f64,
+    #[serde(default)]
+    pub(crate) exceeds_limits: bool,
 }
 
 impl StateSize {
     pub(crate) fn new(node: &NodeId, state: &MemberState) -> Self {
         let (node, status) = (node.clone(), state.status().to_string());
-        Self { node, status, version: state.version(), keys: state.len(), bytes: state.size() }
+        Self {
+            node,
+            status,
+            version: state.version(),
+            keys: state.len(),
+            bytes: state.size(),
+            versions_behind: state.versions_behind(),
+            behind_for: state.behind_for().as_secs_f64(),
+            exceeds_limits: state.exceeds_limits(),
+        }
     }
 }
 

@@ -176,7 +176,12 @@ async fn watch(shell: &Shell, prefix: &str) -> Result<(), Failure> {
 fn sizes(StateSizes { members }: StateSizes) -> String {
     let mut table = Table::new(&["name", "status", "keys", "bytes"]);
     for of in members {
-        table.row([of.node.to_string(), of.status, of.keys.to_string(), of.bytes.to_string()]);
+        let status = if of.behind_for > 0.0 {
+            format!("{} ({} s behind)", of.status, of.behind_for)
+        } else {
+            of.status
+        };
+        table.row([of.node.to_string(), status, of.keys.to_string(), of.bytes.to_string()]);
     }
     table.to_string()
 }

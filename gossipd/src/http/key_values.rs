@@ -228,7 +228,8 @@ pub(super) async fn value(
 async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Problem> {
     let node = NodeId::new(name)
         .map_err(|error| Problem::invalid(format!("the name of the member: {error}")))?;
-    if let Some(state) = agent.node().state().of(&node) {
+    // A copy without a version only shows that the state has not arrived.
+    if let Some(state) = agent.node().state().of(&node).filter(|state| state.version() > 0) {
         return Ok((node, state));
     }
     if node != *agent.node().id() {

@@ -12,12 +12,12 @@ use std::time::Duration;
 
 use super::congestion::RoundTrip;
 use super::copies::{Members, Need, Store};
-use super::download::{Download, Received};
+use super::download::{Download, Incoming};
 use super::earliest;
 use super::return_path::ReturnPath;
 use crate::core::types::identity::Key;
 use crate::wire::StateSummary;
-use crate::wire::state::{Message, Offer, Offered, Position};
+use crate::wire::state::{Lane, Message, Offer, Offered};
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Link {
@@ -42,13 +42,10 @@ pub(super) struct Link {
     unconfirmed_after: u64,
     pub(super) round_trip: RoundTrip,
     pub(super) return_path: ReturnPath,
-    /// A transfer is first a download, and then waits to be applied.
-    pub(super) download: Option<Download>,
-    pub(super) received: Option<Received>,
+    /// The transfers from the neighbour, by [`Lane`].
+    pub(super) lanes: [Incoming; 2],
     /// A transfer whose end is to be reported.
     pub(super) finished: Option<u32>,
-    /// After a failed transfer, other neighbours are asked until then.
-    pub(super) avoided_until: Duration,
 }
 
 impl Link {
@@ -59,7 +56,7 @@ impl Link {
 
     pub(super) fn on_heartbeat(&mut self, summary: Option<StateSummary>, store: &Store) {
         self.return_path.on_heartbeat();
-        if let Some(download) = &mut self.download {
+        for download in self.lanes.iter_mut().filter_map(|incoming| incoming.download.as_mut()) {
             download.on_heartbeat();
         }
         let Some(summary) = summary else { return };
@@ -154,19 +151,14 @@ impl Link {
         self.cursor >= change
     }
 
-    pub(super) fn is_transferring(&self) -> bool {
-        self.download.is_some() || self.received.is_some()
-    }
-
     /// Whether a new transfer from this neighbour may start.
-    pub(super) fn can_pull(&self, now: Duration) -> bool {
-        !self.is_transferring() && self.avoided_until <= now && self.return_path.is_confirmed()
+    pub(super) fn can_pull(&self, now: Duration, lane: Lane) -> bool {
+        let incoming = &self.lanes[lane as usize];
+        !incoming.is_busy() && incoming.avoided_until <= now && self.return_path.is_confirmed()
     }
 
-    /// The positions of the transfer from this neighbour.
-    pub(super) fn pulled(&self) -> impl Iterator<Item = &Position> {
-        let downloading = self.download.iter().flat_map(|download| &download.after);
-        downloading.chain(self.received.iter().flat_map(|received| &received.after))
+    pub(super) fn downloads(&self) -> impl Iterator<Item = &Download> {
+        self.lanes.iter().filter_map(|incoming| incoming.download.as_ref())
     }
 
     /// Starts again from the neighbour's first change, because this node has dropped a copy that it
@@ -224,10 +216,12 @@ impl Link {
         lacks
     }
 
-    /// When the transfer from this neighbour needs attention.
+    /// When a transfer from this neighbour needs attention.
     pub(super) fn next_timeout(&self, now: Duration) -> Option<Duration> {
-        let download = self.download.as_ref()?;
-        earliest(download.deadline(&self.round_trip), download.paused_until(now))
+        let due = |download: &Download| {
+            earliest(download.deadline(&self.round_trip), download.paused_until(now))
+        };
+        self.downloads().filter_map(due).min()
     }
 
     /// The next message that is not part of a running transfer.

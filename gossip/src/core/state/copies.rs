@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::dropped_versions::Dropped;
 use super::earliest;
 use super::replica::{Header, Replica};
-use super::snapshot::{MemberState, Snapshot, Status};
+use super::snapshot::{Behind, MemberState, Snapshot, Status};
 use super::write_batch::{Batch, WriteError};
 use crate::config::Config;
 use crate::core::types::identity::{Identity, Key, NodeId};
@@ -42,7 +42,9 @@ struct Held {
     replica: Replica,
     /// The number of the last change, and the copy's key in the log. Zero if there was none.
     change: u64,
+    /// Whether the owner has a newer state that does not fit.
     stale: bool,
+    behind: Behind,
     gone: bool,
     /// Since when the process that wrote it is not listed any more.
     unlisted: Option<Duration>,
@@ -58,8 +60,12 @@ impl Held {
         if self.gone { self.cost() } else { 0 }
     }
 
+    fn is_stale(&self) -> bool {
+        self.stale || self.behind.is_stalled
+    }
+
     fn status(&self) -> Status {
-        match (self.gone, self.stale) {
+        match (self.gone, self.is_stale()) {
             (true, _) => Status::Gone,
             (false, true) => Status::Stale,
             (false, false) => Status::Live,
@@ -273,6 +279,23 @@ impl Store {
         }
     }
 
+    /// Notes how far the copy of the process that wrote `at` is behind. If there is none and it is
+    /// stalled, an empty one shows that.
+    pub(super) fn set_behind(&mut self, at: Position, behind: Behind, members: &impl Members) {
+        let id = match self.copies.get(&at.owner) {
+            Some(held) if held.run != at.run || held.behind == behind => return,
+            Some(held) if held.replica.version == 0 && !held.stale && !behind.is_stalled => {
+                return self.drop_copy(at.owner);
+            }
+            Some(held) => held.id.clone(),
+            None => match members.find(at.owner) {
+                Some((identity, _)) if behind.is_stalled => identity.id.clone(),
+                _ => return,
+            },
+        };
+        self.update(at.owner, &id, at.run, |held| held.behind = behind);
+    }
+
     /// Applies a delta that [`need`](Self::need) has asked for. Returns `None` if it is invalid.
     pub(super) fn apply(
         &mut self,
@@ -294,7 +317,10 @@ impl Store {
         self.is_review_due |= is_departed;
         self.update(owner, &id, run, |held| {
             if held.run == run {
+                let newest = held.replica.version + held.behind.versions;
                 held.replica.apply(Header { version, size }, delta)?;
+                held.behind =
+                    Behind { versions: newest.saturating_sub(version), ..Behind::default() };
             } else {
                 // The state of the previous process stays until the whole new one is here.
                 let mut replica = Replica::default();
@@ -302,6 +328,7 @@ impl Store {
                 held.run = run;
                 held.replica = replica;
                 held.unlisted = None;
+                held.behind = Behind::default();
             }
             held.stale = false;
             // For any other owner that is not listed, the next review decides.
@@ -370,8 +397,7 @@ impl Store {
         for (owner, id, run) in changed {
             self.update(owner, &id, run, |held| held.gone = !held.gone);
         }
-        let awaited =
-            self.dropped.review(now, |at| reachability(members, at.owner, at.run) == Some(true));
+        let awaited = self.dropped.review(now, |at| is_reachable(members, at));
         earliest(next, awaited)
     }
 
@@ -416,15 +442,16 @@ impl Store {
             replica: Replica::default(),
             change: 0,
             stale: false,
+            behind: Behind::default(),
             gone: false,
             unlisted: None,
         });
         let before = held.offered(owner);
-        let Held { stale: was_stale, gone: was_gone, .. } = held;
+        let Held { stale: was_stale, gone: was_gone, behind: was_behind, .. } = held;
         let result = change(&mut held);
         let is_new = held.offered(owner) != before;
         // A first write or delta that was refused leaves no copy behind.
-        if held.replica.version == 0 && !held.stale {
+        if held.replica.version == 0 && !held.is_stale() {
             return result;
         }
         // While the member was gone, equal digests hid any difference in its copies, so its return
@@ -437,11 +464,13 @@ impl Store {
         }
         // Readers compare snapshots by address, so the snapshot is replaced only if something has
         // changed.
-        if is_new || was_stale != held.stale || was_gone != held.gone {
+        if is_new || was_stale != held.stale || was_gone != held.gone || was_behind != held.behind {
             let state = MemberState {
                 table: held.replica.table.clone(),
                 version: held.replica.version,
                 status: held.status(),
+                behind: held.behind,
+                exceeds_limits: held.stale,
             };
             Arc::make_mut(&mut self.snapshot.0).insert(held.id.clone(), state);
         }
@@ -474,4 +503,9 @@ fn reachability(members: &impl Members, owner: Key, run: u64) -> Option<bool> {
 fn has_departed(members: &impl Members, at: Position) -> bool {
     members.find(at.owner).is_none()
         && members.departed(at.owner).is_some_and(|identity| run_of(identity) == at.run)
+}
+
+/// Whether the process that wrote `at` is a reachable member.
+pub(super) fn is_reachable(members: &impl Members, at: Position) -> bool {
+    reachability(members, at.owner, at.run) == Some(true)
 }

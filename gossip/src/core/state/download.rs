@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::compression::{self, Unpacker};
 use super::congestion::{RoundTrip, Window};
-use crate::wire::state::{Message, Piece, Position};
+use crate::wire::state::{Lane, Message, Piece, Position};
 
 /// How many pieces a pull asks for, before the receiver knows how many there are. A small write
 /// then arrives in one round trip. More would reserve much of the window for pieces that may not
@@ -65,8 +65,31 @@ pub(super) struct Received {
     pub(super) offset: usize,
 }
 
+/// The transfer from one neighbour in one lane. It is first a download, and then waits to be
+/// applied.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Incoming {
+    pub(super) download: Option<Download>,
+    pub(super) received: Option<Received>,
+    /// After a failed transfer, other neighbours are asked until then.
+    pub(super) avoided_until: Duration,
+}
+
+impl Incoming {
+    pub(super) fn is_busy(&self) -> bool {
+        self.download.is_some() || self.received.is_some()
+    }
+
+    /// The positions of the transfer.
+    pub(super) fn pulled(&self) -> impl Iterator<Item = &Position> {
+        let downloading = self.download.iter().flat_map(|download| &download.after);
+        downloading.chain(self.received.iter().flat_map(|received| &received.after))
+    }
+}
+
 #[derive(Debug, Clone)]
 pub(super) struct Download {
+    lane: Lane,
     pub(super) transfer: u32,
     pub(super) after: Vec<Position>,
     /// The most plain bytes that the reply may have.
@@ -75,6 +98,9 @@ pub(super) struct Download {
     reply: Option<(u32, u32)>,
     began: Duration,
     first_piece: Duration,
+    requested_at: Duration,
+    /// When `unpacked` last grew.
+    advanced_at: Duration,
     /// The pieces below `unpacked` are in `unpacker`, and those from `requested` on were never
     /// asked for.
     unpacked: u32,
@@ -92,17 +118,21 @@ pub(super) struct Download {
 impl Download {
     pub(super) fn new(
         now: Duration,
+        lane: Lane,
         transfer: u32,
         after: Vec<Position>,
         plain_max: usize,
     ) -> Self {
         Self {
+            lane,
             transfer,
             after,
             plain_max,
             reply: None,
             began: now,
             first_piece: Duration::MAX,
+            requested_at: Duration::ZERO,
+            advanced_at: Duration::ZERO,
             unpacked: 0,
             requested: 0,
             early: BTreeMap::new(),
@@ -117,6 +147,17 @@ impl Download {
 
     pub(super) fn in_flight(&self) -> usize {
         self.requests.iter().map(|request| request.missing.len()).sum()
+    }
+
+    /// When it last asked for pieces. Zero before that.
+    pub(super) fn requested_at(&self) -> Duration {
+        self.requested_at
+    }
+
+    /// When the next piece in order last arrived. Zero before that. Other pieces are no progress,
+    /// because a path that drops full datagrams still passes the short last one.
+    pub(super) fn advanced_at(&self) -> Duration {
+        self.advanced_at
     }
 
     pub(super) fn has_begun(&self) -> bool {
@@ -159,7 +200,8 @@ impl Download {
 
     /// Asks for `count` pieces, the lost ones first.
     pub(super) fn request(&mut self, now: Duration, count: usize) -> Message {
-        let transfer = self.transfer;
+        self.requested_at = now;
+        let Self { lane, transfer, .. } = *self;
         let stamp = now.as_micros() as u32;
         // Until a piece has arrived, the sender may not know of the transfer, so the pull itself is
         // repeated.
@@ -170,7 +212,7 @@ impl Download {
         missing.extend(self.requested..self.requested + fresh);
         self.requested += fresh;
         let message = if is_pull {
-            Message::Pull { transfer, stamp, credit: count as u32, after: self.after.clone() }
+            Message::Pull { lane, transfer, stamp, credit: count as u32, after: self.after.clone() }
         } else {
             Message::Fetch { transfer, stamp, pieces: missing.clone() }
         };
@@ -219,6 +261,7 @@ impl Download {
         self.early.insert(index, bytes.clone());
         while let Some(bytes) = self.early.remove(&self.unpacked) {
             self.unpacked += 1;
+            self.advanced_at = now;
             if self.unpacker.push(&bytes, self.plain_max).is_none() {
                 return Progress::Invalid;
             }

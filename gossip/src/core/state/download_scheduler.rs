@@ -7,22 +7,30 @@ use std::time::Duration;
 use super::announcements::Link;
 use super::congestion::{Steps, Window};
 use super::copies::{Members, Need, Store};
-use super::download::{Download, Progress, Received};
+use super::download::{Download, Incoming, Progress, Received};
+use super::lag::Lags;
 use super::replica::{Header, Replica};
 use super::stats::Stats;
-use super::upload::{DELTA_PREFIX_LEN, REPLY_TARGET};
+use super::upload::{DELTA_PREFIX_LEN, EXPRESS_MAX, OMITTED, REPLY_TARGET};
 use crate::config::Config;
 use crate::core::types::identity::{InstanceId, Key};
-use crate::wire::state::{Message, Offered, Piece, Position};
+use crate::wire::state::{Lane, Message, Offered, Piece, Position};
 use crate::wire::varint::Reader;
 
-/// The most transfers at a time. Each buffers at most one member's state and [`REPLY_TARGET`]. With
-/// fewer, a few slow neighbours could hold up all copies. More would take memory and gain nothing,
-/// because all transfers share one window.
+/// The most transfers at a time in the main lane. Each buffers at most one member's state and
+/// [`REPLY_TARGET`]. With fewer, a few slow neighbours could hold up all copies. More would take
+/// memory and gain nothing, because all transfers share one window.
 const DOWNLOADS_MAX: usize = 8;
 /// How long a neighbour is not asked after a failed transfer. It is a round figure: long enough for
 /// another neighbour to take over, and short enough if this one is the only source.
 const AVOIDED: Duration = Duration::from_secs(1);
+/// The most transfers at a time in the express lane. With one, a silent neighbour would block it.
+/// More would take a larger share of the window from the main lane.
+const EXPRESS_DOWNLOADS_MAX: usize = 2;
+/// How long the express lane of a neighbour is not used after a failure. It is a round figure, long
+/// enough that neighbours of 0.3.0, which never answer there, seldom occupy it.
+const EXPRESS_AVOIDED: Duration = Duration::from_secs(10);
+const LANES: [Lane; 2] = [Lane::Express, Lane::Main];
 
 pub(super) type Links = BTreeMap<InstanceId, Link>;
 
@@ -53,27 +61,76 @@ impl Puller {
         store: &mut Store,
         members: &impl Members,
     ) {
-        let mut free = DOWNLOADS_MAX
-            .saturating_sub(links.values().filter(|link| link.is_transferring()).count());
+        let main = links.values().map(|link| &link.lanes[Lane::Main as usize]);
         let mut pulled: BTreeSet<Key> =
-            links.values().flat_map(Link::pulled).map(|at| at.owner).collect();
+            main.flat_map(Incoming::pulled).map(|at| at.owner).collect();
+        self.start_in(now, Lane::Main, links, |link| {
+            choose_copies(link, &mut pulled, store, members)
+        });
+    }
+
+    /// Asks in the express lane for the copies that have been behind for a while, even if the main
+    /// lane is fetching them. Only the sender knows which of their changes are small.
+    pub(super) fn start_express(
+        &mut self,
+        now: Duration,
+        links: &mut Links,
+        lags: &mut Lags,
+        store: &Store,
+        members: &impl Members,
+    ) {
+        if lags.is_empty() {
+            return;
+        }
+        self.start_in(now, Lane::Express, links, |link| {
+            let mut overdue = Vec::new();
+            for copy in link.offers() {
+                if let Some(due) = lags.express_due(copy.at.owner).filter(|due| *due <= now)
+                    && let Need::After(version) = store.need(copy, members)
+                    && growth(copy, store) <= EXPRESS_MAX
+                {
+                    overdue.push((due, Position { version, ..copy.at }));
+                }
+            }
+            overdue.sort_by_key(|(due, _)| *due);
+            overdue.truncate(Message::COPIES_MAX);
+            for (_, at) in &overdue {
+                lags.note_express(now, at.owner);
+            }
+            overdue.into_iter().map(|(_, at)| at).collect()
+        });
+    }
+
+    /// Starts as many transfers as a lane has room for, of the positions that `choose` returns.
+    fn start_in(
+        &mut self,
+        now: Duration,
+        lane: Lane,
+        links: &mut Links,
+        mut choose: impl FnMut(&Link) -> Vec<Position>,
+    ) {
+        let max = if lane == Lane::Main { DOWNLOADS_MAX } else { EXPRESS_DOWNLOADS_MAX };
+        let busy = links.values().filter(|link| link.lanes[lane as usize].is_busy()).count();
+        let mut free = max.saturating_sub(busy);
         let mut idle: Vec<&mut Link> =
-            links.values_mut().filter(|link| link.can_pull(now)).collect();
+            links.values_mut().filter(|link| link.can_pull(now, lane)).collect();
         idle.sort_by_key(|link| link.round_trip.mean());
         for link in idle {
             if free == 0 {
                 break;
             }
-            let after = choose_copies(link, &mut pulled, store, members);
+            let after = choose(link);
             if !after.is_empty() {
                 self.next_transfer = self.next_transfer.wrapping_add(1);
-                link.download = Some(Download::new(now, self.next_transfer, after, self.plain_max));
+                let download = Download::new(now, lane, self.next_transfer, after, self.plain_max);
+                link.lanes[lane as usize].download = Some(download);
                 free -= 1;
             }
         }
     }
 
-    /// The next request. The transfer with the fewest pieces in flight goes first.
+    /// The next request. The transfer with the fewest pieces in flight goes first, and of those the
+    /// one that has waited longest, so that all take turns even in the smallest window.
     pub(super) fn poll(
         &mut self,
         now: Duration,
@@ -83,9 +140,14 @@ impl Puller {
         let free = window.saturating_sub(in_flight(links));
         let (to, download, round_trip) = links
             .iter_mut()
-            .filter_map(|(to, link)| Some((*to, link.download.as_mut()?, &link.round_trip)))
+            .flat_map(|(&to, Link { lanes, round_trip, .. })| {
+                let round_trip = &*round_trip;
+                lanes
+                    .iter_mut()
+                    .filter_map(move |lane| Some((to, lane.download.as_mut()?, round_trip)))
+            })
             .filter(|(_, download, _)| download.wants(now, free, window) > 0)
-            .min_by_key(|(_, download, _)| download.in_flight())?;
+            .min_by_key(|(_, download, _)| (download.in_flight(), download.requested_at()))?;
         let mut count = download.wants(now, free, window);
         if download.has_begun() {
             // The window may shrink here.
@@ -107,38 +169,55 @@ impl Puller {
     ) -> bool {
         let in_flight = in_flight(links);
         let Some(link) = links.get_mut(&from) else { return false };
-        let Some(mut download) =
-            link.download.take_if(|download| download.transfer == piece.transfer)
-        else {
-            return false;
-        };
-        match download.on_piece(now, piece, &mut link.round_trip, &mut self.window, in_flight) {
-            Progress::Pending => link.download = Some(download),
-            Progress::Done(reply) => {
-                // A small reply is not worth a datagram to free it. The sender drops it once it is
-                // idle.
-                link.finished = download.is_large().then_some(download.transfer);
-                link.received = Some(Received { after: download.after.into(), reply, offset: 0 });
+        for lane in LANES {
+            let incoming = &mut link.lanes[lane as usize];
+            let Some(mut download) =
+                incoming.download.take_if(|download| download.transfer == piece.transfer)
+            else {
+                continue;
+            };
+            match download.on_piece(now, piece, &mut link.round_trip, &mut self.window, in_flight) {
+                Progress::Pending => incoming.download = Some(download),
+                Progress::Done(reply) => {
+                    // A small reply is not worth a datagram to free it. The sender drops it once it
+                    // is idle.
+                    link.finished = download.is_large().then_some(download.transfer);
+                    incoming.received =
+                        Some(Received { after: download.after.into(), reply, offset: 0 });
+                }
+                Progress::Cancelled => {}
+                Progress::Invalid => fail(now, lane, incoming, stats),
             }
-            Progress::Cancelled => {}
-            Progress::Invalid => fail(now, link, stats),
+            return !incoming.is_busy();
         }
-        !link.is_transferring()
+        false
     }
 
     /// Handles timeouts. Returns whether a transfer has failed.
     pub(super) fn expire(&mut self, now: Duration, links: &mut Links, stats: &mut Stats) -> bool {
         let before = stats.transfers_failed;
         for link in links.values_mut() {
-            let Some(download) = &mut link.download else { continue };
-            let lost = download.expire(now, &link.round_trip, &mut self.window);
-            stats.pieces_lost += lost as u64;
-            if download.has_failed() {
-                fail(now, link, stats);
+            for lane in LANES {
+                let incoming = &mut link.lanes[lane as usize];
+                let Some(download) = &mut incoming.download else { continue };
+                let lost = download.expire(now, &link.round_trip, &mut self.window);
+                // An unanswered express pull may only show that the neighbour runs 0.3.0.
+                if lane == Lane::Main || download.has_begun() {
+                    stats.pieces_lost += lost as u64;
+                }
+                if download.has_failed() {
+                    fail(now, lane, incoming, stats);
+                }
             }
         }
         stats.transfers_failed > before
     }
+}
+
+/// By how much a copy would grow. It is the only estimate of its delta that an offer allows.
+fn growth(copy: Offered, store: &Store) -> usize {
+    let held = store.replica(copy.at).map_or(0, |replica| replica.table.size());
+    (copy.size as usize).saturating_sub(held)
 }
 
 /// Chooses the positions to pull from one neighbour, and adds their owners to `pulled`. Marks the
@@ -169,9 +248,7 @@ fn choose_copies(
         match store.need(copy, members) {
             Need::After(version) => {
                 pulled.insert(copy.at.owner);
-                // The growth of the copy is the only estimate of its delta that an offer allows.
-                let held = store.replica(copy.at).map_or(0, |replica| replica.table.size());
-                expected += (copy.size as usize).saturating_sub(held);
+                expected += growth(copy, store);
                 after.push(Position { version, ..copy.at });
             }
             Need::TooLarge => store.mark_stale(copy.at, members),
@@ -182,15 +259,19 @@ fn choose_copies(
 }
 
 fn in_flight(links: &Links) -> usize {
-    links.values().filter_map(|link| link.download.as_ref()).map(Download::in_flight).sum()
+    links.values().flat_map(Link::downloads).map(Download::in_flight).sum()
 }
 
-fn fail(now: Duration, link: &mut Link, stats: &mut Stats) {
-    link.download = None;
-    link.avoided_until = now + AVOIDED;
-    // The offers stay, so the same copies are pulled again, from another neighbour if one has
-    // offered them.
-    stats.transfers_failed += 1;
+/// The offers stay, so the same copies are pulled again, from another neighbour if one has offered
+/// them.
+fn fail(now: Duration, lane: Lane, incoming: &mut Incoming, stats: &mut Stats) {
+    incoming.download = None;
+    if lane == Lane::Main {
+        incoming.avoided_until = now + AVOIDED;
+        stats.transfers_failed += 1;
+    } else {
+        incoming.avoided_until = now + EXPRESS_AVOIDED;
+    }
 }
 
 /// Applies as many received deltas as one step allows. Returns whether a transfer has ended.
@@ -204,19 +285,23 @@ pub(super) fn apply(
 ) -> bool {
     let mut has_ended = false;
     for link in links.values_mut() {
-        while steps.allows(now)
-            && let Some(mut received) = link.received.take()
-        {
-            match apply_next(&mut received, link, store, members) {
-                Some(bytes) => {
-                    steps.spend(now, bytes);
-                    if received.offset < received.reply.len() {
-                        link.received = Some(received);
+        for lane in LANES {
+            while steps.allows(now)
+                && let Some(mut received) = link.lanes[lane as usize].received.take()
+            {
+                let applied = apply_next(&mut received, link, store, members);
+                let incoming = &mut link.lanes[lane as usize];
+                match applied {
+                    Some(bytes) => {
+                        steps.spend(now, bytes);
+                        if received.offset < received.reply.len() {
+                            incoming.received = Some(received);
+                        }
                     }
+                    None => fail(now, lane, incoming, stats),
                 }
-                None => fail(now, link, stats),
+                has_ended |= incoming.received.is_none();
             }
-            has_ended |= link.received.is_none();
         }
     }
     has_ended
@@ -232,6 +317,10 @@ fn apply_next(
 ) -> Option<usize> {
     let at = received.after.pop_front()?;
     let (len, deltas) = received.reply[received.offset..].split_first_chunk()?;
+    if u32::from_le_bytes(*len) == OMITTED {
+        received.offset += len.len();
+        return Some(0);
+    }
     let delta = deltas.get(..u32::from_le_bytes(*len) as usize)?;
     received.offset += len.len() + delta.len();
     // The neighbour has dropped the copy since it offered it, or has nothing newer.

@@ -9,6 +9,7 @@
 //! | `departures` | the members whose last writes may still arrive |
 //! | `link`, `return_path` | offers: which neighbour has what; and whether it receives at its address |
 //! | `flush` | asking whether the neighbours have this node's own state |
+//! | `lag` | which copies are behind, and whether they make progress |
 //! | `caught_up` | whether a node that has joined has the state of the cluster |
 //! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
 //! | `replicator` | the state machine that `Node` drives |
@@ -25,6 +26,7 @@ mod download_scheduler;
 mod dropped_versions;
 mod flush;
 mod key_expiry;
+mod lag;
 mod replica;
 mod replicator;
 mod return_path;

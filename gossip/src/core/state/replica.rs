@@ -145,6 +145,19 @@ impl Replica {
         self.tombstones.shrink_to(2 * max);
     }
 
+    /// The size of the keys that have changed after version `after`, or `None` if it exceeds `max`.
+    pub(super) fn changed_size(&self, after: u64, max: usize) -> Option<usize> {
+        // A delta that lists all remaining keys takes about a byte for each.
+        let mut size = if after < self.floor { self.table.len() } else { 0 };
+        for row in self.table.rows_after(after) {
+            size += row.size();
+            if size > max {
+                break;
+            }
+        }
+        (size <= max).then_some(size)
+    }
+
     /// Appends the delta for a copy at version `after`, which must be below this one's.
     pub(super) fn encode(&self, after: u64, to: &mut Vec<u8>) {
         // Tombstones cannot serve a copy that has missed some that are gone. An empty copy needs

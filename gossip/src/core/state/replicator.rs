@@ -8,6 +8,7 @@ use super::copies::{Members, Need, Store};
 use super::download_scheduler::{self, Links, Puller};
 use super::flush::Flush;
 use super::key_expiry::Expiry;
+use super::lag::Lags;
 use super::snapshot::Snapshot;
 use super::stats::Stats;
 use super::upload::Uploads;
@@ -53,6 +54,7 @@ pub(crate) struct Replicator {
     expiry: Expiry,
     flush: Option<Flush>,
     links: Links,
+    lags: Lags,
     puller: Puller,
     uploads: Uploads,
     steps: Steps,
@@ -85,6 +87,7 @@ impl Replicator {
             expiry: Expiry::default(),
             flush: None,
             links: Links::new(),
+            lags: Lags::default(),
             puller: Puller::new(config, rng.word() as u32),
             uploads: Uploads::new(config.state_rate, rng.word() as u32),
             steps: Steps::new(),
@@ -176,7 +179,7 @@ impl Replicator {
     }
 
     pub(crate) fn is_downloading(&self) -> bool {
-        self.links.values().any(|link| link.download.is_some())
+        self.links.values().any(|link| link.downloads().next().is_some())
     }
 
     /// The latest change number and this node's own version, which a process with the same boot id
@@ -260,8 +263,8 @@ impl Replicator {
                     self.store.overtake(copy.at.version);
                 }
             }
-            Message::Pull { transfer, stamp, credit, after } => {
-                self.uploads.on_pull(now, from, *transfer, *stamp, *credit, after);
+            Message::Pull { lane, transfer, stamp, credit, after } => {
+                self.uploads.on_pull(now, (from, *lane), *transfer, *stamp, *credit, after);
             }
             Message::Fetch { transfer, stamp, pieces } => {
                 self.uploads.on_fetch(now, from, *transfer, *stamp, pieces);
@@ -300,6 +303,8 @@ impl Replicator {
             // have been freed.
             self.may_pull |= link.offers().next().is_some();
         }
+        self.lags.update(now, &self.links, &mut self.store, cluster);
+        self.puller.start_express(now, &mut self.links, &mut self.lags, &self.store, cluster);
         self.may_send = true;
     }
 
@@ -369,7 +374,7 @@ impl Replicator {
         let transfers = self.links.values().filter_map(|link| link.next_timeout(now));
         let push = (self.pushed_change < self.store.latest()).then_some(self.push_at);
         let has_work = self.uploads.has_replies_to_encode()
-            || self.links.values().any(|link| link.received.is_some());
+            || self.links.values().flat_map(|link| &link.lanes).any(|lane| lane.received.is_some());
         let others = [
             push,
             has_work.then_some(self.steps.ready_at()),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
+use std::time::Duration;
 
 use super::sorted_map::Table;
 use crate::core::types::identity::NodeId;
@@ -14,8 +15,8 @@ pub enum Status {
     /// The owner is a reachable member, and the copy follows its writes.
     #[default]
     Live,
-    /// The owner has a newer state that exceeds this node's limits. This is the last whole copy
-    /// that fitted, which may be empty.
+    /// The owner has a newer state that exceeds this node's limits, or of which nothing has arrived
+    /// for three seconds. This is the last whole copy, which may be empty.
     Stale,
     /// The process that wrote the state is unreachable, has left, was declared dead or was
     /// restarted.
@@ -32,6 +33,16 @@ impl fmt::Display for Status {
     }
 }
 
+/// How far a copy is behind the newest version that a neighbour has offered.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) struct Behind {
+    pub(super) versions: u64,
+    /// For how long. Whole seconds, so that waiting seldom replaces the snapshot.
+    pub(super) seconds: u64,
+    /// Whether it has made no progress for too long.
+    pub(super) is_stalled: bool,
+}
+
 /// One member's keys and values, exactly as that member had them after one of its writes. A clone
 /// does not copy them.
 #[derive(Clone, Default)]
@@ -39,6 +50,8 @@ pub struct MemberState {
     pub(super) table: Table,
     pub(super) version: u64,
     pub(super) status: Status,
+    pub(super) behind: Behind,
+    pub(super) exceeds_limits: bool,
 }
 
 impl MemberState {
@@ -90,11 +103,28 @@ impl MemberState {
     pub fn status(&self) -> Status {
         self.status
     }
+
+    /// By how much the newest [version](Self::version) that this node has heard of exceeds that of
+    /// this copy. It is updated once in each heartbeat interval, and zero for a member that is
+    /// gone.
+    pub fn versions_behind(&self) -> u64 {
+        self.behind.versions
+    }
+
+    /// How long this node has known that this version is outdated, in whole seconds.
+    pub fn behind_for(&self) -> Duration {
+        Duration::from_secs(self.behind.seconds)
+    }
+
+    /// Whether the owner has a newer state that exceeds this node's limits.
+    pub fn exceeds_limits(&self) -> bool {
+        self.exceeds_limits
+    }
 }
 
 impl fmt::Debug for MemberState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { table, version, status } = self;
+        let Self { table, version, status, .. } = self;
         write!(
             f,
             "MemberState({status}, version {version}, {} keys, {} bytes)",

@@ -3,7 +3,8 @@
 //!
 //! A reply has one delta for each position of the pull, in order, each after its length as four
 //! little-endian bytes. The length is zero if this node has nothing newer. The reply may end early,
-//! and the receiver then pulls the rest again.
+//! and the receiver then pulls the rest again. In the express lane, it has only the smallest
+//! deltas, and [`OMITTED`] as the length of the others.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,7 +14,7 @@ use super::congestion::{Pacer, Steps};
 use super::copies::Store;
 use super::earliest;
 use crate::core::types::identity::InstanceId;
-use crate::wire::state::{Message, Piece, Position};
+use crate::wire::state::{Lane, Message, Piece, Position};
 
 /// A reply takes no further delta once it has this many plain bytes. Smaller replies cost a
 /// newcomer more round trips. Larger ones take more memory on both sides, and a receiver applies
@@ -39,12 +40,46 @@ const IDLE_MAX: Duration = Duration::from_secs(5);
 const DELAYED_TRANSFERS_MAX: u32 = 1 << 16;
 /// The bytes of the length that precedes each delta.
 pub(super) const DELTA_PREFIX_LEN: usize = 4;
+/// The most that the changed keys in an express reply may have together. A link of 2 Mbit/s carries
+/// it in less than a second while all other transfers share it. With less, fewer changes would
+/// count as small.
+pub(super) const EXPRESS_MAX: usize = 16 << 10;
+/// In place of the length of a delta that did not fit into an express reply.
+pub(super) const OMITTED: u32 = u32::MAX;
+
+/// The positions of a pull, each with the version that this node had, or `None` if its delta is
+/// omitted.
+type Contents = Vec<(Position, Option<u64>)>;
+
+fn contents(lane: Lane, after: &[Position], store: &Store) -> Contents {
+    let mut contents: Contents =
+        after.iter().map(|&at| (at, Some(store.version(at).unwrap_or(0)))).collect();
+    if lane == Lane::Main {
+        return contents;
+    }
+    let mut sizes = Vec::new();
+    for (index, &at) in after.iter().enumerate() {
+        let size = match store.replica(at) {
+            Some(replica) => replica.changed_size(at.version, EXPRESS_MAX).unwrap_or(usize::MAX),
+            None => 0,
+        };
+        sizes.push((size, index));
+    }
+    sizes.sort_unstable();
+    let mut total = 0_usize;
+    for (size, index) in sizes {
+        total = total.saturating_add(size);
+        if total > EXPRESS_MAX {
+            contents[index].1 = None;
+        }
+    }
+    contents
+}
 
 /// The reply to a pull. Neighbours usually ask for the same changes, and then share it.
 #[derive(Debug, Clone)]
 struct Reply {
-    /// The positions of the pull, each with the version that this node had.
-    contents: Vec<(Position, u64)>,
+    contents: Contents,
     /// Empty once it is all packed.
     plain: Vec<u8>,
     packed_until: usize,
@@ -52,9 +87,13 @@ struct Reply {
 }
 
 impl Reply {
-    fn new(contents: Vec<(Position, u64)>, store: &Store) -> Self {
+    fn new(contents: Contents, store: &Store) -> Self {
         let mut plain = Vec::new();
         for &(at, version) in &contents {
+            let Some(version) = version else {
+                plain.extend(OMITTED.to_le_bytes());
+                continue;
+            };
             let start = plain.len();
             // The length is filled in once the delta is encoded.
             plain.extend([0; DELTA_PREFIX_LEN]);
@@ -115,10 +154,10 @@ impl Upload {
     }
 }
 
-/// At most one transfer to each neighbour.
+/// At most one transfer to each neighbour in each lane.
 #[derive(Debug, Clone)]
 pub(super) struct Uploads {
-    uploads: BTreeMap<InstanceId, Upload>,
+    uploads: BTreeMap<(InstanceId, Lane), Upload>,
     replies: BTreeMap<u32, Reply>,
     next_reply: u32,
     /// The receiver of the last piece. Receivers take turns.
@@ -151,14 +190,14 @@ impl Uploads {
     pub(super) fn on_pull(
         &mut self,
         now: Duration,
-        from: InstanceId,
+        (from, lane): (InstanceId, Lane),
         transfer: u32,
         stamp: u32,
         credit: u32,
         after: &[Position],
     ) {
         let pieces = (0..credit).map(|index| (index, stamp));
-        if let Some(upload) = self.uploads.get_mut(&from)
+        if let Some(upload) = self.uploads.get_mut(&(from, lane))
             && (upload.reply.is_some() || upload.waiting.is_some())
         {
             if upload.transfer == transfer {
@@ -183,7 +222,7 @@ impl Uploads {
             queued: pieces.collect(),
             asked_at: now,
         };
-        self.uploads.insert(from, upload);
+        self.uploads.insert((from, lane), upload);
     }
 
     /// Encodes as many replies as one step allows.
@@ -192,8 +231,8 @@ impl Uploads {
             && let Some((to, after)) =
                 self.uploads.iter_mut().find_map(|(to, upload)| Some((*to, upload.waiting.take()?)))
         {
-            let contents: Vec<_> =
-                after.into_iter().map(|at| (at, store.version(at).unwrap_or(0))).collect();
+            let (_, lane) = to;
+            let contents = contents(lane, &after, store);
             // The same positions and versions give the same bytes, so an existing reply is shared.
             let mut id = self
                 .replies
@@ -205,7 +244,7 @@ impl Uploads {
                 let held: usize =
                     self.replies.values().map(|reply| reply.plain.len() + reply.packed.len()).sum();
                 // The receiver gets no answer, and repeats its pull after a timeout.
-                if held > REPLIES_MAX || contents.is_empty() {
+                if (held > REPLIES_MAX && lane == Lane::Main) || contents.is_empty() {
                     self.uploads.remove(&to);
                     continue;
                 }
@@ -233,6 +272,9 @@ impl Uploads {
         stamp: u32,
         pieces: &[u32],
     ) {
+        let express = self.uploads.get(&(from, Lane::Express));
+        let is_express = express.is_some_and(|upload| upload.transfer == transfer);
+        let from = (from, if is_express { Lane::Express } else { Lane::Main });
         // An unknown transfer gets an entry without a reply, so that the receiver is told and need
         // not time out.
         let upload = self.uploads.entry(from).or_insert(Upload {
@@ -260,7 +302,8 @@ impl Uploads {
 
     /// Drops the transfers that are idle, or whose receiver is no neighbour any more.
     pub(super) fn tick(&mut self, now: Duration, is_neighbour: impl Fn(InstanceId) -> bool) {
-        self.uploads.retain(|to, upload| now < upload.asked_at + IDLE_MAX && is_neighbour(*to));
+        self.uploads
+            .retain(|(to, _), upload| now < upload.asked_at + IDLE_MAX && is_neighbour(*to));
         self.drop_unused_replies();
     }
 
@@ -287,15 +330,16 @@ impl Uploads {
             // Receivers take turns in the cyclic order of their ids, starting after the last one.
             let ready =
                 self.uploads.iter_mut().filter(|(_, upload)| upload.is_ready(&self.replies));
-            let (&to, upload) =
-                ready.min_by_key(|(to, _)| to.0.wrapping_sub(self.last.0).wrapping_sub(1))?;
+            // Of one receiver's transfers, that in the express lane comes first.
+            let (&(to, lane), upload) =
+                ready.min_by_key(|((to, _), _)| to.0.wrapping_sub(self.last.0).wrapping_sub(1))?;
             self.last = to;
             let transfer = upload.transfer;
             let (index, stamp) = upload.queued.pop_first()?;
             let Some((&reply, Reply { packed, .. })) =
                 upload.reply.and_then(|id| self.replies.get_key_value(&id))
             else {
-                self.uploads.remove(&to);
+                self.uploads.remove(&(to, lane));
                 return Some((to, Piece::without_reply(transfer, stamp, Piece::GONE)));
             };
             // A pull may ask for more pieces than the reply has. Those are skipped.

@@ -2,7 +2,7 @@
 
 use gossip::report::Report;
 
-use crate::answer::{EventRecord, Members, Own, Store};
+use crate::answer::{EventRecord, Members, Own, StateSize, StateSizes, Store};
 use crate::client::{Answer, Client};
 use crate::failure::Failure;
 use crate::settings::Settings;
@@ -22,6 +22,8 @@ pub(super) struct AgentState {
     pub(super) view: Option<gossip::report::View>,
     pub(super) keys: Option<Report>,
     pub(super) store: Option<Store>,
+    /// The copies of key/value state. `None` until the agent has caught up.
+    pub(super) copies: Option<Vec<StateSize>>,
 }
 
 impl AgentState {
@@ -38,6 +40,10 @@ impl AgentState {
             view: if_any(agent.get("/v1/view").await)?,
             keys: if_any(agent.get("/v1/keys").await)?,
             store: if_any(agent.get("/v1/store").await)?,
+            copies: match agent.get("/v1/state").await {
+                Err(Failure::Refused(problem)) if problem.is_temporary() => None,
+                answer => Some(if_any(answer)?.map_or(Vec::new(), |all: StateSizes| all.members)),
+            },
         })
     }
 

@@ -7,6 +7,7 @@ mod host;
 mod input;
 mod seeds;
 mod sends;
+mod state;
 mod store;
 
 use std::process::ExitCode;
@@ -25,6 +26,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     findings.extend(host::check(&state));
     findings.push(sends::check(&state));
     findings.extend(cluster::check(&state));
+    findings.extend(state::check(&state));
     if let Some(store) = &state.store {
         findings.extend(store::check(
             store,

@@ -22,7 +22,7 @@ fn apply(to: &mut Replica, delta: &[u8]) -> Option<()> {
 }
 
 fn state(replica: &Replica) -> MemberState {
-    MemberState { table: replica.table.clone(), version: replica.version, status: Status::Live }
+    MemberState { table: replica.table.clone(), version: replica.version, ..MemberState::default() }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod data;
+mod freshness;
 mod net;
 mod replication;
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::super::{Batch, Cluster, MemberState, Members, Replicator, Snapshot};
 use super::Rng;
 use crate::core::context::tests::identity;
-use crate::wire::state::Message;
+use crate::wire::state::{Lane, Message};
 use crate::wire::{InstanceId, Key, StateSummary};
 use crate::{Config, ConfigBuilder, Identity};
 
@@ -67,6 +67,10 @@ pub(super) struct Net {
     pub(super) bottleneck: Option<(u32, Duration)>,
     /// Nothing passes to or from this node.
     pub(super) isolated: Option<usize>,
+    /// No datagram above 1,000 bytes passes from the first node to the second.
+    pub(super) narrow: Vec<(usize, usize)>,
+    /// This node ignores the express lane, as one of 0.3.0 does.
+    pub(super) without_express: Option<usize>,
     pub(super) messages: u64,
     pub(super) dropped: u64,
     pub(super) queued_max: Duration,
@@ -120,6 +124,8 @@ impl Net {
             damage: 0.0,
             bottleneck: None,
             isolated: None,
+            narrow: Vec::new(),
+            without_express: None,
             messages: 0,
             dropped: 0,
             queued_max: Duration::ZERO,
@@ -239,6 +245,9 @@ impl Net {
     fn send(&mut self, from: usize, to: usize, len: usize, input: Input) {
         if self.rng.unit() < self.loss
             || self.isolated.is_some_and(|node| node == from || node == to)
+            || (len > 1000 && self.narrow.contains(&(from, to)))
+            || (self.without_express == Some(to)
+                && matches!(input, Input::Message(Message::Pull { lane: Lane::Express, .. })))
         {
             return;
         }
