@@ -26,6 +26,8 @@ pub(crate) type Call = Box<dyn FnOnce(&mut Core, Now) + Send>;
 pub(crate) enum Command {
     /// Run this on the core, with the current time.
     Call(Call),
+    /// The same for a write of key/value state, which waits while the task is busy.
+    Write(Call),
     /// Request a lease until it is granted or the caller stops waiting.
     Acquire(LeaseName, LeaseReply),
     /// Release a lease, or withdraw the request for it.

@@ -28,6 +28,7 @@ mod task;
 mod timed_readiness;
 mod timer;
 mod wakeups;
+pub(crate) mod write_queue;
 mod wrong_clock;
 
 pub(crate) use command::{Command, ask};

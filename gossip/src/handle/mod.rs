@@ -69,7 +69,7 @@ pub use suspicion::HeldOpinion;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
-use tokio::sync::{broadcast, mpsc, oneshot, watch};
+use tokio::sync::{Semaphore, broadcast, mpsc, oneshot, watch};
 
 use crate::core::{Node as Core, Now};
 use crate::driver::exit::writer::ExitFiles;
@@ -120,6 +120,8 @@ struct Shared {
     id: NodeId,
     addr: SocketAddr,
     commands: mpsc::Sender<Command>,
+    /// Limits the writes of key/value state that wait in the task.
+    write_slots: Arc<Semaphore>,
     /// Set to stop the node.
     shutdown: watch::Sender<bool>,
     /// Weak, so that subscriptions end when the task drops its sender.

@@ -9,7 +9,7 @@ use std::thread;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use tokio::runtime::{self, Handle};
-use tokio::sync::{broadcast, mpsc, oneshot, watch};
+use tokio::sync::{Semaphore, broadcast, mpsc, oneshot, watch};
 use tokio::task::JoinHandle;
 
 use super::{Builder, Node, Shared};
@@ -28,6 +28,7 @@ use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage::Storage;
 use crate::driver::storage_writer::Opened;
 use crate::driver::store_thread::StoreThread;
+use crate::driver::write_queue::WRITES_MAX;
 use crate::driver::{self, Handles, Launch, Status};
 use crate::wire::Minor;
 use crate::{Config, Identity, Incarnation, Metadata, NodeId};
@@ -276,6 +277,7 @@ impl Builder {
             id,
             addr: bound,
             commands,
+            write_slots: Arc::new(Semaphore::new(WRITES_MAX)),
             shutdown,
             events,
             first_events,

@@ -7,6 +7,7 @@ use tokio::sync::watch;
 use super::{Node, NodeError};
 use crate::NodeId;
 use crate::core::state::{Batch, Change, Cursor, MemberState, Snapshot, Stats};
+use crate::driver::Command;
 use crate::driver::error::Stopped;
 use crate::driver::state_feed::Published;
 
@@ -76,7 +77,10 @@ pub struct State {
 impl State {
     /// Applies a batch atomically, and returns the [version](MemberState::version) of this node's
     /// state. Readers on this node see the batch when this returns, and other nodes get it in the
-    /// background.
+    /// background. To wait for them, use [`flush`](Self::flush).
+    ///
+    /// The call waits while the node's task is busy for more than half of the time, so that writes
+    /// cannot cost the node its leases. For many keys, use one batch.
     ///
     /// # Errors
     ///
@@ -84,11 +88,22 @@ impl State {
     /// then.
     pub async fn write(&self, batch: Batch) -> Result<u64, NodeError> {
         let shared = self.node.shared.shared_status.clone();
-        let written = self.node.ask(move |core, now| {
-            let written = core.write_state(now, &batch);
-            // Publish before answering, so that the caller can read its own write.
-            shared.state.publish(core);
-            written
+        // The semaphore is never closed. The slot travels with the write, so that callers that stop
+        // waiting cannot fill the task's queue.
+        let slot = tokio::select! {
+            biased;
+            slot = self.node.shared.write_slots.clone().acquire_owned() => slot,
+            reason = self.node.stopped() => return Err(Stopped(reason).into()),
+        };
+        let written = self.node.request(|answer| {
+            Command::Write(Box::new(move |core, now| {
+                let written = core.write_state(now, &batch);
+                // Publish before answering, so that the caller can read its own write.
+                shared.state.publish(core);
+                drop(slot);
+                // The caller may have stopped waiting.
+                _ = answer.send(written);
+            }))
         });
         Ok(written.await??)
     }

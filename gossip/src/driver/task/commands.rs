@@ -26,6 +26,7 @@ impl Task {
             };
             match command {
                 Command::Call(call) => call(&mut self.core, self.clocks.now()),
+                Command::Write(write) => self.writes.push(write),
                 Command::Acquire(lease, answer) => {
                     self.leases.acquire(&mut self.core, lease, answer);
                 }
@@ -58,7 +59,18 @@ impl Task {
                 Command::Inherited(answer) => self.leases.send_inherited(answer),
                 Command::Shutdown => return Some(StopReason::Shutdown),
             }
+            // A write that need not wait keeps its place among the commands.
+            self.run_writes();
         }
         None
+    }
+
+    /// Runs the writes of key/value state that the task has time for.
+    pub(super) fn run_writes(&mut self) {
+        while !self.writes.is_empty() {
+            let now = self.clocks.now();
+            let Some(write) = self.writes.pop(now.boot) else { break };
+            write(&mut self.core, now);
+        }
     }
 }

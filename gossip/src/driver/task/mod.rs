@@ -32,7 +32,7 @@ use self::rejoin::Rejoiner;
 use self::seed_refresh::SeedRefresh;
 use self::wake_timer::WakeTimer;
 use super::clock::Clocks;
-use super::command::Command;
+use super::command::{Call, Command};
 use super::error::StopReason;
 use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
@@ -41,6 +41,7 @@ use super::no_voters::NoVotersWarning;
 use super::storage_writer::StorageWriter;
 use super::store_thread::StoreThread;
 use super::timed_readiness::TimedReadiness;
+use super::write_queue::WriteQueue;
 use super::wrong_clock::WrongClock;
 use crate::core::Node as Core;
 use crate::store::StoreReply;
@@ -73,6 +74,7 @@ struct Task {
     leases: Leases,
     feeds: Feeds,
     readiness: TimedReadiness,
+    writes: WriteQueue<Call>,
     no_voters: NoVotersWarning,
     handles: Handles,
     publisher: Publisher,
@@ -157,6 +159,7 @@ impl Task {
             if alarm {
                 self.on_alarm();
             }
+            self.run_writes();
         }
     }
 

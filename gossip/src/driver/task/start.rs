@@ -32,6 +32,7 @@ use crate::driver::storage_writer::{Opened, StorageWriter};
 use crate::driver::store_thread::StoreThread;
 use crate::driver::timed_readiness::TimedReadiness;
 use crate::driver::timer::Alarm;
+use crate::driver::write_queue::WriteQueue;
 use crate::driver::wrong_clock::{OnWrongClock, WrongClock};
 use crate::{Config, Event, Identity, Metadata};
 
@@ -148,6 +149,7 @@ pub(crate) fn start(
         no_voters: NoVotersWarning::default(),
         feeds: Feeds::default(),
         readiness: TimedReadiness::default(),
+        writes: WriteQueue::new(),
         publisher,
     };
     let span = tracing::info_span!("gossip", node = %task.core.identity().id);

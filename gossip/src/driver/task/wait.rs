@@ -15,11 +15,14 @@ impl Task {
     pub(super) async fn wait(&mut self) -> Wake {
         self.network.update_wakeups(&self.core, self.clocks.boot());
         let now = self.clocks.boot();
+        self.writes.note_work(now);
         if let Err(error) = self.timer.set(now, self.next_deadline(now), &self.clocks) {
             return Wake::Error(error);
         }
         self.timer.begin_wait();
-        poll_fn(|cx| self.poll_wake(cx)).await
+        let wake = poll_fn(|cx| self.poll_wake(cx)).await;
+        self.writes.note_idle(self.clocks.boot());
+        wake
     }
 
     fn poll_wake(&mut self, cx: &mut Context<'_>) -> Poll<Wake> {
@@ -56,6 +59,7 @@ impl Task {
             self.readiness.due(),
             self.core.poll_timeout(),
             self.rejoiner.due(),
+            self.writes.due(),
         ];
         deadlines.into_iter().flatten().fold(now + WAIT_MAX, Duration::min)
     }
