@@ -129,3 +129,16 @@ fn limits_and_permissions_apply_to_state() {
         "{read}"
     );
 }
+
+#[test]
+fn a_write_that_waits_says_whether_another_member_has_it() {
+    let n1 = Agent::start("n1", None, &["--state-member-max", "4096"]);
+    let n2 = Agent::start("n2", Some(&n1), &[]);
+    n2.ask(&["state", "set", "--wait", "position", "7", "--ttl", "1h"]);
+    assert_eq!(n1.ask(&["state", "get", "n2", "position"]), "7");
+    let (status, said) = error(&n2, &["state", "set", "large", &"x".repeat(5000), "--wait=200ms"]);
+    assert!(status == Some(75) && said.contains("too few members"), "{status:?}: {said}");
+    eventually("doctor finds the stale copy", || {
+        String::from_utf8_lossy(&n1.run(&["doctor"]).stdout).contains("✕ state: 1 of 1 copies")
+    });
+}

@@ -10,7 +10,7 @@ use super::commands::CommandsAreAlone;
 use super::decided::{NoTwoInQuorum, OneViewChain, SuspectedByMajority};
 use super::forgotten::ForgottenStayOut;
 use super::observed::SuspectedByObservers;
-use super::state::CopiesWereStates;
+use super::state::{CopiesWereStates, LeaversHandOver};
 use super::told::SameOrder;
 use super::world::World;
 
@@ -30,6 +30,7 @@ pub struct Checks {
     nothing_refused: NothingRefused,
     truth_inside: TruthInside,
     copies_were_states: CopiesWereStates,
+    leavers_hand_over: LeaversHandOver,
 }
 
 impl Checks {
@@ -49,6 +50,7 @@ impl Checks {
             nothing_refused: NothingRefused,
             truth_inside: TruthInside::now_and_then(),
             copies_were_states: CopiesWereStates::default(),
+            leavers_hand_over: LeaversHandOver::default(),
         }
     }
 }
@@ -70,6 +72,7 @@ impl Check for Checks {
             &mut self.nothing_refused,
             &mut self.truth_inside,
             &mut self.copies_were_states,
+            &mut self.leavers_hand_over,
         ];
         CommandsAreAlone.after(world, host, events)?;
         all.into_iter().try_for_each(|check| check.after(world, host, events))

@@ -412,7 +412,7 @@ impl World {
                 return vec![host];
             }
             &Fault::Leave(host) => {
-                self.hosts[host].leaving |= self.command(host, |node, now| node.leave(now).is_ok());
+                self.leave(host);
                 return vec![host];
             }
             &Fault::Drift(host, ppm) => self.hosts[host].clock.set_rate(now, f64::from(ppm)),
@@ -543,7 +543,7 @@ impl World {
     }
 
     /// Gives a command to a process. Returns whether the process is running and has accepted it.
-    fn command(
+    pub(crate) fn command(
         &mut self,
         host: usize,
         command: impl FnOnce(&mut gossip::core::Node, gossip::core::Now) -> bool,

@@ -41,6 +41,8 @@ pub enum Rule {
     OneWay(Vec<usize>, Vec<usize>),
     /// The same, but a firewall answers each datagram with ICMP "port unreachable".
     Reject(Vec<usize>, Vec<usize>),
+    /// No datagram of more than 1,000 bytes passes from these hosts to those.
+    Narrow(Vec<usize>, Vec<usize>),
     /// An attacker on the path answers each datagram with ICMP "port unreachable" with this
     /// probability, and lets it pass.
     ForgedRefusals(f64),
@@ -92,9 +94,17 @@ impl Network {
         self.stats.datagrams += 1;
         self.stats.bytes += len as u64;
         self.stats.longest = self.stats.longest.max(len);
+        let to = to.filter(|&to| len <= 1000 || !self.is_narrow(from, to));
         let arrivals = to.map_or([None, None], |to| self.travel(from, to, now, rng));
         self.stats.lost += u64::from(arrivals[0].is_none());
         arrivals
+    }
+
+    fn is_narrow(&self, from: usize, to: usize) -> bool {
+        self.rules.iter().any(|(_, rule)| match rule {
+            Rule::Narrow(sources, sinks) => sources.contains(&from) && sinks.contains(&to),
+            _ => false,
+        })
     }
 
     /// Whether something on the path refuses a datagram.
@@ -170,6 +180,7 @@ impl Network {
                 !(sources.contains(&from) && sinks.contains(&to))
             }
             Rule::Slow(..)
+            | Rule::Narrow(..)
             | Rule::Late(_)
             | Rule::Overtaken(_)
             | Rule::Jitter(_)

@@ -1,7 +1,8 @@
 //! The checkers of the replication of key/value state.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use gossip::core::Node;
 use gossip::state::{MemberState, Status};
 use gossip::wire::Minor;
 use gossip::{Event, NodeId};
@@ -17,13 +18,14 @@ impl World {
     /// Makes two hosts in three write to their state now and then, until the scenario's faults are
     /// over.
     pub fn write_state(&mut self, scenario: &Scenario) {
-        let (next, versions, history) = Default::default();
+        let (next, versions, history, last) = Default::default();
         self.writers = Some(Writers {
             rng: Rng::new(!scenario.seed),
             until: scenario.calm,
             next,
             versions,
             history,
+            last,
         });
     }
 }
@@ -47,7 +49,9 @@ impl Check for CopiesWereStates {
             return Ok(());
         }
         let is_true = |id: &NodeId, copy: &MemberState| {
+            // A copy without a version only shows that a state has not arrived.
             *id == world.hosts[host].id
+                || (copy.version() == 0 && copy.iter().next().is_none())
                 || writers.history.contains(&(id.clone(), copy.version(), contents(copy)))
         };
         match snapshot.iter().find(|&(id, copy)| !is_true(id, copy)) {
@@ -57,6 +61,59 @@ impl Check for CopiesWereStates {
             None => Ok(()),
         }
     }
+}
+
+/// A node that leaves has given its last write to another, or has reported that it could not, or is
+/// the last member.
+#[derive(Debug, Clone, Default)]
+pub struct LeaversHandOver {
+    /// The leaving hosts that have done one of these.
+    settled: BTreeSet<usize>,
+}
+
+impl Check for LeaversHandOver {
+    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
+        let Some(writers) = &world.writers else { return Ok(()) };
+        for (&leaver, &last) in &writers.last {
+            let id = &world.hosts[leaver].id;
+            let has_last = |other: &Host| {
+                let copy = other.node.as_ref().and_then(|node| node.state()?.of(id));
+                other.id != *id && copy.is_some_and(|copy| copy.version() >= last)
+            };
+            if last == 0 || self.settled.contains(&leaver) {
+                continue;
+            }
+            let reports = |event: &Event| matches!(event, Event::StateNotHandedOver { .. });
+            let is_alone = |node: &Node| node.members().count() <= 1;
+            if world.hosts.iter().any(has_last)
+                || world.hosts[leaver].node.as_ref().is_some_and(is_alone)
+                || (host == leaver && events.iter().any(reports))
+            {
+                self.settled.insert(leaver);
+            } else if host == leaver
+                && events.iter().any(|event| matches!(event, Event::LeaveDone { .. }))
+            {
+                return Err(format!("state: {id} has left, and nobody has its version {last}"));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Checks that no copy of a running node's state is outdated and still called live. It holds once
+/// the writes are more than three seconds old, if small datagrams pass.
+pub fn live_copies_are_current(world: &World) -> Result<(), String> {
+    let running = || world.hosts.iter().filter(|host| host.is_up());
+    for (host, owner) in running().flat_map(|host| running().map(move |owner| (host, owner))) {
+        if let Some(copy) = host.node.as_ref().and_then(|node| node.state()?.of(&owner.id))
+            && let Some(own) = own(owner)
+            && copy.status() == Status::Live
+            && copy.version() != own.version()
+        {
+            return Err(format!("state: {} has {copy:?} of {}, not {own:?}", host.id, owner.id));
+        }
+    }
+    Ok(())
 }
 
 /// Checks that each running node has the present state of each running node, except for releases

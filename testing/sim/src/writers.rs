@@ -21,6 +21,8 @@ pub struct Writers {
     pub(crate) versions: BTreeMap<usize, (u64, u64)>,
     /// Every state that a member has had: its version, and a hash of its contents.
     pub(crate) history: BTreeSet<(NodeId, u64, u64)>,
+    /// The version that each leaving host has to hand over.
+    pub(crate) last: BTreeMap<usize, u64>,
 }
 
 pub(crate) fn contents(state: &MemberState) -> u64 {

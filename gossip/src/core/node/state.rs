@@ -145,6 +145,11 @@ impl Node {
     /// `previous` has another name or boot id.
     pub fn inherit_state(&mut self, previous: &mut Self) {
         self.state = std::mem::take(&mut previous.state);
+        // Any member may have left while this node was cut off, and it will not hear of that now.
+        self.departures = std::mem::take(&mut previous.departures);
+        for (_, slot) in previous.membership.members.iter_listed() {
+            self.departures.insert(&slot.record.identity);
+        }
         let own = &self.cx.identity;
         let state = &mut self.state;
         state.relay = None;

@@ -313,8 +313,9 @@ impl Store {
             },
         };
         let reachable = reachability(members, owner, run);
-        let is_departed = has_departed(members, offered.at);
-        self.is_review_due |= is_departed;
+        let is_first_of_departed =
+            self.version(offered.at).is_none() && has_departed(members, offered.at);
+        self.is_review_due |= is_first_of_departed;
         self.update(owner, &id, run, |held| {
             if held.run == run {
                 let newest = held.replica.version + held.behind.versions;
@@ -334,7 +335,7 @@ impl Store {
             // For any other owner that is not listed, the next review decides.
             if let Some(reachable) = reachable {
                 held.gone = !reachable;
-            } else if is_departed {
+            } else if is_first_of_departed {
                 held.gone = true;
             }
             Some(())

@@ -1,5 +1,5 @@
-//! Remembers the members that a view has removed, so that their last writes are still taken by a
-//! node that has none of their state yet.
+//! Remembers the members that a view has removed or that a rejoin has unlisted, so that their last
+//! writes are still taken by a node that has none of their state yet.
 
 use std::collections::BTreeMap;
 

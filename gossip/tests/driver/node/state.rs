@@ -66,3 +66,36 @@ async fn a_newcomer_that_has_caught_up_has_the_largest_value() {
     let refused = one.state().set("blob", value).await;
     assert!(matches!(refused, Err(NodeError::State(WriteError::Value { .. }))), "{refused:?}");
 }
+
+#[tokio::test]
+async fn other_members_have_a_write_after_a_flush_and_after_a_leave() {
+    let one = start("one", &[]).await;
+    one.state().set("blob", "").await.expect("fits");
+    soon("a flush without other members", one.state().flush()).await.expect("runs");
+    let (two, mut rng) = (start("two", &[one.addr()]).await, Rng::new(1));
+    let mut blob = || -> Vec<u8> { (0..5000).flat_map(|_| rng.word().to_le_bytes()).collect() };
+    let version_at_one = || one.state().of(two.id()).map(|copy| copy.version());
+
+    let version = two.state().set("blob", blob()).await.expect("fits");
+    soon("a flush", two.state().flush()).await.expect("runs");
+    assert_eq!(version_at_one(), Some(version));
+    let version = two.state().set("blob", blob()).await.expect("fits");
+    two.leave().await.expect("runs");
+    assert_eq!(version_at_one(), Some(version));
+}
+
+#[tokio::test]
+async fn more_writers_than_the_task_admits_all_get_an_answer() {
+    let one = start("one", &[]).await;
+    let flood = || {
+        let mut writes = tokio::task::JoinSet::new();
+        for number in 0..200 {
+            let state = one.state();
+            writes.spawn(async move { state.set(format!("key/{number}"), "").await });
+        }
+        writes.join_all()
+    };
+    assert!(soon("the writes", flood()).await.iter().all(Result::is_ok));
+    assert_eq!(one.state().of(one.id()).map(|own| own.len()), Some(200));
+    soon("the writes to a node that stops", async { tokio::join!(flood(), one.shutdown()) }).await;
+}

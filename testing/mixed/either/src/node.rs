@@ -293,6 +293,11 @@ impl Node {
         }
     }
 
+    /// A release flushes nothing.
+    pub fn flush_state(&mut self, now: Now) -> u64 {
+        split!(self, node => node.flush_state(now), 0)
+    }
+
     pub fn state(&self) -> Option<&Snapshot> {
         since_0_3!(self, node => Some(node.state()?), None)
     }

@@ -4,6 +4,31 @@ use super::World;
 use crate::writers::{contents, own};
 
 impl World {
+    /// Tells a host's node to leave. An application that writes does so one last time, and nothing
+    /// is sent in between.
+    pub fn leave(&mut self, index: usize) {
+        let interval = self.interval();
+        let batch = self.writers.as_mut().map(|writers| writers.batch(interval));
+        let mut last = 0;
+        let is_leaving = self.command(index, |node, now| {
+            if let Some(batch) = &batch {
+                _ = node.write_state(now, batch);
+            }
+            let is_leaving = node.leave(now).is_ok();
+            // The leave has just begun the same flush, so this only tells its version.
+            if is_leaving && batch.is_some() && node.members().count() > 1 {
+                last = node.flush_state(now);
+            }
+            is_leaving
+        });
+        self.hosts[index].leaving |= is_leaving;
+        if let Some(writers) = &mut self.writers
+            && is_leaving
+        {
+            writers.last.insert(index, last);
+        }
+    }
+
     /// Lets a host's application write if that is due, and records the host's own state.
     pub(crate) fn run_writer(&mut self, index: usize) {
         let (now, interval) = (self.now, self.interval());

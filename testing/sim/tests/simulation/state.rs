@@ -4,17 +4,19 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use gossip::Event;
 use gossip::core::{DATAGRAM_MAX, Node, Setup};
-use gossip::state::Batch;
+use gossip::state::{Batch, Status};
 use gossip::wire::{Head, Item, More, Reject, decode};
 use gossip_sim::MS;
+use gossip_sim::check::Check as _;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{env, run};
 use gossip_sim::sealed::Recorder;
-use gossip_sim::state::state_has_converged;
-use gossip_sim::world::World;
+use gossip_sim::state::{LeaversHandOver, live_copies_are_current, state_has_converged};
+use gossip_sim::world::{Step, World};
 
 fn node(world: &mut World, host: usize) -> &mut Node {
     world.hosts[host].node.as_mut().expect("it is up")
@@ -266,4 +268,77 @@ fn after_a_handover_the_state_of_the_next_process_replaces_the_old() {
     let copy =
         node(&mut world, 0).state().and_then(|all| all.of(&record.identity.id)).expect("known");
     assert_eq!(copy.iter().collect::<Vec<_>>(), [("new", &b""[..])]);
+}
+
+fn copy_of(world: &World, host: usize, owner: usize) -> Option<(Status, usize)> {
+    let copy = world.hosts[host].node.as_ref()?.state()?.of(&world.hosts[owner].id)?;
+    Some((copy.status(), copy.get("blob")?.len()))
+}
+
+/// A cluster that has just formed. `SIM_STATE_HOSTS` replaces its size.
+fn formed(hosts: u64, voters: usize) -> World {
+    let scenario = Scenario::calm(1, env("SIM_STATE_HOSTS", hosts) as usize, 100).voters(voters);
+    calm(&Scenario { end: 5000 * MS, full_mesh_max: 16, ..scenario })
+}
+
+/// Two members write for the first time and leave together, while a third hears nothing.
+#[test]
+fn the_last_write_of_a_leaver_reaches_every_member() {
+    for (hosts, voters) in [(6, 0), (6, 3), (20, 3)] {
+        let mut world = formed(hosts, voters);
+        world.network.rules.push((0, Rule::LossTo(3, 1.0)));
+        for leaver in [4, 5] {
+            write(&mut world, leaver, 20_000);
+            world.leave(leaver);
+        }
+        world.run_for(Duration::from_millis(2500));
+        assert!(!world.hosts[4].is_up() && !world.hosts[5].is_up());
+        world.network.rules.clear();
+        world.run_for(Duration::from_secs(4));
+        for host in (0..world.hosts.len()).filter(|host| ![4, 5].contains(host)) {
+            let copies = [4, 5].map(|leaver| copy_of(&world, host, leaver));
+            assert_eq!(copies, [Some((Status::Gone, 20_000)); 2], "n{host}, {hosts}, {voters}");
+        }
+    }
+}
+
+#[test]
+fn a_leaver_that_cannot_hand_over_says_so_and_the_checker_notices_if_it_does_not() {
+    let mut world = formed(3, 0);
+    world.write_state(&Scenario { calm: 0, ..Scenario::calm(1, 3, 100) });
+    world.network.rules.push((0, Rule::Narrow(vec![0], (0..world.hosts.len()).collect())));
+    write(&mut world, 0, 20_000);
+    world.leave(0);
+    let (until, mut events) = (world.now + 2500 * MS, Vec::new());
+    while let Some(step) = world.step(until) {
+        if let Step::Host(0, more) = step {
+            events.extend(more);
+        }
+    }
+    assert!(world.hosts[0].left);
+    assert_eq!(LeaversHandOver::default().after(&world, 0, &events), Ok(()));
+    events.retain(|event| !matches!(event, Event::StateNotHandedOver { .. }));
+    assert!(LeaversHandOver::default().after(&world, 0, &events).is_err());
+}
+
+#[test]
+fn a_frozen_copy_is_not_live_and_the_checker_notices_one_that_is() {
+    for is_inbound in [true, false] {
+        let mut world = formed(6, 0);
+        (0..3).for_each(|host| write(&mut world, host, 8));
+        world.run_for(Duration::from_secs(1));
+        let all = (0..world.hosts.len()).collect();
+        let rule = if is_inbound { Rule::Narrow(all, vec![0]) } else { Rule::Narrow(vec![0], all) };
+        world.network.rules.push((0, rule));
+        (0..3).for_each(|host| write(&mut world, host, 5000));
+        world.run_for(Duration::from_secs(2));
+        assert!(live_copies_are_current(&world).is_err());
+        world.run_for(Duration::from_millis(1500));
+        assert_eq!(live_copies_are_current(&world), Ok(()));
+        let (host, owner) = if is_inbound { (0, 1) } else { (1, 0) };
+        assert_eq!(copy_of(&world, host, owner), Some((Status::Stale, 8)));
+        world.network.rules.clear();
+        world.run_for(Duration::from_secs(3));
+        assert_eq!(copy_of(&world, host, owner), Some((Status::Live, 5000)));
+    }
 }
