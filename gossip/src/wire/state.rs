@@ -145,6 +145,8 @@ pub(crate) enum Message {
         cookie: u64,
         is_echo: bool,
     },
+    /// Versions that the sender knows of and does not get. Nodes of 0.3.0 ignore it.
+    Missing(Vec<Offered>),
 }
 
 impl Message {
@@ -155,6 +157,7 @@ impl Message {
     const PIECE_KIND: u16 = 21;
     const COOKIE_KIND: u16 = 22;
     const EXPRESS_PULL_KIND: u16 = 40;
+    const MISSING_KIND: u16 = 41;
     /// The most copies in an offer or a pull. With this and the next two limits, every message fits
     /// in an encrypted datagram. A copy takes up to 28 bytes. With fewer, a newcomer would need
     /// more round trips to list and pull all members.
@@ -167,7 +170,10 @@ impl Message {
     pub(crate) const PIECE_LEN: usize = 1120;
 
     pub(super) fn is_kind(kind: u16) -> bool {
-        matches!(kind, Self::LIST_KIND..=Self::COOKIE_KIND | Self::EXPRESS_PULL_KIND)
+        matches!(
+            kind,
+            Self::LIST_KIND..=Self::COOKIE_KIND | Self::EXPRESS_PULL_KIND | Self::MISSING_KIND
+        )
     }
 
     pub(crate) fn encode(&self) -> (u16, Vec<u8>) {
@@ -183,8 +189,7 @@ impl Message {
                     put(to, number);
                 }
                 for copy in copies {
-                    copy.at.encode(to);
-                    put(to, copy.size.into());
+                    copy.encode(to);
                 }
                 Self::OFFER_KIND
             }
@@ -221,6 +226,13 @@ impl Message {
                 to.extend(cookie.to_le_bytes());
                 put(to, (*is_echo).into());
                 Self::COOKIE_KIND
+            }
+            Self::Missing(copies) => {
+                put(to, copies.len() as u64);
+                for copy in copies {
+                    copy.encode(to);
+                }
+                Self::MISSING_KIND
             }
         };
         (kind, bytes)
@@ -268,6 +280,7 @@ impl Message {
                 cookie: u64::from_le_bytes(from.array()?),
                 is_echo: from.up_to(1)? == 1,
             },
+            Self::MISSING_KIND => Self::Missing(from.list(Self::COPIES_MAX, Offered::decode)?),
             _ => return None,
         })
     }
@@ -286,6 +299,11 @@ fn read_id(from: &mut Reader<'_>) -> Option<u32> {
 }
 
 impl Offered {
+    fn encode(&self, to: &mut Vec<u8>) {
+        self.at.encode(to);
+        put(to, self.size.into());
+    }
+
     fn decode(from: &mut Reader<'_>) -> Option<Self> {
         Some(Self { at: Position::decode(from)?, size: from.u32()? })
     }
@@ -312,7 +330,7 @@ mod tests {
     use crate::codec::limits::DATAGRAM_MAX;
     use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
 
-    fn samples(number: u64, copies: usize, len: usize) -> [Message; 7] {
+    fn samples(number: u64, copies: usize, len: usize) -> [Message; 8] {
         let (at, small) = (
             Position { owner: Key(1), run: 2, version: number },
             number.min(u32::MAX.into()) as u32,
@@ -327,7 +345,12 @@ mod tests {
         };
         [
             Message::List { after: number },
-            Message::Offer(Offer { after: number, until: number, latest: number, copies: offered }),
+            Message::Offer(Offer {
+                after: number,
+                until: number,
+                latest: number,
+                copies: offered.clone(),
+            }),
             pull(Lane::Main),
             Message::Fetch {
                 transfer: 3,
@@ -344,6 +367,7 @@ mod tests {
             }),
             Message::Cookie { cookie: 7, is_echo: true },
             pull(Lane::Express),
+            Message::Missing(offered),
         ]
     }
 
@@ -361,6 +385,7 @@ mod tests {
             (21, "030000000600000005000000ac02ac0202abab"),
             (22, "070000000000000001"),
             (40, "0300000006000000040101000000000000000200000000000000ac02"),
+            (41, "0101000000000000000200000000000000ac02ac02"),
         ];
         assert_eq!(encoded, golden.map(|(kind, hex)| (kind, hex.to_owned())));
         let summary = StateSummary { latest: 300, digest: 7 };

@@ -101,7 +101,8 @@ impl Check for LeaversHandOver {
 }
 
 /// Checks that no copy of a running node's state is outdated and still called live. It holds once
-/// the writes are more than three seconds old, if small datagrams pass.
+/// the writes are more than three seconds old, and one more for each further link, if small
+/// datagrams pass.
 pub fn live_copies_are_current(world: &World) -> Result<(), String> {
     let running = || world.hosts.iter().filter(|host| host.is_up());
     for (host, owner) in running().flat_map(|host| running().map(move |owner| (host, owner))) {

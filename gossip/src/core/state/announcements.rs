@@ -36,6 +36,8 @@ pub(super) struct Link {
     /// The highest number after which it has asked, and so knows all changes.
     asked_max: u64,
     push_due: bool,
+    /// The versions that the neighbour is to be told this node does not get.
+    missing_due: Vec<Offered>,
     /// The version of this node's own state that the neighbour is known to have.
     confirmed: u64,
     /// The neighbour's changes up to this number include no version that is yet to be confirmed.
@@ -206,6 +208,11 @@ impl Link {
         self.push_due = true;
     }
 
+    /// Has the next [`poll`](Self::poll) report versions that this node does not get.
+    pub(super) fn schedule_missing(&mut self, copies: &[Offered]) {
+        self.missing_due = copies.to_vec();
+    }
+
     /// Skips all changes so far, unless the neighbour may lack one that it has not been offered.
     /// Returns whether it may.
     pub(super) fn skip_unless_lacking(&mut self, store: &Store) -> bool {
@@ -236,6 +243,9 @@ impl Link {
         if self.list_due {
             self.list_due = false;
             return Some(Message::List { after: self.cursor });
+        }
+        if !self.missing_due.is_empty() {
+            return Some(Message::Missing(std::mem::take(&mut self.missing_due)));
         }
         let offer = self.next_offer(store)?;
         // If the offer is incomplete, the neighbour asks for the rest.

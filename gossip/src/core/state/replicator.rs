@@ -275,6 +275,7 @@ impl Replicator {
                     self.puller.on_piece(now, from, piece, &mut self.links, &mut self.stats);
                 self.may_pull |= has_ended;
             }
+            Message::Missing(copies) => self.lags.on_missing(now, copies, &self.store, cluster),
             Message::Cookie { cookie, is_echo: false } => link.return_path.on_challenge(*cookie),
             Message::Cookie { cookie, is_echo: true } => {
                 link.return_path.on_echo(*cookie, cluster.cookie(from));
@@ -303,7 +304,12 @@ impl Replicator {
             // have been freed.
             self.may_pull |= link.offers().next().is_some();
         }
-        self.lags.update(now, &self.links, &mut self.store, cluster);
+        let missing = self.lags.update(now, &self.links, &mut self.store, cluster);
+        if !missing.is_empty() {
+            for link in self.links.values_mut() {
+                link.schedule_missing(&missing);
+            }
+        }
         self.puller.start_express(now, &mut self.links, &mut self.lags, &self.store, cluster);
         self.may_send = true;
     }

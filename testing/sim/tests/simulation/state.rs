@@ -333,7 +333,8 @@ fn a_frozen_copy_is_not_live_and_the_checker_notices_one_that_is() {
         (0..3).for_each(|host| write(&mut world, host, 5000));
         world.run_for(Duration::from_secs(2));
         assert!(live_copies_are_current(&world).is_err());
-        world.run_for(Duration::from_millis(1500));
+        // Beyond a full mesh, the news takes a second for each further link.
+        world.run_for(Duration::from_millis(if world.hosts.len() > 16 { 4500 } else { 1500 }));
         assert_eq!(live_copies_are_current(&world), Ok(()));
         let (host, owner) = if is_inbound { (0, 1) } else { (1, 0) };
         assert_eq!(copy_of(&world, host, owner), Some((Status::Stale, 8)));

@@ -112,3 +112,21 @@ fn a_copy_is_stale_while_large_datagrams_do_not_pass() {
         assert_eq!((stale(&net), net.copy(0, 1).expect("known").versions_behind()), (vec![], 0));
     }
 }
+
+#[test]
+fn a_copy_is_stale_also_beyond_the_neighbours_of_an_owner_that_cannot_send() {
+    let mut net = Net::new(4, 1, MS, &config(), 1);
+    net.write(0, &Batch::new().set("blob", ""));
+    net.converge();
+    net.narrow = vec![(0, 1)];
+    let blob = random_bytes(&mut net.rng, 5000);
+    net.write(0, &Batch::new().set("blob", blob));
+    let statuses = |net: &Net| [1, 2, 3].map(|at| net.copy(at, 0).expect("known").status());
+    net.run(5500 * MS);
+    assert_eq!(statuses(&net), [Status::Stale; 3]);
+    net.narrow.clear();
+    net.run(3 * SECOND);
+    let messages = net.messages;
+    net.run(5 * SECOND);
+    assert_eq!((statuses(&net), net.messages), ([Status::Live; 3], messages));
+}
