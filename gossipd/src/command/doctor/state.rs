@@ -56,8 +56,9 @@ mod tests {
     #[test]
     fn a_stale_copy_is_wrong_and_a_slow_one_is_noted() {
         let copy = |status: &str, seconds: u64, exceeds: bool| -> StateSize {
-            let fields = json!({"node": "n2", "status": status, "version": 1, "keys": 1, "bytes": 40,
-                "versions_behind": 7, "behind_for": seconds, "exceeds_limits": exceeds});
+            let fields = json!({"node": "n2", "status": status, "version": 1, "keys": 1,
+                "bytes": 40, "versions_behind": 7, "behind_for": seconds,
+                "exceeds_limits": exceeds});
             serde_json::from_value(fields).expect("valid")
         };
         for (worst, severity, says) in [
