@@ -58,7 +58,7 @@ mod signals;
 #[cfg(unix)]
 mod socket;
 #[cfg(unix)]
-mod stream;
+mod streamed_response;
 #[cfg(unix)]
 mod systemd;
 

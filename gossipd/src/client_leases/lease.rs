@@ -23,7 +23,7 @@ use super::watchdog::Watchdog;
 use crate::answer::{Held, HeldState};
 use crate::cgroup::Cgroup;
 use crate::clock::Moment;
-use crate::stream::Out;
+use crate::streamed_response::Out;
 
 /// The least time that the agent keeps a lease whose holder has disconnected: what it started may
 /// die a little later.

@@ -26,7 +26,7 @@ use crate::access::{ToRead, ToUse};
 use crate::agent::Agent;
 use crate::answer::{Problem, StateChange, StateSize, StateSizes, Written};
 use crate::args::value::duration;
-use crate::stream;
+use crate::streamed_response;
 
 /// The body, as a value. A large one counts against the caller's quota for as long as this lives.
 pub(super) struct ValueBody(Bytes, Option<OwnedSemaphorePermit>);
@@ -172,7 +172,7 @@ pub(super) async fn entries(
     Params(EntriesParams { prefix }): Params<EntriesParams>,
 ) -> Result<Response, Problem> {
     let (node, state) = state_of(&agent, &name).await?;
-    Ok(stream::open("application/json", async move |out| {
+    Ok(streamed_response::open("application/json", async move |out| {
         _ = list(&node, &state, &prefix, Parts::new(out)).await;
     }))
 }

@@ -18,7 +18,7 @@ use crate::answer::{Changed, Lease, Leases, Problem, Released};
 use crate::args::value::duration;
 use crate::cgroup::{self, Cgroup};
 use crate::client_leases::Stream;
-use crate::stream;
+use crate::streamed_response;
 
 /// The longest id of a holder.
 const ID_MAX: usize = 64;
@@ -127,7 +127,7 @@ pub(super) async fn hold(
     };
     // The client may have been moved to another group while it waited.
     let (renewals, cgroup) = (ask.renewals.0, cgroup.filter(|cgroup| !cgroup.is_empty()));
-    Ok(stream::open(LINES, |out| {
+    Ok(streamed_response::open(LINES, |out| {
         agent.client_leases().serve(
             agent.node(),
             granted,
@@ -164,7 +164,9 @@ pub(super) async fn resume(
         )));
     }
     let renewals = ask.renewals.0;
-    Ok(stream::open(LINES, async move |out| hold.resume(Stream { out, renewals, cgroup }).await))
+    Ok(streamed_response::open(LINES, async move |out| {
+        hold.resume(Stream { out, renewals, cgroup }).await;
+    }))
 }
 
 /// Asks the agent to end, and to leave its leases for the next one.

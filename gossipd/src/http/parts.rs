@@ -4,7 +4,7 @@
 use base64ct::{Base64, Encoding as _};
 
 use crate::answer::{Entry, Value};
-use crate::stream::Out;
+use crate::streamed_response::Out;
 
 /// A part is sent once it has this many bytes.
 const PART_LEN: usize = 16 << 10;
@@ -73,7 +73,7 @@ mod tests {
             [vec![1; 50_000], vec![0xff; 50_000], "a€\"é".repeat(9000).into_bytes(), Vec::new()]
         {
             let expected = json(Entry::new("k\"", &value));
-            let response = crate::stream::open("application/json", async move |out| {
+            let response = crate::streamed_response::open("application/json", async move |out| {
                 let mut parts = Parts::new(out);
                 parts.push_entry("k\"", &value, json).await;
                 parts.flush().await;

@@ -10,7 +10,7 @@ use axum::response::Response;
 
 use super::limits::Quota;
 use crate::answer::Problem;
-use crate::stream::{self, Out};
+use crate::streamed_response::{self, Out};
 
 /// The client of a request that may open a stream.
 #[derive(Debug)]
@@ -59,7 +59,7 @@ impl Watcher {
         } else {
             keepalive.then_some("\n")
         };
-        Ok(stream::open_with_keepalive(self.format.content_type(), keepalive, |out| {
+        Ok(streamed_response::open_with_keepalive(self.format.content_type(), keepalive, |out| {
             let (client, writing) = (out.clone(), write(out));
             async move {
                 tokio::select! {

@@ -341,8 +341,9 @@ impl Node {
     pub fn is_well(&self) -> bool {
         match self.quorum.quorum_status() {
             QuorumStatus::InQuorum => true,
-            QuorumStatus::Unvoted => {
-                self.view().is_some() && self.detection.links() == Links::Working
+            // In a full mesh the voters observe and vouch for every node, so only they count.
+            QuorumStatus::Unvoted if self.view().is_some() && !self.membership.is_full_mesh() => {
+                self.detection.links() == Links::Working
             }
             _ => false,
         }
