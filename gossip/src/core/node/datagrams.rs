@@ -124,6 +124,14 @@ impl Node {
             }
             return;
         }
+        // A partially connected member may have no peer that it reaches.
+        if let [Item::Record(record)] = items
+            && record.metadata.is_partially_connected()
+            && record.identity.instance_id() == frame.from
+            && !self.is_stranger(frame.from)
+        {
+            return self.on_record(from, record, true);
+        }
         let Some(&Peer { key, .. }) = self.detection.peers().by_instance(frame.from) else {
             return;
         };

@@ -1,10 +1,16 @@
 //! Choosing the neighbours, and publishing opinions of them.
 
 use super::Node;
+use crate::core::context::route_to;
 use crate::core::detection::{Links, OpinionChange};
 use crate::core::events::event::Event;
 use crate::core::types::metadata::Metadata;
 use crate::core::types::opinion::Opinion;
+use crate::wire::{Head, Item};
+
+/// The most members to which a node sends its record at once, so that the burst fits into the
+/// socket's buffer. In a larger cluster, the record may have to wait for anti-entropy.
+const DIRECT_RECIPIENTS_MAX: usize = 128;
 
 impl Node {
     /// Recomputes the neighbours after the members or voters have changed.
@@ -57,10 +63,24 @@ impl Node {
         match self.detection.links() {
             Links::Partial if !is_published => {
                 // If the metadata is full, the node stays in the pools. That is a stated limit.
-                _ = self.write_metadata(Metadata::CONNECTED, "partially");
+                if self.write_metadata(Metadata::CONNECTED, "partially").is_ok() {
+                    self.send_own_record_to_members();
+                }
             }
             Links::Working if is_published => _ = self.erase_metadata(Metadata::CONNECTED),
             _ => {}
+        }
+    }
+
+    /// A partially connected node's heartbeats mostly get nowhere, and the members that it reaches
+    /// need not be its neighbours.
+    fn send_own_record_to_members(&mut self) {
+        let items = [Item::Record(self.record().clone())];
+        for (key, slot) in self.membership.members.iter().take(DIRECT_RECIPIENTS_MAX) {
+            if key != self.cx.key {
+                let (addr, tag) = route_to(&slot.record);
+                self.cx.send(addr, tag, &Head::Delta, &items);
+            }
         }
     }
 
