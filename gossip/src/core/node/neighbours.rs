@@ -63,7 +63,8 @@ impl Node {
         match self.detection.links() {
             Links::Partial if !is_published => {
                 // If the metadata is full, the node stays in the pools. That is a stated limit.
-                if self.write_metadata(Metadata::CONNECTED, "partially").is_ok() {
+                let written = self.write_metadata(Metadata::CONNECTED, "partially");
+                if written.is_ok() {
                     self.send_own_record_to_members();
                 }
             }

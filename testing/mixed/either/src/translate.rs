@@ -113,6 +113,6 @@ pub(crate) fn event(of: &released::Event) -> Option<Event> {
         }
         Of::RequestDenied { reason } => Event::RequestDenied { reason: today(reason) },
         Of::Lagged { lost } => Event::Lagged { lost: *lost },
-        _ => return None,
+        _ => return super::event_since_0_3(of),
     })
 }

@@ -57,3 +57,7 @@ impl Old {
         Err("unknown command".into())
     }
 }
+
+fn event_since_0_3(_: &released::Event) -> Option<today::Event> {
+    None
+}

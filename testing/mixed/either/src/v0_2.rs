@@ -11,3 +11,7 @@ use gossip_0_2 as released;
 
 pub use self::old::Old;
 use self::since_0_2::{LEVEL_MAX, boot_id, config};
+
+fn event_since_0_3(_: &released::Event) -> Option<today::Event> {
+    None
+}

@@ -11,10 +11,11 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use gossip_0_3 as released;
-use today::NodeId;
 use today::core::{Now, Setup};
+use today::member::SuspicionReason;
 use today::store::{StoreReply, StoreRequest, Version};
 use today::wire::ExitNotice;
+use today::{Event, NodeId};
 
 pub use self::old::Old;
 use self::since_0_2::{LEVEL_MAX, boot_id, config};
@@ -87,4 +88,30 @@ impl Old {
     pub fn inherit_state(&mut self, previous: &mut Self) {
         self.act(|node| node.inherit_state(&mut previous.node));
     }
+}
+
+/// The events that the checkers of S8 and L6 need to follow a suspicion.
+fn event_since_0_3(of: &released::Event) -> Option<Event> {
+    use translate::today;
+    Some(match of {
+        released::Event::SuspicionReason { observer, target, incarnation, reason } => {
+            Event::SuspicionReason {
+                observer: today(observer),
+                target: today(target),
+                incarnation: today(incarnation),
+                reason: match reason {
+                    released::SuspicionReason::Refused => SuspicionReason::Refused,
+                    released::SuspicionReason::Exited => SuspicionReason::Exited,
+                    _ => SuspicionReason::Silence,
+                },
+            }
+        }
+        released::Event::Unobserved { id, incarnation } => {
+            Event::Unobserved { id: today(id), incarnation: today(incarnation) }
+        }
+        released::Event::Joined { id, incarnation, addr } => {
+            Event::Joined { id: today(id), incarnation: today(incarnation), addr: *addr }
+        }
+        _ => return None,
+    })
 }
