@@ -59,9 +59,13 @@
 //! # Members that flap
 //!
 //! A member that is removed on suspicion twice in two minutes stays out until 30 s have passed
-//! without a new suspicion. Only what two observers or the voters hold against a running process
-//! counts. A node that has lost most of its neighbours counts nothing, since the fault is probably
-//! its own. Each pool counts from its creation, so a new one may offer such a member sooner.
+//! without a new suspicion, unless that would keep out half of the pool. Only what two observers or
+//! the voters hold against it counts. A silent crash counts too, but not a process that is known to
+//! have ended.
+//!
+//! Each pool counts for itself, so pools may differ for those 30 s. One that was made since has
+//! counted nothing. Nor has that of a node that lost most of its neighbours, since the fault was
+//! probably its own.
 //!
 //! # Members that only some can reach
 //!
@@ -70,8 +74,9 @@
 //! then sets [`Metadata::CONNECTED`](crate::Metadata::CONNECTED), and takes no work on any node,
 //! itself included. It returns 2 s after its links. The times are for the default interval.
 //!
-//! One bad link removes no node, and a node can remove only itself. If half of the members are
-//! partially connected, all of them stay.
+//! One bad link removes no node, and a node can remove only itself. If half of all members are
+//! partially connected, all of them stay. That is counted over the cluster, so a pool with a narrow
+//! filter can become empty.
 //!
 //! # Placement
 //!

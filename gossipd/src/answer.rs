@@ -187,7 +187,10 @@ pub(crate) struct Member {
 
 impl From<&gossip::Member> for Member {
     fn from(member: &gossip::Member) -> Self {
-        let unreachable = member.opinion == Some(gossip::Opinion::Suspect) && member.link.is_none();
+        // A partially connected member is suspected without a link too, although it answers.
+        let unreachable = member.opinion == Some(gossip::Opinion::Suspect)
+            && member.link.is_none()
+            && !member.record.metadata.is_partially_connected();
         Self { member: member.into(), usable: Filter::default().admits(member), unreachable }
     }
 }

@@ -33,7 +33,7 @@ pub(crate) enum Links {
     Working,
     /// Most have none, although those neighbours are running.
     Partial,
-    /// Most have none, but may be new, or lead to crashed neighbours.
+    /// Most have none, but may be new, or lead to crashed neighbours. Or there are no links.
     #[default]
     Unclear,
 }
@@ -48,7 +48,9 @@ pub(super) struct Connectivity {
 impl Detection {
     /// Runs once per interval.
     pub(crate) fn judge_links(&mut self, cx: &mut Context, prober: &mut Prober) {
-        let links = if !self.holds_for_most_neighbours(|peer| !has_round_trip(cx, peer)) {
+        let links = if self.peers.neighbours().next().is_none() {
+            Links::Unclear
+        } else if !self.holds_for_most_neighbours(|peer| !has_round_trip(cx, peer)) {
             Links::Working
         } else if self.holds_for_most_neighbours(|peer| is_broken(cx, peer) && is_running(cx, peer))
         {

@@ -62,9 +62,12 @@ impl Node {
         let is_published = self.record().metadata.is_partially_connected();
         match self.detection.links() {
             Links::Partial if !is_published => {
-                // If the metadata is full, the node stays in the pools. That is a stated limit.
-                let written = self.write_metadata(Metadata::CONNECTED, "partially");
-                if written.is_ok() {
+                // The application may have left room for draining and no more. The node then stays
+                // in the pools.
+                let mut trial = self.record().metadata.clone();
+                let fits = trial.set(Metadata::DRAINING, "true").is_ok()
+                    && trial.set(Metadata::CONNECTED, "partially").is_ok();
+                if fits && self.write_metadata(Metadata::CONNECTED, "partially").is_ok() {
                     self.send_own_record_to_members();
                 }
             }

@@ -46,6 +46,12 @@ struct Entry {
     listed: bool,
 }
 
+impl Entry {
+    fn new(peer: Peer) -> Self {
+        Self { peer, deadline: None, is_flap: false, inherited: false, listed: false }
+    }
+}
+
 impl Tracker {
     /// An empty pool of the node `local`, which keeps a suspected member for `hold`, whatever the
     /// reason for the suspicion.
@@ -119,9 +125,10 @@ impl Tracker {
     ) -> bool {
         self.flaps.expire(now);
         let mut changed = false;
+        let mut kept_out = Vec::new();
         for member in members {
             let has_ended = !ended.is_empty() && ended.contains(&member.record.identity.id.key());
-            changed |= self.on_member(now, member, has_ended);
+            changed |= self.on_member(now, member, has_ended, &mut kept_out);
         }
         let before = self.entries.len();
         self.entries.retain(|id, entry| {
@@ -135,6 +142,13 @@ impl Tracker {
             stays
         });
         changed |= self.entries.len() != before;
+        // Damping never keeps out half of a pool: the rest could not carry the load.
+        if kept_out.len() >= self.entries.len() {
+            for peer in kept_out {
+                self.entries.insert(peer.id().clone(), Entry::new(peer));
+                changed = true;
+            }
+        }
         self.find_deadline();
         // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
         if changed {
@@ -145,8 +159,14 @@ impl Tracker {
     }
 
     /// Returns true if the member was added or updated. An entry that is not marked as listed is
-    /// removed afterwards.
-    fn on_member(&mut self, now: Duration, member: Member, has_ended: bool) -> bool {
+    /// removed afterwards. A member that is not added only because it flaps goes to `kept_out`.
+    fn on_member(
+        &mut self,
+        now: Duration,
+        member: Member,
+        has_ended: bool,
+        kept_out: &mut Vec<Peer>,
+    ) -> bool {
         let is_wanted =
             member.record.status == Status::Running && self.filter.matches(&member.record.metadata);
         let is_gone = matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. });
@@ -157,13 +177,14 @@ impl Tracker {
         let Some(entry) = self.entries.get_mut(peer.id()) else {
             self.flaps.observe(peer.id(), is_suspected, now);
             // The hold time only keeps members in. A suspected one is not added.
-            if !is_wanted || !works || self.flaps.keeps_out(peer.id()) {
+            if !is_wanted || !works {
                 return false;
             }
-            let id = peer.id().clone();
-            let entry =
-                Entry { peer, deadline: None, is_flap: false, inherited: false, listed: true };
-            self.entries.insert(id, entry);
+            if self.flaps.keeps_out(peer.id()) {
+                kept_out.push(peer);
+                return false;
+            }
+            self.entries.insert(peer.id().clone(), Entry { listed: true, ..Entry::new(peer) });
             return true;
         };
         entry.listed = is_wanted && !is_gone;
@@ -188,8 +209,8 @@ impl Tracker {
     }
 }
 
-/// Whether two observers or the voters hold something against a member. All nodes learn of that, so
-/// they count the same flaps.
+/// Whether two observers or the voters hold something against a member. A suspicion of this node
+/// alone would make its pool differ from the others' for a long time.
 fn is_suspected_by_others(member: &Member) -> bool {
     member.accusers >= 2
         || matches!(member.verdict, Verdict::Suspended { .. } | Verdict::Dead { .. })

@@ -70,8 +70,8 @@ impl<'a> Knowledge<'a> {
             && !self.detection.doubts(observer)
     }
 
-    /// Whether members that are partially connected take no work. They do if they are half of the
-    /// members: the fault is then the network's, and the rest could not carry the load.
+    /// Whether to give partially connected members no work. False if they are half of the members
+    /// or more: the fault is then the network's, and the rest could not carry the load.
     pub(crate) fn excludes_partially_connected(self) -> bool {
         let members = self.members();
         let partial =

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use gossip::NodeId;
 use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
+use gossip::{Metadata, NodeId};
 use gossip_sim::network::Rule;
 use gossip_sim::run::env;
 use gossip_sim::world::{World, config};
@@ -231,6 +231,43 @@ fn a_flapping_member_stays_out_until_it_has_settled() {
         cluster.run_for(30 * SECOND);
         assert_eq!(cluster.pools_with_last(), last, "{}", cluster.name);
     });
+}
+
+#[test]
+fn damping_does_not_empty_a_pool() {
+    let mut cluster = Cluster::new(6, 0, 0);
+    let last = cluster.last();
+    let now = cluster.world.hosts[last].now(cluster.world.now);
+    let node = cluster.world.hosts[last].node.as_mut().expect("it runs");
+    node.set_metadata(now, "role", "db").expect("fits");
+    let first = cluster.world.hosts[0].id.clone();
+    cluster.pools[0].tracker =
+        Tracker::with_default_hold(first, Filter::default().with_key("role"));
+    for _ in 0..3 {
+        cluster.run_for(3 * SECOND);
+        assert_eq!(cluster.pools[0].tracker.snapshot().len(), 1);
+        cluster.set_rules([Rule::Partition(vec![last])]);
+        cluster.run_for(2 * SECOND);
+        assert!(cluster.pools[0].tracker.snapshot().is_empty());
+        cluster.set_rules([]);
+    }
+}
+
+#[test]
+fn a_partially_connected_member_can_still_drain() {
+    let mut cluster = Cluster::new(6, 0, 0);
+    let last = cluster.last();
+    let set = |cluster: &mut Cluster, key: &str| {
+        let now = cluster.world.hosts[last].now(cluster.world.now);
+        cluster.world.hosts[last].node.as_mut().expect("it runs").set_metadata(now, key, "true")
+    };
+    // One of the 16 entries stays free.
+    for number in 0..15 {
+        set(&mut cluster, &format!("k{number}")).expect("fits");
+    }
+    cluster.set_rules(cut(vec![last], (1..last).collect()));
+    cluster.run_for(5 * SECOND);
+    assert!(set(&mut cluster, Metadata::DRAINING).is_ok());
 }
 
 #[test]
