@@ -8,7 +8,7 @@ use tokio::sync::{mpsc, oneshot};
 use super::error::{KeyFileError, StartError};
 use super::feeds;
 use super::handover::Handover;
-use super::seeds::Seed;
+use super::seed_parsing::Seed;
 use super::shared_status::LeaseCell;
 use crate::NodeId;
 use crate::core::Node as Core;

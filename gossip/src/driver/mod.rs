@@ -18,6 +18,7 @@ pub(crate) mod key_file;
 pub(crate) mod leases;
 pub(crate) mod net;
 mod no_voters;
+pub(crate) mod seed_parsing;
 pub(crate) mod seeds;
 pub(crate) mod shared_status;
 pub(crate) mod state_feed;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
-use std::str::FromStr;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -11,6 +10,7 @@ use tokio::time::timeout;
 
 use super::command::Command;
 use super::error::StartError;
+use super::seed_parsing::Seed;
 use crate::driver::dns::{Answers, Names};
 use crate::driver::net::socket::is_own;
 
@@ -22,34 +22,6 @@ const ALL_NAMES_WAIT: Duration = Duration::from_secs(1);
 /// appear is found soon, and a long outage does not load the name servers.
 const RETRY_MIN: Duration = Duration::from_millis(250);
 const RETRY_MAX: Duration = Duration::from_secs(10);
-
-/// The address or name of a seed.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Seed {
-    Addr(SocketAddr),
-    /// `host:port`
-    Name(String),
-}
-
-impl FromStr for Seed {
-    type Err = StartError;
-
-    fn from_str(seed: &str) -> Result<Self, StartError> {
-        match seed.parse::<SocketAddr>() {
-            Ok(addr) if addr.port() != 0 && !addr.ip().is_unspecified() => Ok(Self::Addr(addr)),
-            Err(_) if is_host_and_port(seed) => Ok(Self::Name(seed.to_owned())),
-            _ => Err(StartError::Seed { seed: seed.to_owned() }),
-        }
-    }
-}
-
-fn is_host_and_port(seed: &str) -> bool {
-    let Some((host, port)) = seed.rsplit_once(':') else { return false };
-    // A colon or a bracket means a mistyped IPv6 address, which no lookup would ever resolve.
-    !host.is_empty()
-        && !host.contains(|c: char| c == ':' || c == '[' || c.is_whitespace() || c.is_control())
-        && port.parse::<u16>().is_ok_and(|port| port != 0)
-}
 
 /// All seeds of a node, and the node's own addresses.
 #[derive(Debug, Clone)]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{Node, NodeError};
 use crate::driver::Command;
-use crate::driver::seeds::Seed;
+use crate::driver::seed_parsing::Seed;
 
 /// # Seeds
 impl Node {

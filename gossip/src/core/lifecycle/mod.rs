@@ -6,6 +6,7 @@
 mod dead_member_addrs;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
+mod seed_load;
 pub(crate) mod seeds;
 mod unmet_seeds;
 

@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::dead_member_addrs::DeadAddrs;
+use super::seed_load::is_chosen;
 use super::unmet_seeds::UnmetSeeds;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
@@ -41,9 +42,6 @@ impl Seeds {
     /// Seeds beyond this number are ignored. It is a round figure far above what a cluster needs.
     /// It bounds the burst of padded requests in a round that contacts all seeds.
     const SEEDS_MAX: usize = 64;
-    /// The average for the whole cluster, while no member is missing. With fewer, a small side of a
-    /// healed partition would wait many rounds for a request to cross. More only load the seeds.
-    const SEED_REQUESTS_PER_ROUND: usize = 8;
     /// A new node waits this many times `seed_retry_max` for its seeds. After that any cluster may
     /// admit it, because its seeds may be gone while it is a seed of the others. With fewer, a few
     /// lost requests could put it into a foreign cluster. With more, it stays alone for longer.
@@ -298,15 +296,6 @@ fn ask_own_addr(cx: &mut Context, membership: &Membership, detection: &Detection
         membership.request_join(cx, detection.peers()[at].addr);
     }
     unknown
-}
-
-/// Whether this node contacts a seed in this round although no member is missing. Only a random few
-/// do, because one request heals a partition, and the load on the seeds must not grow with the
-/// cluster.
-pub(super) fn is_chosen(cx: &mut Context, membership: &Membership) -> bool {
-    let members = membership.members.len();
-    members <= Seeds::SEED_REQUESTS_PER_ROUND
-        || cx.rng.below(members) < Seeds::SEED_REQUESTS_PER_ROUND
 }
 
 /// A member that this or another node doubts. Only a few are sampled, so the rate grows with the

@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::seeds::is_chosen;
+use super::seed_load::is_chosen;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;

@@ -15,9 +15,11 @@ use super::copies::{Members, Need, Store};
 use super::download::{Download, Incoming};
 use super::earliest;
 use super::return_path::ReturnPath;
-use crate::core::types::identity::Key;
+use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::StateSummary;
 use crate::wire::state::{Lane, Message, Offer, Offered};
+
+pub(super) type Links = BTreeMap<InstanceId, Link>;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Link {

@@ -1,10 +1,10 @@
 //! Decides what to pull from which neighbour, shares the window between the transfers, and applies
 //! their replies.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::announcements::Link;
+use super::announcements::{Link, Links};
 use super::congestion::{Steps, Window};
 use super::copies::{Members, Need, Store};
 use super::download::{Download, Incoming, Progress, Received};
@@ -31,8 +31,6 @@ const EXPRESS_DOWNLOADS_MAX: usize = 2;
 /// enough that neighbours of 0.3.0, which never answer there, seldom occupy it.
 const EXPRESS_AVOIDED: Duration = Duration::from_secs(10);
 const LANES: [Lane; 2] = [Lane::Express, Lane::Main];
-
-pub(super) type Links = BTreeMap<InstanceId, Link>;
 
 #[derive(Debug, Clone)]
 pub(super) struct Puller {

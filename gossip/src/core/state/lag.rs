@@ -7,9 +7,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::announcements::Link;
+use super::announcements::{Link, Links};
 use super::copies::{Members, Need, Store, is_reachable};
-use super::download_scheduler::Links;
 use super::snapshot::Behind;
 use crate::core::types::identity::Key;
 use crate::wire::state::{Lane, Message, Offered, Position};

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use super::announcements::Link;
+use super::announcements::{Link, Links};
 use super::congestion::Steps;
 use super::copies::{Members, Need, Store};
-use super::download_scheduler::{self, Links, Puller};
+use super::download_scheduler::{self, Puller};
 use super::flush::Flush;
 use super::key_expiry::Expiry;
 use super::lag::Lags;

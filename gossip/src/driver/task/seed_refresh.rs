@@ -10,7 +10,8 @@ use crate::core::Node as Core;
 use crate::driver::clock::Clocks;
 use crate::driver::command::Command;
 use crate::driver::error::StartError;
-use crate::driver::seeds::{Seed, Seeds};
+use crate::driver::seed_parsing::Seed;
+use crate::driver::seeds::Seeds;
 
 /// How often seed names are resolved even if nothing seems wrong, because a host may have been
 /// replaced. A round figure: less loads the name servers, and more keeps a stale address longer.
