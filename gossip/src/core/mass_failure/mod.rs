@@ -15,7 +15,7 @@
 //! `thresholds` says how many failures are many, and `period` when the mode begins and ends.
 //! Reports are accepted and forwarded outside the mode too, since other nodes may be in it already.
 //!
-//! [`MassFailure`] takes opinions, reports, signs of life and ticks. It stores reports in the
+//! [`MassFailure`] takes opinions, reports, replies and ticks. It stores reports in the
 //! member table through the methods of [`Membership`], where they count like any other suspicion.
 //! It only reads the peers. A full mesh never enters the mode, because all its observers hear each
 //! other directly. Nor does a cluster with a member from before 0.3.0, which knows no reports.

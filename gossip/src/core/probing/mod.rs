@@ -79,8 +79,8 @@ impl Reply {
             // The sweep is missing here because it has seen this reply already: it takes any
             // datagram from a member as a reply.
             None => &[NameConflict, Suspicion, Reachability, ObserverPoll],
-            // The sweep asks no relays, but a reply that another caller gets through one is a sign
-            // of life too.
+            // The sweep asks no relays, but a reply that another caller gets through one also
+            // shows that the member runs.
             Some(_) => &[Sweep, Suspicion, Reachability],
         }
     }
