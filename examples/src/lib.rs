@@ -10,22 +10,33 @@ pub mod stage;
 #[doc = include_str!("../../README.md")]
 pub struct Readme;
 
-/// The code examples in the guide, likewise.
+/// The code examples in the manual, likewise.
 #[cfg(doctest)]
-#[doc = include_str!("../../docs/guide.md")]
-pub struct Guide;
+mod manual {
+    #[doc = include_str!("../../docs/how-to/detect-failures.md")]
+    struct DetectFailures;
 
-/// The code examples in the configuration reference, likewise.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/configure.md")]
-pub struct Configure;
+    #[doc = include_str!("../../docs/how-to/elect-a-leader.md")]
+    struct ElectALeader;
 
-/// The code examples on key/value state, likewise.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/state.md")]
-pub struct State;
+    #[doc = include_str!("../../docs/how-to/fail-over-quickly.md")]
+    struct FailOverQuickly;
 
-/// The code examples for users of other libraries, likewise.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/migrate.md")]
-pub struct Migrate;
+    #[doc = include_str!("../../docs/how-to/route-work.md")]
+    struct RouteWork;
+
+    #[doc = include_str!("../../docs/how-to/share-state.md")]
+    struct ShareState;
+
+    #[doc = include_str!("../../docs/how-to/tune.md")]
+    struct Tune;
+
+    #[doc = include_str!("../../docs/reference/library.md")]
+    struct Library;
+
+    #[doc = include_str!("../../docs/reference/node-settings.md")]
+    struct NodeSettings;
+
+    #[doc = include_str!("../../docs/reference/other-libraries.md")]
+    struct OtherLibraries;
+}

@@ -67,7 +67,7 @@ impl FencingGate {
     }
 
     /// Admits this token, and rejects all lower ones from now on. Call it before reads too (rule T3
-    /// of `docs/protocol.md`).
+    /// of `docs/design/protocol.md`).
     ///
     /// # Errors
     ///

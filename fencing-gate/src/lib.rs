@@ -37,9 +37,9 @@
 //!   higher token may be admitted before your write. `admit` takes `&mut self`: hold the lock that
 //!   gave you that reference until the write is done, or compare the token in the same transaction
 //!   as the write.
-//! - **Reads must pass the gate too** (rule T3 of `docs/protocol.md`). A new holder must pass it
-//!   once before it reads anything that it will act on. Otherwise the old holder can still write
-//!   after that read, and the new one acts on stale data.
+//! - **Reads must pass the gate too** (rule T3 of `docs/design/protocol.md`). A new holder must
+//!   pass it once before it reads anything that it will act on. Otherwise the old holder can still
+//!   write after that read, and the new one acts on stale data.
 //! - **Use one gate per resource and lease**, at the resource. A check in the client does not help,
 //!   since the client may be paused.
 //!

@@ -15,5 +15,5 @@ pub use tls::Tls;
 
 /// The code example of the manual's page, compiled as a test.
 #[cfg(doctest)]
-#[doc = include_str!("../../docs/kubernetes.md")]
+#[doc = include_str!("../../docs/how-to/kubernetes.md")]
 pub struct Manual;

@@ -2,7 +2,8 @@
 //!
 //! Use it for what outgrows [`Metadata`](crate::Metadata): shard lists, positions, load figures or
 //! token rings. A reader always sees a member's keys exactly as that member had them after one of
-//! its writes. `docs/state.md` in the repository has the guarantees, the limits and the protocol.
+//! its writes. `docs/reference/state.md` in the repository has the guarantees, and leads to the
+//! limits and the protocol.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]

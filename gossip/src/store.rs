@@ -9,8 +9,8 @@
 //! [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST), and replace those that leave
 //! or crash. If a majority of them is lost at once, another node takes over after the [grace
 //! period](crate::ConfigBuilder::store_grace). While the store is away nothing is decided, and
-//! leases go on for most of that period. `docs/store-protocol.md` in the repository specifies the
-//! rules.
+//! leases go on for most of that period. `docs/design/store-protocol.md` in the repository
+//! specifies the rules.
 
 use std::time::Duration;
 

@@ -53,7 +53,7 @@
 //! [`Event::Verdict`](crate::Event::Verdict) reports each step. With voters, an unreachable member
 //! stays listed until it is declared dead.
 //!
-//! `docs/protocol.md` in the repository specifies the rules.
+//! `docs/design/protocol.md` in the repository specifies the rules.
 
 pub use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 pub use crate::core::quorum::hard_state::StorageState;

@@ -1,5 +1,5 @@
-# Plays the rules, and the queries of docs/gossipd.md, against made-up members: promtool test rules
-# gossip.test.yml
+# Plays the rules, and the queries of docs/reference/alerts.md, against made-up members: promtool
+# test rules gossip.test.yml
 #
 # Each `ALERTS` query lists all that rings at that moment, so it also says what must stay silent.
 rule_files: [gossip.rules.yml, leases.rules.yml]

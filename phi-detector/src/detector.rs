@@ -25,7 +25,7 @@ use core::time::Duration;
 /// interval, without assuming its shape. It uses two logarithmic histograms (life tables), one with
 /// a short memory and one with a long one, and a Pareto tail beyond their data. A lost heartbeat
 /// counts as lateness of the next one. Online feedback keeps the level calibrated on any network.
-/// `docs/detector.md` in the repository has the mathematics, the bound on mistakes and the
+/// `docs/design/detector.md` in the repository has the mathematics, the bound on mistakes and the
 /// measurements.
 ///
 /// A detector takes 640 bytes, never allocates and never reads a clock. `heartbeat` and `phi` take
@@ -316,7 +316,7 @@ impl PhiDetector {
     /// lie beyond the 584 years of 64-bit nanoseconds. Raising the threshold by one makes false
     /// suspicions ten times rarer, but beyond the detector's data it makes detection several times
     /// slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
-    /// and 100 is never reached (`docs/detector.md` has a table).
+    /// and 100 is never reached (`docs/design/detector.md` has a table).
     pub fn deadline(&self, threshold: f64) -> Duration {
         let guess_ns = if threshold > 0.0 { self.silence_at(threshold) } else { 0.0 };
         search::deadline(&self.arrivals, guess_ns, |silence_ns| {

@@ -4,7 +4,7 @@
 //! -log10 P(a live peer is silent this long). At a threshold of 4, about one heartbeat in 10,000
 //! causes a false suspicion, on any network: the detector counts its mistakes and corrects itself.
 //! The number of mistakes that it can make meanwhile has a bound that needs no assumption about the
-//! network (`docs/detector.md`).
+//! network (`docs/design/detector.md`).
 //!
 //! ```
 //! use core::time::Duration;

@@ -25,9 +25,12 @@ pub const DETECTORS: &[Spec] = &[
     b::cantelli::SPEC,
     b::published_phi_accrual::SPEC,
     b::published_phi_detector::SPEC,
-    ours::spec("ours", "phi-detector (ours)", "this repository: docs/detector.md", |link, _| {
-        calibrated(Config::new(interval(link)))
-    }),
+    ours::spec(
+        "ours",
+        "phi-detector (ours)",
+        "this repository: docs/design/detector.md",
+        |link, _| calibrated(Config::new(interval(link))),
+    ),
 ];
 
 /// The detectors that `--ablations` adds: the estimator with one part changed in each, and the

@@ -38,7 +38,7 @@ use gossip_options::NodeOptions;
     fault KIND ...                   for tests, break this node's links: cut, loss, burst, delay, \
     duplicate, reorder, heal\n  \
     help                             list all commands with their arguments\n\
-    docs/node-events.md describes the commands, and docs/events.md the events.\n\n\
+    docs/design/node-program.md describes the commands, and docs/reference/events.md the events.\n\n\
     The end of standard input changes nothing unless --exit-with-parent is given.\n\
     SIGTERM and SIGINT make the node leave the cluster. A second signal stops it at once; a third \
     does not even wait for the disk.\n\n\
@@ -64,7 +64,7 @@ pub struct Args {
     #[arg(long)]
     pub(crate) exit_with_parent: bool,
     /// Let the voters free this node's leases at once when its host reports that the process has
-    /// ended (see docs/crashes.md)
+    /// ended (see docs/how-to/fail-over-quickly.md)
     #[arg(long)]
     release_on_exit: bool,
     /// What to log on standard error: a level (error, warn, info, debug, trace) or a filter such as

@@ -6,7 +6,7 @@
 //! cargo run --example node -- --cluster demo --name n2 --bind 127.0.0.1:7002 --seed 127.0.0.1:7001
 //! ```
 //!
-//! `docs/node-events.md` describes the commands, and `docs/events.md` the events.
+//! `docs/design/node-program.md` describes the commands, and `docs/reference/events.md` the events.
 
 mod advice;
 mod args;

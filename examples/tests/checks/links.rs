@@ -109,6 +109,19 @@ fn what_documents_point_to_is_there() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+/// The book leaves out a page that its summary does not list.
+#[test]
+fn the_summary_lists_every_page() {
+    let docs = root().join("docs");
+    let summary = docs.join("SUMMARY.md");
+    let listed: BTreeSet<_> =
+        links(&fs::read_to_string(&summary).unwrap()).iter().map(|page| docs.join(page)).collect();
+    let mut pages = Vec::new();
+    documents(&docs, &mut pages);
+    pages.retain(|page| *page != summary && !listed.contains(page));
+    assert!(pages.is_empty(), "docs/SUMMARY.md does not list {pages:?}");
+}
+
 #[test]
 fn broken_links_are_found() {
     let text = "[a](b.md#c) `[no](link)` <img src=\"d.svg\"> \

@@ -133,7 +133,7 @@ fn value(text: &str, interval: f64) -> f64 {
 
 #[test]
 fn settings_have_the_defaults_and_ranges_that_the_manual_states() {
-    let page = page("configure.md");
+    let page = page("reference/settings.md");
     let table = ["Detection and members", "Voters and leases", "Key/value state"]
         .map(|heading| rows(&page, heading))
         .concat();
@@ -231,7 +231,7 @@ fn snake_case(variant: &str) -> String {
 
 #[test]
 fn every_event_is_documented_with_its_fields() {
-    let page = page("events.md");
+    let page = [page("reference/events.md"), page("reference/voter-events.md")].join("\n");
     let tables = page.split("\n\n").filter(|block| block.starts_with("| event |"));
     let events: Vec<_> = tables.flat_map(cells).collect();
     assert_eq!(column(&events, 1), variants("Event").into_keys().collect());
@@ -261,12 +261,12 @@ fn every_field_of_a_view_is_documented() {
     });
     let view = format!("{:?}", serde_json::from_value::<gossip::report::View>(view).unwrap());
     let declared: BTreeSet<_> = fields(&view).into_iter().map(str::to_owned).collect();
-    assert_eq!(column(&rows(&page("events.md"), "Views"), 0), declared);
+    assert_eq!(column(&rows(&page("reference/voter-events.md"), "Views"), 0), declared);
 }
 
 #[test]
 fn every_counter_is_documented() {
-    let page = page("events.md");
+    let page = page("reference/metrics.md");
     let documented = column(&rows(&page, "Counters"), 0);
     let counters = Counters::default();
     for debug in
@@ -282,8 +282,7 @@ fn every_counter_is_documented() {
 
 #[test]
 fn every_name_in_the_map_from_rule_to_test_exists() {
-    let page = page("testing.md");
-    let map = page.split_once("\n## From rule to test\n").unwrap().1;
+    let map = fs::read_to_string(root().join("testing/rules.md")).unwrap();
     let mut sources = Vec::new();
     for folder in
         ["gossip", "gossipd", "fencing-gate", "testing/sim", "testing/fuzz", "testing/mixed"]
@@ -312,14 +311,14 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
         sources.iter().any(|source| if is_test { source.contains(&function) } else { word(source) })
     };
     let missing: Vec<_> = names.into_iter().filter(|name| !exists(name)).collect();
-    assert!(missing.is_empty(), "docs/testing.md names what is not there: {missing:?}");
+    assert!(missing.is_empty(), "testing/rules.md names what is not there: {missing:?}");
 }
 
 /// `cargo test` succeeds with a filter that selects no test, so a reader would not notice an
 /// outdated one.
 #[test]
 fn every_filter_of_the_simulations_selects_a_test() {
-    let page = page("testing.md");
+    let page = page("design/testing.md");
     let table = page
         .split("\n\n")
         .find(|block| block.starts_with("| test | what it shows | variable |"))
@@ -340,5 +339,28 @@ fn every_filter_of_the_simulations_selects_a_test() {
     let filters: Vec<_> = cells(table).into_iter().flat_map(|row| code(row[3])).collect();
     assert!(filters.len() > 15, "only {} filters found: are they still read?", filters.len());
     let outdated: Vec<_> = filters.into_iter().filter(|filter| !selects(filter)).collect();
-    assert!(outdated.is_empty(), "these filters in docs/testing.md select no test: {outdated:?}");
+    assert!(outdated.is_empty(), "these filters in design/testing.md select no test: {outdated:?}");
+}
+
+/// A page that outgrows its limit needs less repetition, or a split by topic.
+#[test]
+fn pages_for_users_are_short() {
+    let words = |path: &Path| fs::read_to_string(path).unwrap().split_whitespace().count();
+    assert!(words(&root().join("README.md")) <= 900, "README.md has more than 900 words");
+    let mut instructions = 0;
+    for folder in ["docs", "docs/how-to", "docs/reference"] {
+        for entry in fs::read_dir(root().join(folder)).unwrap() {
+            let path = entry.unwrap().path();
+            let has_figures = path.ends_with("measured.md") || path.ends_with("compare.md");
+            if has_figures || path.extension().is_none_or(|extension| extension != "md") {
+                continue;
+            }
+            let count = words(&path);
+            assert!(count <= 2_000, "{} has {count} words", path.display());
+            if folder == "docs/how-to" || path.ends_with("tutorial.md") {
+                instructions += count;
+            }
+        }
+    }
+    assert!(instructions <= 12_000, "the tutorial and the how-to pages have {instructions} words");
 }

@@ -76,7 +76,8 @@ impl PersistentGate {
     }
 
     /// Admits this token, and rejects all lower ones from now on, even after a restart. The token
-    /// is durable before this returns. Call it before reads too (rule T3 of `docs/protocol.md`).
+    /// is durable before this returns. Call it before reads too (rule T3 of
+    /// `docs/design/protocol.md`).
     ///
     /// # Errors
     ///

@@ -1,6 +1,7 @@
 //! The table of settings: type, default, range and documentation. `table.rs` explains a row.
 //!
-//! A new setting needs a row here, the code that uses it, and a row in `docs/configure.md`.
+//! A new setting needs a row here, the code that uses it, and a row in
+//! `docs/reference/settings.md`.
 
 use std::time::Duration;
 

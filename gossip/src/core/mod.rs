@@ -72,8 +72,8 @@
 //! 8. Check whether the node has stopped permanently ([`Node::end`]) or needs a new incarnation
 //!    ([`Node::must_rejoin`]). Events report both too, but may be dropped.
 
-// `docs/architecture.md` maps these folders. Each is a component that changes only its own state,
-// and reads the others through arguments.
+// `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
+// state, and reads the others through arguments.
 pub(crate) mod clock_offset;
 mod context;
 #[cfg(feature = "seal")]

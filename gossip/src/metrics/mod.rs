@@ -56,7 +56,7 @@
 //! }
 //! ```
 //!
-//! `docs/events.md` in the repository explains each metric.
+//! `docs/reference/metrics.md` in the repository explains each metric.
 
 mod collector;
 mod gather;

@@ -99,7 +99,7 @@ pub enum Refusal {
     /// The refusing node's member table has reached its configured limit.
     Full,
     /// Rolled-back storage: the data directory is a copy or a restored backup (rule I3 of
-    /// `docs/protocol.md`).
+    /// `docs/design/protocol.md`).
     ///
     /// It lacks the promises made up to incarnation `highest`, so the current incarnation has ended
     /// and neither votes nor vouches. Restart above `highest` with a new storage id. To vote again,

@@ -1,4 +1,5 @@
-//! The messages that replicate [state](crate::state). `docs/state.md` describes the protocol.
+//! The messages that replicate [state](crate::state). `docs/design/state.md` describes the
+//! protocol.
 
 use super::varint::{Reader, put, put_bytes};
 use crate::core::types::identity::Key;

@@ -1,5 +1,5 @@
 //! This member's status, and what the voters have decided. Most answers are those of
-//! `docs/events.md`.
+//! `docs/reference/events.md`.
 
 use axum::Json;
 use gossip::error::Stopped;

@@ -14,7 +14,7 @@ use gossip::store::{Store, StoreError, Version};
 const RULES: [&str; 2] =
     [include_str!("../../alerts/gossip.rules.yml"), include_str!("../../alerts/leases.rules.yml")];
 const CASES: &str = include_str!("../../alerts/gossip.test.yml");
-const MANUAL: &str = include_str!("../../../docs/gossipd.md");
+const MANUAL: &str = include_str!("../../../docs/reference/alerts.md");
 
 /// Only a node with a store has its metrics.
 struct Unreachable;

@@ -194,8 +194,8 @@ fn a_stable_period_counts_once_and_builds_a_reserve() {
     }
 }
 
-/// The reference computes the formulas of `docs/detector.md` in double precision, without any of
-/// this code.
+/// The reference computes the formulas of `docs/design/detector.md` in double precision, without
+/// any of this code.
 #[test]
 fn the_level_of_an_unanswered_probe_matches_the_golden_values() {
     let mut detector = ProbingDetector::new(Config::new(SECOND * 86_400), 64 * MS).unwrap();

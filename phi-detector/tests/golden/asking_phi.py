@@ -1,6 +1,7 @@
 """Writes asking_phi.csv: the level of a question that stays unanswered, after sixteen that were answered.
 
-Computes the formulas of docs/detector.md from their text, in double precision. Needs nothing but Python:
+Computes the formulas of docs/design/detector.md from their text, in double precision.
+Needs nothing but Python:
 
     python3 asking_phi.py > asking_phi.csv
 """

@@ -1,10 +1,9 @@
-//! The tables on what a node costs: against its speed, beside an earlier release, and in large
-//! clusters.
+//! The tables on what a node costs: against its speed, and in large clusters.
 
 use std::collections::BTreeMap;
 
 use crate::published::manual::{line, publish, table};
-use crate::published::raw::{Figures, figures, printed_table, rows, version_note};
+use crate::published::raw::{Figures, figures, rows, version_note};
 
 #[test]
 fn cost_against_speed() {
@@ -25,11 +24,6 @@ fn cost_against_speed() {
     };
     let systems = ["gossip", "chitchat", "foca", "memberlist", "serf"];
     publish("compare.md", "frontier", &table(&[""; 6], systems.map(row)));
-}
-
-#[test]
-fn idle_beside_an_earlier_release() {
-    publish("measured.md", "idle", &printed_table("cost/idle.txt"));
 }
 
 #[test]

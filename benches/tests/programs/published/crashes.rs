@@ -1,28 +1,25 @@
 //! The tables on killed processes, silent hosts and failover.
 
 use crate::published::compare::TUNED;
+use crate::published::faults::{KILLED, KILLED_ECONOMY, Runs, SILENT};
 use crate::published::manual::{line, publish, table};
 use crate::published::raw::{Figures, figures, printed_table, rows};
 
 #[test]
 fn kills() {
-    let claims = [rows("crashes/kill.csv"), rows("crashes/kill-notice.csv")].concat();
-    let labels = [
-        ("kill", "killed process"),
-        ("kill-economy", "… in the economy profile"),
-        ("kill-notice", "… with an exit notice"),
-        ("silent", "silent host"),
+    let claims = rows("crashes/kill.csv");
+    let crashes = [
+        ("killed process", "kill", KILLED),
+        ("… in the economy profile", "kill-economy", KILLED_ECONOMY),
+        ("silent host", "silent", SILENT),
     ];
-    let row = |(scenario, label): (&str, &str)| {
-        let claim = claims.iter().find(|row| row["scenario"] == scenario).unwrap();
-        let measured = &claim["measured"];
-        let times =
-            measured.strip_prefix("median ").and_then(|rest| rest.strip_suffix(" over 30 kills"));
-        let (median, worst) =
-            times.and_then(|times| times.split_once(", worst ")).unwrap_or(("", measured));
-        line([label, median, worst])
+    let row = |(label, scenario, all): (&str, &str, &[&str])| {
+        let measured = &claims.iter().find(|row| row["scenario"] == scenario).unwrap()["measured"];
+        let times = measured.strip_prefix("median ").and_then(|rest| rest.split_once(", worst "));
+        line([label, times.map_or(measured, |(median, _)| median), &Runs::of(all).noticed()])
     };
-    publish("measured.md", "kills", &table(&["", "median of 30 kills", "worst"], labels.map(row)));
+    let names = ["all know of a", "median of 30 kills", "worst of all runs"];
+    publish("measured.md", "kills", &table(&names, crashes.map(row)));
 }
 
 #[test]
@@ -41,10 +38,18 @@ fn kills_beside_peers() {
 
 #[test]
 fn failover() {
-    publish("measured.md", "failover", &printed_table("crashes/failover.txt"));
+    // The table of kills has this time, from more runs.
+    let is_repeated =
+        |row: &str| row.contains("without an exit notice") && row.contains("all know");
+    let printed = printed_table("crashes/failover.txt");
+    let table: String = printed.split_inclusive('\n').filter(|row| !is_repeated(row)).collect();
+    publish("measured.md", "failover", &table);
 }
 
 #[test]
 fn pods() {
-    publish("measured.md", "pods", &printed_table("crashes/pods.txt"));
+    // The third column says whether the program's own check has passed.
+    let row = |row: &str| line(row.split('|').skip(1).take(2).map(str::trim));
+    let table: String = printed_table("crashes/pods.txt").lines().map(row).collect();
+    publish("measured.md", "pods", &table);
 }

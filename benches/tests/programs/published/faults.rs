@@ -1,66 +1,55 @@
 //! `docs/measured.md`, from the runs of real processes under faults.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use crate::published::manual::{self, head, line, publish};
 use crate::published::raw::{Figures, Row, rows};
 
-/// The scenarios, with the number of nodes, and what the document calls them. Those that were not
-/// played have no row.
-const FAULTS: &[(&str, u32, &str)] = &[
-    ("verdict", 20, "a node is killed, thirty times"),
-    ("crash", 20, "a node is killed, ten times, beside a contest for a lease"),
-    ("crash", 5, "… with five nodes"),
-    ("dark", 20, "a host loses its network, then its node is killed"),
-    ("kill", 20, "a process is killed in an idle cluster, thirty times"),
-    ("kill-notice", 20, "… with an exit notice"),
-    ("kill-economy", 20, "… in the economy profile"),
-    ("silent", 20, "… and its host is silent"),
-    ("regions", 24, "each of three regions goes silent in turn"),
-    ("lease-kills", 20, "voters are killed, up to three of five at a time"),
-    ("lease-kills", 5, "… with five nodes"),
-    ("lease", 20, "holders of a lease are killed, stopped, cut off, and release it"),
-    ("lease-cut", 20, "a holder is cut off for half of its lease"),
-    ("reject-brief", 20, "a firewall rejects a holder's datagrams for 0.25 s"),
-    ("reject", 20, "… until the lease has passed on"),
-    ("restart-all", 20, "all nodes are killed at once and started again"),
-    ("restart-rolling", 20, "all nodes are restarted, one after the other"),
-    ("wiped-voter", 20, "voters lose their disks"),
-    ("disk-full", 20, "a voter's disk is full"),
-    ("majority-lost", 7, "a majority of seven voters is killed"),
-    ("pause-2", 20, "a node is stopped for 2 s"),
-    ("pause-5", 20, "a node is stopped for 5 s"),
-    ("pause-5", 5, "… with five nodes"),
-    ("pause-15", 20, "a node is stopped for 15 s"),
-    ("partition-3-2", 20, "two-way partition, 20 s"),
-    ("partition-3-2", 5, "… with five nodes"),
-    ("partition-10min", 20, "two-way partition, ten minutes"),
-    ("partition-2-2-1", 20, "three-way partition, no majority"),
-    ("partition-again", 20, "three-way partition, eight times within two minutes"),
-    ("loss-10", 20, "10 % of all datagrams lost"),
-    ("loss-30", 20, "30 % lost"),
-    ("loss-30", 5, "… with five nodes"),
-    ("loss-bursts", 20, "20 % lost, eight in a row"),
-    ("one-way-loss", 20, "80 % of what is sent to one node lost"),
-    ("one-way-loss", 5, "… with five nodes"),
-    ("one-way-flip", 20, "a link that works one way, in turn"),
-    ("one-bad-link", 20, "a link that is cut"),
-    ("delay-jump", 20, "a delay that jumps to 400 ms"),
-    ("duplicates", 20, "every second datagram arrives twice"),
-    ("reordering", 20, "datagrams are reordered"),
-    ("clock-step", 20, "wall clocks are stepped by an hour"),
-    ("clock-second", 20, "… by a second"),
-    ("starvation", 20, "six busy processes, all nodes at nice 19"),
-    ("cpu-quota", 20, "three nodes with 5 % of a CPU core together"),
-    ("flood", 20, "100,000 random datagrams a second"),
-    ("overflow", 20, "full socket buffers"),
-    ("join-50", 55, "fifty nodes join five at once"),
-    ("bootstrap-100", 100, "a hundred new nodes start at once"),
-    ("idle-20", 20, "none: nothing happens"),
-    ("idle-50", 50, "… with fifty nodes"),
-    ("economy", 20, "economy profile: kills, then 30 % loss"),
-    ("economy", 50, "… with fifty nodes"),
-    ("soak", 9, "faults drawn at random, for 25 minutes"),
+pub(crate) const KILLED: &[&str] = &["verdict", "crash", "kill"];
+pub(crate) const KILLED_ECONOMY: &[&str] = &["kill-economy", "economy"];
+pub(crate) const SILENT: &[&str] = &["dark", "silent"];
+const EXIT_NOTICE: &[&str] = &["kill-notice"];
+
+/// The label of a row, and its scenarios. If none of them was played, there is no row.
+type Group = (&'static str, &'static [&'static str]);
+
+/// The scenarios in which the nodes have a failure to notice.
+const FAULTS: &[Group] = &[
+    ("a node is killed", KILLED),
+    ("… with an exit notice", EXIT_NOTICE),
+    ("… in the economy profile, in some runs followed by a minute of 30 % loss", KILLED_ECONOMY),
+    ("a host goes silent", SILENT),
+    ("each of three regions goes silent in turn", &["regions"]),
+    ("voters are killed, up to three of five at a time", &["lease-kills"]),
+    ("a majority of seven voters is killed", &["majority-lost"]),
+    ("voters lose their disks, or a disk is full", &["wiped-voter", "disk-full"]),
+    ("holders of a lease are killed, stopped, cut off, and release it", &["lease"]),
+    ("a holder is cut off for half of its lease", &["lease-cut"]),
+    ("a firewall rejects a holder's datagrams", &["reject-brief", "reject"]),
+    ("a node is stopped for 2, 5 or 15 s", &["pause-2", "pause-5", "pause-15"]),
+    ("full socket buffers", &["overflow"]),
+    ("two-way partition, for 20 s or ten minutes", &["partition-3-2", "partition-10min"]),
+    ("three-way partition, no majority", &["partition-2-2-1"]),
+    ("three-way partition, eight times within two minutes", &["partition-again"]),
+    ("faults drawn at random, for 25 minutes", &["soak"]),
+];
+
+/// The other scenarios.
+const DISTURBANCES: &[Group] = &[
+    ("all nodes restart, at once or one after the other", &["restart-all", "restart-rolling"]),
+    ("fifty nodes join five, or a hundred start at once", &["join-50", "bootstrap-100"]),
+    ("10 % or 30 % of all datagrams are lost", &["loss-10", "loss-30"]),
+    ("20 % are lost, eight in a row", &["loss-bursts"]),
+    ("80 % of what is sent to one node is lost", &["one-way-loss"]),
+    ("a link is cut, or works one way in turn", &["one-bad-link", "one-way-flip"]),
+    ("the delay jumps to 400 ms", &["delay-jump"]),
+    ("datagrams are duplicated or reordered", &["duplicates", "reordering"]),
+    ("wall clocks are stepped by an hour or a second", &["clock-step", "clock-second"]),
+    ("six busy processes, all nodes at nice 19", &["starvation"]),
+    ("three nodes have 5 % of a CPU core together", &["cpu-quota"]),
+    ("100,000 random datagrams a second", &["flood"]),
+    ("nothing happens", &["idle-20", "idle-50"]),
 ];
 
 /// A scenario, with the number of nodes.
@@ -76,72 +65,97 @@ fn runs(file: &str) -> impl Iterator<Item = (Scenario, Run, Row)> {
     })
 }
 
-/// The claims that did not hold, and the runs that could not be played to the end.
-fn missed() -> impl Iterator<Item = (Scenario, Run, Row)> {
-    runs("claims.csv.gz")
-        .filter(|(_, _, row)| matches!(row["judgement"].as_str(), "BROKEN" | "FAILED"))
-}
-
 fn seconds(time: Option<f64>) -> String {
     time.map_or(String::new(), |time| format!("{time:.2} s"))
 }
 
-fn table() -> String {
-    let mut played: BTreeMap<Scenario, (Figures, BTreeSet<Run>)> = BTreeMap::new();
-    for (scenario, run, row) in runs("figures.csv.gz") {
-        let (figures, runs) = played.entry(scenario).or_default();
-        figures.add(&row);
-        runs.insert(run);
+/// All runs of some scenarios.
+#[derive(Default)]
+pub(crate) struct Runs {
+    figures: Figures,
+    sizes: BTreeSet<u32>,
+    runs: BTreeSet<(Scenario, Run)>,
+}
+
+impl Runs {
+    pub(crate) fn of(scenarios: &[&str]) -> Self {
+        static ALL: LazyLock<Vec<(Scenario, Run, Row)>> =
+            LazyLock::new(|| runs("figures.csv.gz").collect());
+        let mut found = Self::default();
+        for (scenario, run, row) in ALL.iter() {
+            if scenarios.contains(&scenario.0.as_str()) {
+                found.figures.add(row);
+                found.sizes.insert(scenario.1);
+                found.runs.insert((scenario.clone(), run.clone()));
+            }
+        }
+        found
     }
-    let broken: BTreeSet<_> = missed().map(|(scenario, run, _)| (scenario, run)).collect();
-    let names = [
-        "fault",
-        "runs",
-        "noticed by all within",
-        "declared dead within",
-        "false suspicions in a run",
-        "the longest",
-    ];
-    let mut table = head(&names);
-    for &(name, nodes, label) in FAULTS {
-        let scenario = (name.to_owned(), nodes);
-        let Some((figures, runs)) = played.remove(&scenario) else { continue };
-        let missed = broken.iter().filter(|(of, _)| *of == scenario).count();
-        let (least, most) =
-            (figures.least("accusations").unwrap(), figures.most("accusations").unwrap());
-        let noticed = figures.most("notice last").into_iter().chain(figures.most("detection last"));
-        table += &line([
-            label.to_owned(),
-            if missed > 0 {
-                format!("{} ({missed} missed a claim)", runs.len())
-            } else {
-                runs.len().to_string()
-            },
-            seconds(noticed.reduce(f64::max)),
-            seconds(figures.most("dead last")),
-            if least < most { format!("{least} to {most}") } else { least.to_string() },
-            seconds(figures.most("mistake longest").map(|time| time.max(0.01))),
-        ]);
+
+    /// The longest time until all nodes had noticed a fault.
+    pub(crate) fn noticed(&self) -> String {
+        let times = ["notice last", "detection last"].map(|name| self.figures.most(name));
+        seconds(times.into_iter().flatten().reduce(f64::max))
     }
-    assert!(played.is_empty(), "the document does not name {:?}", played.keys());
+
+    fn false_suspicions(&self) -> String {
+        let least = self.figures.least("accusations").unwrap();
+        let most = self.figures.most("accusations").unwrap();
+        let count = if least < most { format!("{least} to {most}") } else { most.to_string() };
+        match self.figures.most("mistake longest") {
+            Some(time) => format!("{count}, for up to {:.2} s", time.max(0.01)),
+            None => count,
+        }
+    }
+}
+
+/// A table with a row for each group. `times` gives the cells for the columns `time_names`.
+fn table(
+    groups: &[Group],
+    time_names: &[&str],
+    times: fn(&[&str], &Runs) -> Vec<String>,
+) -> String {
+    let names = [&["scenario", "nodes", "runs"], time_names, &["false suspicions in a run"]];
+    let mut table = head(&names.concat());
+    for &(label, scenarios) in groups {
+        let played = Runs::of(scenarios);
+        if played.runs.is_empty() {
+            continue;
+        }
+        let sizes: Vec<_> = played.sizes.iter().map(u32::to_string).collect();
+        let mut cells = vec![label.to_owned(), sizes.join(", "), played.runs.len().to_string()];
+        cells.extend(times(scenarios, &played));
+        cells.push(played.false_suspicions());
+        table += &line(cells);
+    }
     table
 }
 
 #[test]
 fn faults() {
-    publish("measured.md", "faults", &table());
+    let times = |scenarios: &[&str], played: &Runs| {
+        let noticed = match scenarios {
+            KILLED | KILLED_ECONOMY | SILENT => "[see below](#crash-detection)".to_owned(),
+            EXIT_NOTICE => "[see below](#failover)".to_owned(),
+            _ => played.noticed(),
+        };
+        vec![noticed, seconds(played.figures.most("dead last"))]
+    };
+    let names = ["noticed by all within", "declared dead within"];
+    publish("measured.md", "faults", &table(FAULTS, &names, times));
 }
 
 #[test]
-fn missed_claims() {
-    let row = |((scenario, _), _, row): (Scenario, Run, Row)| {
-        line([format!("`{scenario}`"), row["claim"].clone(), row["measured"].replace('|', "/")])
-    };
-    publish(
-        "measured.md",
-        "missed",
-        &manual::table(&["scenario", "missed claim", "measured"], missed().map(row)),
-    );
+fn disturbances() {
+    publish("measured.md", "disturbances", &table(DISTURBANCES, &[], |_, _| Vec::new()));
+}
+
+#[test]
+fn every_scenario_has_a_row() {
+    for ((name, _), ..) in runs("figures.csv.gz") {
+        let mut groups = FAULTS.iter().chain(DISTURBANCES);
+        assert!(groups.any(|(_, names)| names.contains(&name.as_str())), "no row has {name}");
+    }
 }
 
 #[test]
@@ -172,34 +186,4 @@ fn safety() {
         &manual::table(&names, [line(counts.map(|count| count.to_string()))]),
     );
     assert_eq!(violations, [0; 3], "the manual says that none of this has happened");
-}
-
-#[test]
-fn economy_profile() {
-    let mut sizes = [Figures::default(), Figures::default()];
-    for ((_, nodes), _, row) in runs("figures.csv.gz").filter(|((name, _), ..)| name == "economy") {
-        sizes[usize::from(nodes == 50)].add(&row);
-    }
-    let row = |label: &str, cell: fn(&Figures) -> Option<String>| {
-        line(
-            [label.to_owned()]
-                .into_iter()
-                .chain(sizes.iter().map(|run| cell(run).unwrap_or_default())),
-        )
-    };
-    let rows = [
-        row("sent, with all headers", |run| {
-            Some(format!("{:.2} kB/s", run.most("wire mean")? / 1e3))
-        }),
-        row("… payload", |run| Some(format!("{:.2} kB/s", run.most("payload mean")? / 1e3))),
-        row("CPU", |run| Some(format!("{:.2} %", run.most("processor mean")?))),
-        row("a kill is noticed by half of all within", |run| Some(run.seconds("detection median"))),
-        row("… by all within", |run| Some(run.seconds("detection last"))),
-        row("false suspicions, with a minute of 30 % loss", |run| {
-            let longest =
-                run.most("mistake longest").map(|time| format!(", for up to {time:.1} s"));
-            Some(run.most("accusations")?.to_string() + &longest.unwrap_or_default())
-        }),
-    ];
-    publish("measured.md", "economy", &manual::table(&["", "twenty nodes", "fifty nodes"], rows));
 }

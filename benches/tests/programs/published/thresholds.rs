@@ -1,4 +1,4 @@
-//! What a threshold costs, for the table in `docs/detector.md`.
+//! What a threshold costs, for the table in `docs/design/detector.md`.
 
 use std::time::Duration;
 
@@ -59,5 +59,5 @@ fn a_threshold_costs_what_the_detectors_page_says() {
                 .chain(links.iter().map(|silence| silence(threshold))),
         );
     }
-    publish("detector.md", "thresholds", &table);
+    publish("design/detector.md", "thresholds", &table);
 }

@@ -2,7 +2,7 @@
 
 use crate::published::compare::TUNED;
 use crate::published::manual::{line, publish, table};
-use crate::published::raw::{Figures, figures, rows};
+use crate::published::raw::{Figures, figures};
 
 const SCENARIOS: [(&str, &str); 4] = [
     ("zone", "killed"),
@@ -32,16 +32,12 @@ fn zone() {
     let mut lines = Vec::new();
     for nodes in [200, 400] {
         let runs = figures(&format!("zone/{nodes}/figures.csv"));
-        let claims = rows(&format!("zone/{nodes}/claims.csv"));
         for (scenario, victims) in SCENARIOS {
             let Some(run) = runs.get(&(scenario.to_owned(), "gossip".to_owned())) else { continue };
             let dead = until_all(run, "dead last", "dead reports missing");
-            let missed = claims
-                .iter()
-                .filter(|row| row["scenario"] == scenario && row["judgement"] == "BROKEN");
             let [known, idle, peak, bytes] = cells(run);
             let failed = format!("{} of {nodes}, {victims}", nodes / 3);
-            lines.push(line([failed, known, dead, idle, peak, bytes, missed.count().to_string()]));
+            lines.push(line([failed, known, dead, idle, peak, bytes]));
         }
     }
     let names = [
@@ -51,7 +47,6 @@ fn zone() {
         "idle traffic",
         "datagrams in the busiest second",
         "sent for the failure",
-        "missed claims",
     ];
     publish("measured.md", "zone", &table(&names, lines));
 }

@@ -7,8 +7,8 @@
 //! Missed probes are not enough for a suspicion. Either two observers have reported the member too,
 //! or none is left that could object, because each suspects the member or is down itself.
 //!
-//! An eviction needs a full lease length of silence (rule D7 of `docs/protocol.md`). So the sweep
-//! also measures the silence, and counts only the time between probes that were missed.
+//! An eviction needs a full lease length of silence (rule D7 of `docs/design/protocol.md`). So the
+//! sweep also measures the silence, and counts only the time between probes that were missed.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;

@@ -3,7 +3,7 @@
 //!
 //! Its inputs are received items and decided views; its outputs are updates, anti-entropy messages
 //! and member events. Failure detection is in `detection`, and majority decisions are in `quorum`.
-//! See `docs/membership.md`.
+//! See `docs/design/membership.md`.
 
 pub(crate) mod anti_entropy;
 pub(crate) mod anti_entropy_table;

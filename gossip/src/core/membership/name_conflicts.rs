@@ -1,8 +1,8 @@
 //! Detects incarnations that must not be admitted: superseded, evicted, or running on rolled-back
 //! storage.
 //!
-//! A lease holder counts as a known incarnation of its name (rule I2 of `docs/protocol.md`). It
-//! outranks any other process with that name and the same or a lower incarnation, even where
+//! A lease holder counts as a known incarnation of its name (rule I2 of `docs/design/protocol.md`).
+//! It outranks any other process with that name and the same or a lower incarnation, even where
 //! members do not remember earlier incarnations.
 
 use std::sync::Arc;

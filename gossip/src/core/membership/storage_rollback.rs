@@ -1,4 +1,4 @@
-//! Detects other nodes' rolled-back storage (rule I3 of `docs/protocol.md`).
+//! Detects other nodes' rolled-back storage (rule I3 of `docs/design/protocol.md`).
 //!
 //! A node persists its incarnation before it starts. So a new process whose incarnation is not
 //! above one seen with the same storage id runs from a backup, snapshot or copy, which lacks later

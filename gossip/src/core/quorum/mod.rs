@@ -32,8 +32,8 @@
 //! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and
 //! routes input to them, and `api` exposes their commands and queries.
 //!
-//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/protocol.md`, which also says
-//! why each is needed. The K rules are in `docs/store-protocol.md`.
+//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/design/protocol.md`, which also
+//! says why each is needed. The K rules are in `docs/design/store-protocol.md`.
 
 mod api;
 mod bootstrap;

@@ -10,7 +10,7 @@
 //!
 //! [`ReachabilityTracker`] decides whom to check, and concludes from the answers. It reads the rest
 //! of the node, and returns each [`Failure`] and [`Change`] for the node to apply. Each node keeps
-//! these states for itself. `docs/membership.md` has the reasons.
+//! these states for itself. `docs/design/membership-failures.md` has the reasons.
 //!
 //! | file | job |
 //! | --- | --- |

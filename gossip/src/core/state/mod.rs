@@ -1,5 +1,5 @@
-//! Key/value state with one writer for each member, and its replication. `docs/state.md` describes
-//! both.
+//! Key/value state with one writer for each member, and its replication. `docs/reference/state.md`
+//! and `docs/design/state.md` describe them.
 //!
 //! | files | contents |
 //! | --- | --- |

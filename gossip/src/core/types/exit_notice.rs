@@ -2,7 +2,7 @@
 
 use super::identity::Identity;
 
-/// A report that a process has ended (rule X1 in `docs/protocol.md`).
+/// A report that a process has ended (rule X1 in `docs/design/protocol.md`).
 ///
 /// It names the whole identity, so it stays true for ever, and a delayed or replayed copy does no
 /// harm.

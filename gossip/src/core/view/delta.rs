@@ -9,7 +9,7 @@ use super::voters::Voters;
 use crate::codec::{Minor, pack};
 use crate::core::types::identity::{Identity, Incarnation, NodeId};
 
-/// All incarnations of a node up to and including a given one (X@i in `docs/protocol.md`).
+/// All incarnations of a node up to and including a given one (X@i in `docs/design/protocol.md`).
 /// Suspensions, vouchers, certificates and evictions apply to this whole range.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Subject {

@@ -1,4 +1,5 @@
-//! The lines themselves. `docs/events.md` describes them for people; a test keeps both in step.
+//! The lines themselves. `docs/reference/events.md` describes them for people; a test keeps both in
+//! step.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

@@ -2,8 +2,8 @@
 //! read.
 //!
 //! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command.
-//! `docs/events.md` in the repository describes them for people. The types implement the traits of
-//! `serde`, so any JSON library works:
+//! `docs/reference/events.md` in the repository describes them for people. The types implement the
+//! traits of `serde`, so any JSON library works:
 //!
 //! ```
 //! use gossip::report::{Line, Report, Verdict};

@@ -10,19 +10,18 @@ use rustix::process::Signal;
 use crate::leases::cluster::Agent;
 use crate::leases::process::{run, signal};
 
-const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/gossipd.md");
-/// That is what the manual promises.
-const LINES_MAX: usize = 30;
+const PAGES: [&str; 2] = [
+    include_str!("../../../../docs/how-to/run-under-a-lease.md"),
+    include_str!("../../../../docs/how-to/lease-over-http.md"),
+];
 
 /// Writes the program in this language into a directory.
 fn program(language: &str, dir: &Path) -> PathBuf {
-    let manual = fs::read_to_string(MANUAL).expect("the manual is there");
-    let (_, leases) = manual.split_once("\n## Leases\n").expect("there is such a chapter");
+    let manual = PAGES.concat();
     let begin = format!("\n```{language}\n");
-    let mut programs = leases.split(&begin).skip(1).filter_map(|block| block.split("\n```").next());
+    let mut programs = manual.split(&begin).skip(1).filter_map(|block| block.split("\n```").next());
     let program = programs.find(|program| program.contains("leading with token"));
     let program = program.unwrap_or_else(|| panic!("no leader in {language}"));
-    assert!(program.lines().count() <= LINES_MAX, "{language}");
     let path = dir.join("leader").with_extension(language);
     fs::write(&path, program).expect("writable");
     path

@@ -14,7 +14,7 @@
 //! GOSSIP_MODEL=full cargo test --release -p gossip-sim --test model -- --include-ignored --nocapture --test-threads 1
 //! ```
 //!
-//! `README.md` lists what is explored, within which bounds and with what result; `docs/testing.md`
+//! `README.md` lists what is explored, within which bounds and with what result; `testing/rules.md`
 //! what covers each rule.
 #![allow(unreachable_pub, reason = "a program of its own, in several files")]
 #![allow(missing_docs, reason = "tests")]

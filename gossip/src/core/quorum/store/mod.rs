@@ -1,5 +1,5 @@
 //! The engine that decides views by compare-and-swap on one record in an external store (the rules
-//! of `docs/store-protocol.md`).
+//! of `docs/design/store-protocol.md`).
 //!
 //! The engine keeps the latest record that it has seen. Whenever no request is in progress, it
 //! derives from that record what to write next, if anything. It remembers no proposal, so a

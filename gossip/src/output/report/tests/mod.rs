@@ -1,5 +1,5 @@
 //! Lines stay as they were released. `examples/tests/checks/manual.rs` compares them with
-//! `docs/events.md`.
+//! `docs/reference/events.md`.
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
 mod samples;

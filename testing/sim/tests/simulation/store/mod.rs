@@ -1,4 +1,4 @@
-//! Clusters whose views are decided in an external store (`docs/store-protocol.md`).
+//! Clusters whose views are decided in an external store (`docs/design/store-protocol.md`).
 
 mod auto_voters;
 mod ended_voters;
