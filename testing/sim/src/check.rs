@@ -125,15 +125,17 @@ impl Check for HonestOpinions {
 ///
 /// Before it withdraws trust, the observer must have run without a fresh heartbeat for longer than
 /// a punctual sender ever makes it wait: an interval and a half, or an interval and 50 ms if that
-/// is less. A suspicion that has another reason than silence is exempt.
+/// is less. A suspicion that has another reason than silence is exempt, and so is its end.
 #[derive(Debug, Clone)]
 pub struct OwnPause {
     pub silence_min: Nanos,
+    /// The hosts whose last opinion of a member was such a suspicion.
+    reasoned: BTreeSet<(usize, NodeId)>,
 }
 
 impl OwnPause {
     pub fn new(interval: Nanos) -> Self {
-        Self { silence_min: interval + (interval / 2).min(50 * MS) }
+        Self { silence_min: interval + (interval / 2).min(50 * MS), reasoned: BTreeSet::new() }
     }
 }
 
@@ -150,7 +152,15 @@ impl Check for OwnPause {
                 }
                 _ => false,
             };
-            if observer != own || *opinion == Opinion::Trust || events.iter().any(gives_reason) {
+            if observer != own {
+                continue;
+            }
+            let had_reason = self.reasoned.remove(&(host, target.clone()));
+            if events.iter().any(gives_reason) {
+                self.reasoned.insert((host, target.clone()));
+                continue;
+            }
+            if *opinion == Opinion::Trust || (had_reason && *opinion == Opinion::Unsure) {
                 continue;
             }
             let Some(target) = world.hosts.iter().position(|h| h.id == *target) else { continue };

@@ -59,7 +59,7 @@ impl Detection {
         // Applications compare the level with the threshold, so a suspicion is never stated below
         // it.
         let phi = peer.silence.level(cx.now.boot).max(cx.config.threshold);
-        peer.judgement.set_reason(reason, phi);
+        peer.judgement.set_reason(reason, phi, cx.now.boot);
         let change = OpinionChange::Reason { key: peer.key, incarnation: peer.incarnation, reason };
         cx.note_change();
         if is_new {

@@ -50,7 +50,7 @@ impl Detection {
         is_believed
     }
 
-    /// Probes a trusted neighbour directly and through relays, unless that was done in this
+    /// Probes a neighbour directly and through relays, unless that was done in this
     /// silence.
     pub(super) fn start_refusal_check(&mut self, cx: &mut Context, prober: &mut Prober, at: usize) {
         let (now, peer, peers) = (cx.now.boot, &self.peers[at], self.peers.len());
@@ -59,6 +59,10 @@ impl Detection {
             || peer.refusals.nonce().is_some()
             || !heeds_refusals(peer, now)
         {
+            return;
+        }
+        // A link that has never worked may have a firewall, so a relay must confirm its refusals.
+        if !peer.is_heard() && !self.trusted().any(can_report) {
             return;
         }
         let is_allowed = prober.reserve_probe(peers);
@@ -109,10 +113,13 @@ impl Detection {
     }
 }
 
-/// Whether this node's refusals from a peer can lead to a suspicion.
+/// Whether this node's refusals from a peer can lead to a suspicion. They also can for a neighbour
+/// that was never heard: under churn, it may have no other observers.
 fn heeds_refusals(peer: &Peer, now: Duration) -> bool {
-    let is_trusted = peer.neighbour && peer.judgement.stated() == Opinion::Trust;
-    is_trusted && !peer.silence.is_pausing(now) && !peer.refusals.are_ignored(now)
+    let stated = peer.judgement.stated();
+    let is_new = stated == Opinion::Unsure && !peer.is_heard();
+    let may_run = peer.neighbour && (stated == Opinion::Trust || is_new);
+    may_run && !peer.silence.is_pausing(now) && !peer.refusals.are_ignored(now)
 }
 
 /// Whether a relay is likely to report a refusal: its release can, and its own process does not

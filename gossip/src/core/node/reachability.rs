@@ -34,7 +34,8 @@ impl Node {
     /// Once an interval: concludes and starts checks, and forgets members whose time is up.
     pub(super) fn tick_reachability(&mut self) {
         let (tracker, mut env) = self.reachability_and_surroundings();
-        let failed = tracker.advance_checks(&mut env);
+        let mut failed = tracker.advance_checks(&mut env);
+        failed.extend(ReachabilityTracker::ended(env.cx, env.known));
         let has_failed = self.give_up_on(failed);
         let has_unrefuted =
             self.give_up_on(ReachabilityTracker::unrefuted(&self.cx, self.knowledge()));

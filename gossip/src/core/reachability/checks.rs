@@ -9,7 +9,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Surroundings;
-use crate::core::context::{Context, Route};
+use crate::core::context::{Context, Route, is_same_addr};
 use crate::core::detection::peer::Peer;
 use crate::core::membership::unreachable::Mark;
 use crate::core::probing::Prober;
@@ -191,6 +191,13 @@ impl Checks {
     /// The target of the check whose probes carry this nonce.
     pub(super) fn target_of(&self, nonce: Tag) -> Option<Target> {
         Some(self.open.values().find(|check| check.nonce == nonce)?.target)
+    }
+
+    /// The member at this address, if it is being checked because it was reported as unreachable.
+    pub(super) fn reported_at(&self, addr: SocketAddr) -> Option<Key> {
+        let mut targets = self.open.values().map(|check| check.target);
+        let target = targets.find(|target| is_same_addr(target.addr, addr))?;
+        (target.cause == Cause::ReportedUnreachable).then_some(target.key)
     }
 
     /// Whether a member has left two rounds unanswered.

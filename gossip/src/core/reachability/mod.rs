@@ -40,6 +40,11 @@ use crate::core::types::identity::Key;
 /// that for this long. It is the time that a check would take.
 const UNREFUTED_INTERVALS: u32 = 6;
 
+/// Without a majority, a neighbour whose process has ended is unreachable after this long. A check
+/// takes eight intervals, and if those are long, nodes that join meanwhile keep passing the member
+/// on. With less, the suspicions would be void before they have reached all pools.
+const ENDED_UNREACHABLE_AFTER: Duration = Duration::from_millis(800);
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ReachabilityTracker {
     checks: Checks,
@@ -109,6 +114,36 @@ impl ReachabilityTracker {
             }
         }
         failures
+    }
+
+    /// The neighbours whose processes are known to have ended, to this node and by an exit notice
+    /// or to a second observer.
+    pub(crate) fn ended(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
+        let mut failures = Vec::new();
+        for peer in known.detection.peers().neighbours() {
+            if let Some(since) = peer.judgement.has_reason_since()
+                && cx.now.boot >= since + ENDED_UNREACHABLE_AFTER
+                && !known.has_majority()
+            {
+                failures.push(Failure { key: peer.key, forget: false });
+            }
+        }
+        if !failures.is_empty() {
+            let ended = known.members().ended(|observer| known.is_credible(observer));
+            failures.retain(|failure| ended.contains(&failure.key));
+        }
+        failures
+    }
+
+    /// Handles the refusal of a datagram to `to`. A member there that another node has reported
+    /// takes no work until it answers.
+    pub(crate) fn on_refusal(&mut self, env: &mut Surroundings<'_>, to: SocketAddr) {
+        if let Some(key) = self.checks.reported_at(to)
+            && !env.known.has_majority()
+            && self.unsure.insert(key)
+        {
+            env.cx.note_change();
+        }
     }
 
     /// Concludes a check that has been answered.

@@ -483,3 +483,32 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
         (&scenario, &answers_for_the_dead, &["L5"], "answers for the dead"),
     ]);
 }
+
+/// Every 2.5 s, which is three intervals, the oldest of eight nodes is killed and a new one joins.
+#[test]
+fn killed_members_leave_every_pool_in_time_in_the_economy_profile() {
+    for seed in 0..env("SIM_CHURN_SEEDS", 3) {
+        let mut world = cluster(config(800).economy(), 8, Voters::None, seed);
+        world.run_for(Duration::from_secs(45));
+        let (mut killed_at, mut longest) = (Vec::new(), 0);
+        for victim in 0..24 {
+            world.kill(victim);
+            killed_at.push(world.now);
+            add_node(&mut world);
+            for _ in 0..50 {
+                world.run_for(Duration::from_millis(50));
+                for host in running(&world) {
+                    let pool = pool(&world.hosts[host]);
+                    for (dead, at) in world.hosts.iter().zip(&killed_at) {
+                        if pool.contains(&dead.id) {
+                            longest = longest.max(world.now - at);
+                        }
+                    }
+                }
+            }
+        }
+        println!("seed {seed}: offered for {} ms", longest / MS);
+        // The pool's hold time takes the other 500 ms of the 3 s.
+        assert!(longest <= 2_500 * MS, "seed {seed}: {} ms", longest / MS);
+    }
+}

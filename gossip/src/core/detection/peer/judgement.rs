@@ -21,6 +21,7 @@ pub(crate) struct Judgement {
     /// Other evidence that the process has ended. With it, the [stated](Self::stated) opinion is
     /// *suspect*.
     reason: Option<SuspicionReason>,
+    reason_found_at: Duration,
     /// The suspicion level when the stated opinion was formed.
     level: Level,
     /// Whether this node publishes its opinion, if that is not trust.
@@ -42,6 +43,7 @@ impl Judgement {
         Self {
             opinion: Opinion::Unsure,
             reason: None,
+            reason_found_at: Duration::ZERO,
             level: Level::of(0.0),
             is_published: false,
             has_exited: false,
@@ -82,6 +84,11 @@ impl Judgement {
     /// it.
     pub(crate) fn reason(&self) -> Option<(SuspicionReason, f64)> {
         Some((self.reason?, self.level.phi()))
+    }
+
+    /// Since when the peer is suspected for a reason other than silence.
+    pub(crate) fn has_reason_since(&self) -> Option<Duration> {
+        self.reason.map(|_| self.reason_found_at)
     }
 
     pub(crate) fn is_published(&self) -> bool {
@@ -134,8 +141,9 @@ impl Judgement {
         true
     }
 
-    pub(crate) fn set_reason(&mut self, reason: SuspicionReason, phi: f64) {
+    pub(crate) fn set_reason(&mut self, reason: SuspicionReason, phi: f64, now: Duration) {
         self.reason = Some(reason);
+        self.reason_found_at = now;
         self.level = Level::of(phi);
         self.is_published = true;
     }
