@@ -17,6 +17,9 @@ const KEPT_OUT: Duration = Duration::from_secs(30);
 #[derive(Debug, Clone, Default)]
 pub(super) struct Flaps {
     removed: BTreeMap<NodeId, History>,
+    /// When members were removed on this node's suspicion alone. That counts once others agree,
+    /// which may take longer than the hold time.
+    unconfirmed: BTreeMap<NodeId, Duration>,
 }
 
 #[derive(Debug, Clone)]
@@ -35,9 +38,21 @@ impl Flaps {
             .insert(id.clone(), History { suspected_at: now, is_suspected: true, is_kept_out });
     }
 
-    /// Notes whether a member that is not in the pool is suspected. Each new suspicion restarts the
-    /// time for which it is kept out.
+    pub(super) fn note_unconfirmed_removal(&mut self, id: &NodeId, now: Duration) {
+        self.unconfirmed.insert(id.clone(), now);
+    }
+
+    /// Notes that a member takes work again.
+    pub(super) fn note_recovery(&mut self, id: &NodeId) {
+        self.unconfirmed.remove(id);
+    }
+
+    /// Notes whether others suspect a member that is not in the pool. Each new suspicion restarts
+    /// the time for which it is kept out.
     pub(super) fn observe(&mut self, id: &NodeId, is_suspected: bool, now: Duration) {
+        if is_suspected && self.unconfirmed.remove(id).is_some() {
+            self.note_removal(id, now);
+        }
         let Some(history) = self.removed.get_mut(id) else { return };
         if is_suspected && !history.is_suspected {
             history.suspected_at = now;
@@ -51,6 +66,7 @@ impl Flaps {
 
     /// Lets members return whose time is up, and forgets old removals.
     pub(super) fn expire(&mut self, now: Duration) {
+        self.unconfirmed.retain(|_, removed_at| now.saturating_sub(*removed_at) < REMEMBERED);
         self.removed.retain(|_, history| {
             let age = now.saturating_sub(history.suspected_at);
             history.is_kept_out &= age < KEPT_OUT;

@@ -38,17 +38,30 @@ struct Entry {
     peer: Peer,
     /// When the member is removed, unless it takes work again before.
     deadline: Option<Duration>,
-    /// Whether its removal would be one on suspicion, which counts as a flap.
-    is_flap: bool,
+    suspected_by: SuspectedBy,
     /// Whether only an earlier incarnation of the local node has listed the member.
     inherited: bool,
     /// Whether the update in progress has found the member eligible.
     listed: bool,
 }
 
+/// Who holds something against a member. Its removal counts as a flap if others do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum SuspectedBy {
+    Nobody,
+    ThisNode,
+    Others,
+}
+
 impl Entry {
     fn new(peer: Peer) -> Self {
-        Self { peer, deadline: None, is_flap: false, inherited: false, listed: false }
+        Self {
+            peer,
+            deadline: None,
+            suspected_by: SuspectedBy::Nobody,
+            inherited: false,
+            listed: false,
+        }
     }
 }
 
@@ -108,7 +121,7 @@ impl Tracker {
         let deadline = now.saturating_add(grace.max(self.hold.length(false)));
         for entry in self.entries.values_mut() {
             entry.inherited = true;
-            entry.is_flap = false;
+            entry.suspected_by = SuspectedBy::Nobody;
             // A member that is already suspected keeps its earlier deadline.
             entry.deadline.get_or_insert(deadline);
         }
@@ -136,8 +149,12 @@ impl Tracker {
             let listed = std::mem::take(&mut entry.listed);
             let stays =
                 (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline);
-            if !stays && entry.is_flap && counts_flaps {
-                self.flaps.note_removal(id, now);
+            if !stays && counts_flaps {
+                match entry.suspected_by {
+                    SuspectedBy::Nobody => {}
+                    SuspectedBy::ThisNode => self.flaps.note_unconfirmed_removal(id, now),
+                    SuspectedBy::Others => self.flaps.note_removal(id, now),
+                }
             }
             stays
         });
@@ -180,6 +197,7 @@ impl Tracker {
             if !is_wanted || !works {
                 return false;
             }
+            self.flaps.note_recovery(peer.id());
             if self.flaps.keeps_out(peer.id()) {
                 kept_out.push(peer);
                 return false;
@@ -189,7 +207,13 @@ impl Tracker {
         };
         entry.listed = is_wanted && !is_gone;
         entry.inherited = false;
-        entry.is_flap = is_wanted && !works && !has_ended && (entry.is_flap || is_suspected);
+        entry.suspected_by = if !is_wanted || works || has_ended {
+            SuspectedBy::Nobody
+        } else if is_suspected {
+            SuspectedBy::Others
+        } else {
+            entry.suspected_by.max(SuspectedBy::ThisNode)
+        };
         if works {
             entry.deadline = None;
         } else {
