@@ -1,6 +1,7 @@
 //! Runs many random scenarios, and shrinks and explains those that fail.
 
 use super::fault::Scenario;
+use super::lasting::LastingFault;
 use super::run::{Failure, Mutation, Run, run};
 use super::writes::{Crashed, choose, crash_at_writes};
 
@@ -11,14 +12,16 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
     if scenario.seed % 4 == 3 {
         // The same schedule, while applications write key/value state.
         let writing: Mutation<'_> = &|world| world.write_state(scenario);
-        run(scenario, false, writing).map_err(|failure| explain(scenario, &failure, writing))?;
+        let mut whole = Run::new(scenario, false, writing);
+        whole.finish().map_err(|failure| explain(scenario, &failure, writing))?;
         if writes == 0 {
-            return Ok(0);
+            return play_lasting_fault(whole, scenario.seed).map(|()| 0);
         }
     }
     let mut whole = Run::new(scenario, false, &|_| {});
     whole.finish().map_err(|failure| explain(scenario, &failure, &|_| {}))?;
     let chosen = choose(&whole.writes, writes, scenario.seed);
+    play_lasting_fault(whole, scenario.seed)?;
     crash_at_writes(scenario, &chosen).map_err(|Crashed { write, after, end, failure }| {
         let longer = Scenario { end, ..scenario.clone() };
         let story = explain(&longer, &failure, &|world| world.crash_at = Some((write, after)));
@@ -28,6 +31,31 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
     Ok(chosen.len() as u64)
 }
 
+/// Plays the lasting fault of this seed, if it has one, after its schedule.
+fn play_lasting_fault(mut run: Run<'_>, seed: u64) -> Result<(), String> {
+    let Some(fault) = LastingFault::of_seed(seed) else { return Ok(()) };
+    let began = run.world.now;
+    run.world.log = Some(String::new());
+    fault.play(&mut run, seed).map_err(|Failure { at, what, log }| {
+        let log = log.unwrap_or_default();
+        format!(
+            "seed {seed} failed {:.3} s into {fault:?}: {what}\nreplay: SIM_FIRST={seed} \
+             SIM_SEEDS=1 cargo test -p gossip-sim --test simulation seeds\nthe log ends:\n{}",
+            (at - began) as f64 / 1e9,
+            end_of(&log),
+        )
+    })
+}
+
+/// The last lines of a log. If `SIM_LOG` names a file, the whole log is written there.
+fn end_of(log: &str) -> String {
+    if let Ok(file) = std::env::var("SIM_LOG") {
+        std::fs::write(&file, log).unwrap_or_else(|why| eprintln!("cannot write {file}: {why}"));
+    }
+    let lines: Vec<&str> = log.lines().collect();
+    lines[lines.len().saturating_sub(120)..].join("\n")
+}
+
 /// Explains a failure by the shortest schedule found that still fails, and its log.
 fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> String {
     let small = shrink(scenario, mutation);
@@ -35,11 +63,6 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
         Err(failure) => (failure.what, failure.log.unwrap_or_default()),
         Ok(_) => (String::from("nothing"), String::new()),
     };
-    if let Ok(file) = std::env::var("SIM_LOG") {
-        std::fs::write(&file, &log).unwrap_or_else(|why| eprintln!("cannot write {file}: {why}"));
-    }
-    let tail: Vec<&str> = log.lines().rev().take(120).collect();
-    let tail: Vec<&str> = tail.into_iter().rev().collect();
     format!(
         "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip-sim \
          --test simulation seeds\nor, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed \
@@ -58,7 +81,7 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
         scenario.faults.len(),
         small.faults,
         small_what,
-        tail.join("\n"),
+        end_of(&log),
     )
 }
 

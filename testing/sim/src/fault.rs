@@ -62,6 +62,8 @@ pub enum Fault {
     Voters(Vec<usize>),
     /// An operator asks this node to raise the cluster version.
     Raise(usize),
+    /// The seeds' name gives each host only the first of its group of three.
+    LaggingName,
 }
 
 /// A fault with its beginning and end.
@@ -392,6 +394,7 @@ impl World {
         let now = self.now;
         match &scheduled.fault {
             Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
+            Fault::LaggingName => self.name_lags = true,
             &Fault::Pause(host) => self.pause(host),
             &Fault::Crash { host, .. } | &Fault::Kill(host) => self.end_process(host),
             &Fault::Exit { host, commands, .. } => self.exit(number, host, commands),
@@ -515,6 +518,7 @@ impl World {
                 let now = self.now;
                 self.hosts[host].clock.set_rate(now, 0.0);
             }
+            Fault::LaggingName => self.name_lags = false,
             Fault::Starve(host, _) => self.hosts[host].starved = 0,
             Fault::PowerFails { host, .. } => self.hosts[host].power_fails = None,
             _ => {}

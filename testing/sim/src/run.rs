@@ -8,7 +8,7 @@ use super::Nanos;
 use super::check::{Check as _, converged, suspicions_are_withdrawn};
 use super::checks::Checks;
 use super::decided::settled;
-use super::fault::Scenario;
+use super::fault::{Fault, Scenario, Scheduled};
 use super::fingerprint::{Fingerprint, WorldFingerprint};
 use super::pools::pools_are_exact;
 use super::state::state_has_converged;
@@ -71,7 +71,12 @@ pub struct Run<'a> {
     /// The number of steps made, and the step in which each write began.
     pub steps: u64,
     pub writes: Vec<u64>,
+    /// The number of faults, those begun after the schedule included.
+    faults: usize,
 }
+
+/// A fault that was begun outside the schedule.
+pub struct Begun(usize, Scheduled);
 
 impl<'a> Run<'a> {
     pub fn new(scenario: &'a Scenario, log: bool, mutation: Mutation<'_>) -> Self {
@@ -90,9 +95,17 @@ impl<'a> Run<'a> {
         world.log = log.then(String::new);
         mutation(&mut world);
         let checks = Checks::new(world.interval());
-        let end = scenario.end;
-        let mut run =
-            Self { world, scenario, end, checks, unchecked: false, steps: 0, writes: Vec::new() };
+        let (end, faults) = (scenario.end, scenario.faults.len());
+        let mut run = Self {
+            world,
+            scenario,
+            end,
+            checks,
+            unchecked: false,
+            steps: 0,
+            writes: Vec::new(),
+            faults,
+        };
         run.schedule();
         run
     }
@@ -160,6 +173,31 @@ impl<'a> Run<'a> {
     pub fn finish(&mut self) -> Result<(), Failure> {
         while self.step()? {}
         self.sound().and_then(|()| self.well()).map_err(|what| self.failed(what))
+    }
+
+    /// Goes on after the end of the schedule.
+    pub fn run_for(&mut self, length: Nanos) -> Result<(), Failure> {
+        self.end = self.world.now + length;
+        while self.step()? {}
+        Ok(())
+    }
+
+    /// Begins a fault now.
+    pub fn begin(&mut self, fault: Fault) -> Result<Begun, Failure> {
+        let now = self.world.now;
+        let begun = Begun(self.faults, Scheduled { from: now, until: now, fault });
+        self.faults += 1;
+        for host in self.world.begin(begun.0, &begun.1) {
+            self.check(host, &[])?;
+        }
+        Ok(begun)
+    }
+
+    pub fn end(&mut self, Begun(number, fault): &Begun) -> Result<(), Failure> {
+        for (host, events) in self.world.end(*number, fault) {
+            self.check(host, &events)?;
+        }
+        Ok(())
     }
 
     /// Checks for violations that may happen at any time and are recorded in counters.

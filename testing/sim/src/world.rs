@@ -132,6 +132,10 @@ pub struct World {
     pub old_disks: BTreeMap<StorageId, Durable>,
     /// Whether a process whose seeds are silent looks up their names again, as the driver does.
     pub lookups: bool,
+    /// Whether that name gives each host only a part of the cluster.
+    pub name_lags: bool,
+    /// A mutant: pools do not count flaps.
+    pub forgets_flaps: bool,
     /// Whether an evicted node backs off before it rejoins, as the driver does. Random schedules
     /// are too short for that.
     pub waits: bool,
@@ -197,6 +201,8 @@ impl World {
             rewound: 0,
             old_disks: BTreeMap::new(),
             lookups: false,
+            name_lags: false,
+            forgets_flaps: false,
             waits: false,
             config_mesh: 32,
             keys: None,
@@ -231,6 +237,12 @@ impl World {
     /// The addresses of the first three hosts, as a deployment would list them.
     pub fn seeds(&self) -> Vec<SocketAddr> {
         self.hosts.iter().take(3).map(|host| host.addr).collect()
+    }
+
+    /// What a name that lags gives a host: the first of its group of three, unless that is itself.
+    fn lagging_seeds(&self, index: usize) -> Option<Vec<SocketAddr>> {
+        let first = Some(index - index % 3).filter(|&first| first != index);
+        self.name_lags.then(|| first.map(|first| self.hosts[first].addr).into_iter().collect())
     }
 
     /// Runs the next scheduled event. Returns `None` if there is none before `until`.
@@ -502,6 +514,7 @@ impl World {
         let up = self.hosts.iter().filter(|host| host.is_up());
         let mut seeds = self.seeds();
         seeds.extend(up.take(4).map(|host| host.addr));
+        let seeds = self.lagging_seeds(index).unwrap_or(seeds);
         if let Some(node) = &mut self.hosts[index].node {
             node.set_seeds(now, seeds);
         }

@@ -9,7 +9,7 @@ use crate::Nanos;
 
 impl World {
     pub fn start(&mut self, index: usize, incarnation: u64) {
-        let seeds = self.seeds();
+        let seeds = self.lagging_seeds(index).unwrap_or_else(|| self.seeds());
         let config = self.own_configs.get(&index).unwrap_or(&self.config);
         self.hosts[index].start(self.now, config, seeds, incarnation, &mut self.rng);
         self.give_key(index);

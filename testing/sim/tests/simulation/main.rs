@@ -34,6 +34,7 @@ mod handover;
 mod heartbeat_rate;
 mod held_leases;
 mod joining;
+mod lasting;
 mod lease_fairness;
 mod lease_order;
 mod lease_traffic;

@@ -1,12 +1,12 @@
 //! Pools with their hold time, between a clean crash and a clean partition: members that only some
 //! can reach, members that flap, and killed processes.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
+use gossip::Metadata;
 use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
-use gossip::{Metadata, NodeId};
 use gossip_sim::network::Rule;
+use gossip_sim::pool_keeper::PoolKeeper;
 use gossip_sim::run::env;
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos, SECOND};
@@ -15,17 +15,9 @@ use gossip_sim::{MS, Nanos, SECOND};
 #[derive(Clone)]
 struct Cluster {
     world: World,
-    pools: Vec<Pool>,
+    pools: Vec<PoolKeeper>,
     /// Says which cluster this is if an assertion fails.
     name: String,
-}
-
-#[derive(Clone)]
-struct Pool {
-    tracker: Tracker,
-    /// The start of the node and its revision at the last update.
-    read: (u64, u64),
-    changes: u32,
 }
 
 impl Cluster {
@@ -38,18 +30,11 @@ impl Cluster {
         }
         world.start_all();
         world.run_for(Duration::from_secs(8));
-        let mut pools = Vec::new();
-        for host in &world.hosts {
-            let tracker = Tracker::with_default_hold(host.id.clone(), Filter::default());
-            pools.push(Pool { tracker, read: (host.starts, u64::MAX), changes: 0 });
-        }
+        let pools = world.hosts.iter().map(PoolKeeper::of).collect();
         let name = format!("{nodes} nodes, {voters} voters, seed {seed}");
         let mut cluster = Self { world, pools, name };
         cluster.run_for(100 * MS);
-        for pool in &mut cluster.pools {
-            assert_eq!(pool.tracker.snapshot().len(), nodes);
-            pool.changes = 0;
-        }
+        assert!(cluster.pools.iter().all(|pool| pool.names().len() == nodes));
         cluster
     }
 
@@ -61,19 +46,8 @@ impl Cluster {
     fn run_for(&mut self, length: Nanos) {
         for _ in 0..length / (10 * MS) {
             self.world.run_for(Duration::from_millis(10));
-            let now = Duration::from_nanos(self.world.now);
             for (host, pool) in self.world.hosts.iter().zip(&mut self.pools) {
-                let Some(node) = &host.node else { continue };
-                if pool.read.0 != host.starts {
-                    pool.tracker.handle_rejoin(now, Duration::from_secs(1));
-                }
-                let is_due = pool.tracker.poll_timeout().is_some_and(|due| due <= now);
-                if is_due || pool.read != (host.starts, node.revision()) {
-                    pool.read = (host.starts, node.revision());
-                    let before = names(pool);
-                    pool.tracker.update_from(now, node);
-                    pool.changes += u32::from(names(pool) != before);
-                }
+                pool.update(host, self.world.now);
             }
         }
     }
@@ -86,9 +60,9 @@ impl Cluster {
     fn pools_with_last(&self) -> usize {
         let mut count = 0;
         for (host, pool) in self.pools[..self.last()].iter().enumerate() {
-            let snapshot = pool.tracker.snapshot();
-            let has_last = snapshot.get(&self.world.hosts[self.last()].id).is_some();
-            let healthy = snapshot.len() - usize::from(has_last);
+            let names = pool.names();
+            let has_last = names.contains(&self.world.hosts[self.last()].id);
+            let healthy = names.len() - usize::from(has_last);
             assert_eq!(healthy, self.last(), "{}: the pool of n{host}", self.name);
             count += usize::from(has_last);
         }
@@ -97,12 +71,8 @@ impl Cluster {
 
     /// The most changes of any pool but the last host's.
     fn changes(&self) -> u32 {
-        self.pools[..self.last()].iter().map(|pool| pool.changes).max().unwrap_or_default()
+        self.pools[..self.last()].iter().map(PoolKeeper::changes).max().unwrap_or_default()
     }
-}
-
-fn names(pool: &Pool) -> BTreeSet<NodeId> {
-    pool.tracker.snapshot().iter().map(|peer| peer.id().clone()).collect()
 }
 
 /// Runs a test on clusters of 6 and 20 nodes, with and without voters. `SIM_POOL_SEEDS` asks for
@@ -156,6 +126,7 @@ fn a_member_that_hears_one_other_or_is_heard_by_one_leaves_all_pools() {
         for rule in cut(vec![last], (1..last).collect()) {
             let until = offered_until(&mut cluster.clone(), [rule]);
             println!("{}, one way: offered for {} ms", cluster.name, until / MS);
+            // The voters may evict it before it has judged its links. It then returns once.
             assert!(until < 10 * SECOND, "{}: {} ms", cluster.name, until / MS);
         }
     });
@@ -209,7 +180,7 @@ fn partially_connected_members_stay_if_they_are_half_or_more() {
     cluster.run_for(45 * SECOND);
     let members = cluster.world.hosts[0].node.as_ref().expect("it runs").members();
     assert_eq!(members.filter(|member| member.record.metadata.is_partially_connected()).count(), 5);
-    assert_eq!(cluster.pools[0].tracker.snapshot().len(), 6);
+    assert_eq!(cluster.pools[0].names().len(), 6);
 }
 
 #[test]
@@ -226,7 +197,7 @@ fn a_flapping_member_stays_out_until_it_has_settled() {
         assert!(cluster.changes() <= 4, "{}: {} changes", cluster.name, cluster.changes());
         assert_eq!(cluster.pools_with_last(), 0, "{}", cluster.name);
         // The member itself has lost all others each time, and holds it against none of them.
-        assert!(cluster.pools[last].tracker.snapshot().len() >= last, "{}", cluster.name);
+        assert!(cluster.pools[last].names().len() >= last, "{}", cluster.name);
 
         cluster.run_for(30 * SECOND);
         assert_eq!(cluster.pools_with_last(), last, "{}", cluster.name);
@@ -241,14 +212,14 @@ fn damping_does_not_empty_a_pool() {
     let node = cluster.world.hosts[last].node.as_mut().expect("it runs");
     node.set_metadata(now, "role", "db").expect("fits");
     let first = cluster.world.hosts[0].id.clone();
-    cluster.pools[0].tracker =
-        Tracker::with_default_hold(first, Filter::default().with_key("role"));
+    let tracker = Tracker::with_default_hold(first, Filter::default().with_key("role"));
+    cluster.pools[0] = PoolKeeper::with(&cluster.world.hosts[0], tracker);
     for _ in 0..3 {
         cluster.run_for(3 * SECOND);
-        assert_eq!(cluster.pools[0].tracker.snapshot().len(), 1);
+        assert_eq!(cluster.pools[0].names().len(), 1);
         cluster.set_rules([Rule::Partition(vec![last])]);
         cluster.run_for(2 * SECOND);
-        assert!(cluster.pools[0].tracker.snapshot().is_empty());
+        assert!(cluster.pools[0].names().is_empty());
         cluster.set_rules([]);
     }
 }
@@ -291,8 +262,8 @@ fn a_killed_process_skips_the_default_hold_time_and_no_other() {
     for_each_cluster(|mut cluster| {
         let last = cluster.last();
         let first = cluster.world.hosts[0].id.clone();
-        cluster.pools[0].tracker = Tracker::new(first, Filter::default(), HOLD_DEFAULT);
-        cluster.pools[0].read.1 = u64::MAX;
+        let tracker = Tracker::new(first, Filter::default(), HOLD_DEFAULT);
+        cluster.pools[0] = PoolKeeper::with(&cluster.world.hosts[0], tracker);
         cluster.run_for(10 * MS);
 
         cluster.world.kill(last);
@@ -303,6 +274,6 @@ fn a_killed_process_skips_the_default_hold_time_and_no_other() {
         }
         println!("{}: out of all pools after {} ms", cluster.name, elapsed / MS);
         assert!(elapsed < 400 * MS, "{}: {} ms", cluster.name, elapsed / MS);
-        assert_eq!(cluster.pools[0].tracker.snapshot().len(), last + 1, "{}", cluster.name);
+        assert_eq!(cluster.pools[0].names().len(), last + 1, "{}", cluster.name);
     });
 }
