@@ -14,6 +14,7 @@ mod hostile;
 mod idle;
 mod leases;
 mod limits;
+mod links;
 mod metadata;
 mod page;
 mod pool;

@@ -144,3 +144,17 @@ fn the_holder_of_a_lease_can_be_read_and_watched() {
     drop(n1);
     watch.wait().expect("it ends with the agent");
 }
+
+#[test]
+fn a_killed_member_stays_in_the_pool_for_the_hold_time_that_was_set() {
+    let holding = Agent::start("n1", None, &["--pool-hold", "10m"]);
+    let usual = Agent::start("n2", Some(&holding), &[]);
+    let mut victim = Agent::start("n3", Some(&holding), &[]);
+    for agent in [&holding, &usual] {
+        eventually("all are in the pool", || names(&agent.json(&["pool"])).len() == 3);
+    }
+    victim.kill();
+    eventually("it has left the usual pool", || names(&usual.json(&["pool"])) == ["n1", "n2"]);
+    eventually("it is suspected", || names(&holding.json(&["members", "--usable"])).len() == 2);
+    assert_eq!(names(&holding.json(&["pool"])), ["n1", "n2", "n3"]);
+}
