@@ -96,6 +96,8 @@
 //!   combinators of `futures`.
 //! - `tower`: [`Pool::discover`], which feeds a tower load balancer.
 //! - `fencing`: converts a lease's token to that of the crate `fencing-gate`.
+//! - `testing`: runs nodes and your own tasks on a [network in memory](testing), with faults.
+//! - `turmoil`: runs nodes [under turmoil](testing::turmoil).
 //! - `faults`: injects loss, delay and partitions between a node and its socket, for tests.
 //! - `faulty-links`: only the link emulator of `faults`, without I/O, for programs that relay
 //!   datagrams.
@@ -136,6 +138,10 @@ pub mod pool;
 mod range;
 pub mod state;
 pub mod store;
+#[cfg(feature = "testing")]
+pub mod testing;
+#[cfg(feature = "tokio")]
+pub mod transport;
 pub mod voters;
 // Public for dissectors, fuzzers and simulators. Neither applications nor drivers need it.
 #[doc(hidden)]

@@ -3,5 +3,6 @@
 
 mod links;
 mod manual;
+mod paused_leader;
 mod rotation;
 mod upgrade;

@@ -75,7 +75,7 @@
 // `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
 // state, and reads the others through arguments.
 pub(crate) mod clock_offset;
-mod context;
+pub(crate) mod context;
 #[cfg(feature = "seal")]
 pub(crate) mod crypto;
 mod detection;

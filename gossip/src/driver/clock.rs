@@ -1,6 +1,10 @@
 //! The host's clocks, read together.
 
+use std::fmt::Debug;
+use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use tokio::time::Instant;
 
 #[cfg(feature = "faults")]
 use super::net::faults::LinkFaults;
@@ -9,12 +13,21 @@ use crate::core::types::time::{Moment, Now};
 
 pub(super) use system::thread_cpu_time;
 
+/// The clocks of a host in memory, which follow tokio's clock.
+pub(crate) trait VirtualClock: Debug + Send + Sync {
+    fn now(&self) -> Now;
+    /// How long the `boot` clock takes to advance by `length`, on tokio's clock.
+    fn time_for(&self, length: Duration) -> Duration;
+}
+
 /// Reads the clocks relative to an origin, which clones share. This keeps datagrams small, and
 /// hides the host's uptime.
 #[derive(Debug, Clone)]
 pub(crate) struct Clocks {
     /// A reading of the host's own clocks.
     origin: Moment,
+    /// Replaces the operating system's clocks.
+    virtual_clock: Option<Arc<dyn VirtualClock>>,
     #[cfg(feature = "faults")]
     faults: Option<LinkFaults>,
 }
@@ -29,10 +42,16 @@ impl Clocks {
         Self::since(host_moment())
     }
 
+    pub(super) fn start_on(clock: Arc<dyn VirtualClock>) -> Self {
+        let origin = clock.now().into();
+        Self { virtual_clock: Some(clock), ..Self::since(origin) }
+    }
+
     /// Counts from the [`origin`](Self::origin) of another process.
     pub(super) fn since(origin: Moment) -> Self {
         Self {
             origin,
+            virtual_clock: None,
             #[cfg(feature = "faults")]
             faults: None,
         }
@@ -40,7 +59,17 @@ impl Clocks {
 
     /// The origin of these clocks, on systems where other processes can read the same clocks.
     pub(super) fn origin(&self) -> Option<Moment> {
-        cfg!(target_os = "linux").then_some(self.origin)
+        (cfg!(target_os = "linux") && !self.is_virtual()).then_some(self.origin)
+    }
+
+    pub(super) fn is_virtual(&self) -> bool {
+        self.virtual_clock.is_some()
+    }
+
+    /// When the `boot` clock shows `boot`, on tokio's clock.
+    pub(super) fn instant_of(&self, boot: Duration) -> Instant {
+        let left = boot.saturating_sub(self.boot());
+        Instant::now() + self.virtual_clock.as_ref().map_or(left, |clock| clock.time_for(left))
     }
 
     /// Applies the wall clock offset that these faults inject.
@@ -57,18 +86,23 @@ impl Clocks {
 
     /// The `boot` clock alone.
     pub(super) fn boot(&self) -> Duration {
-        system::boot().saturating_sub(self.origin.boot)
+        let boot = self.virtual_clock.as_ref().map_or_else(system::boot, |clock| clock.now().boot);
+        boot.saturating_sub(self.origin.boot)
     }
 
     /// The wall clock alone. Unlike [`now`](Self::now), this also has it on a host that is too busy
     /// to read all clocks together.
-    pub(super) fn wall(&self) -> Option<Duration> {
+    pub(crate) fn wall(&self) -> Option<Duration> {
+        if let Some(clock) = &self.virtual_clock {
+            return clock.now().wall;
+        }
         self.with_fault(SystemTime::now()).duration_since(UNIX_EPOCH).ok()
     }
 
     /// The two clocks that measure leases.
     pub(super) fn moment(&self) -> Moment {
-        self.since_start(host_moment())
+        let clock = self.virtual_clock.as_ref();
+        self.since_start(clock.map_or_else(host_moment, |clock| clock.now().into()))
     }
 
     fn since_start(&self, Moment { boot, raw }: Moment) -> Moment {
@@ -84,6 +118,11 @@ impl Clocks {
     /// them. The wall clock is read first, so that no datagram appears to have arrived earlier than
     /// it did.
     pub(crate) fn now(&self) -> Now {
+        if let Some(clock) = &self.virtual_clock {
+            let now = clock.now();
+            let Moment { boot, raw } = self.since_start(now.into());
+            return Now { boot, raw, ..now };
+        }
         let mut before = system::boot();
         for _ in 0..Self::ATTEMPTS {
             let wall = SystemTime::now();

@@ -6,15 +6,23 @@
 use std::io;
 use std::sync::mpsc;
 use std::thread;
+use std::time::Duration;
 
 use tokio::sync::oneshot;
 
+use super::platform::Platform;
+
 type Work = Box<dyn FnOnce() + Send>;
+
+/// How long a job takes on a virtual host. It takes some time, so that a crash can come first.
+const VIRTUAL_JOB_TIME: Duration = Duration::from_millis(1);
 
 /// A thread that runs jobs in order. It exits once this is dropped and all jobs are done.
 #[derive(Debug)]
-pub(crate) struct Worker {
-    work: mpsc::Sender<Work>,
+pub(crate) enum Worker {
+    Thread(mpsc::Sender<Work>),
+    /// On a virtual host, each job is a task.
+    Tasks(Platform),
 }
 
 impl Worker {
@@ -26,7 +34,11 @@ impl Worker {
                 work();
             }
         })?;
-        Ok(Self { work })
+        Ok(Self::Thread(work))
+    }
+
+    pub(crate) fn start_on(platform: &Platform) -> io::Result<Self> {
+        if platform.is_virtual() { Ok(Self::Tasks(platform.clone())) } else { Self::start() }
     }
 
     /// Runs a job on the thread. The receiver fails if the job panics. If the receiver is dropped,
@@ -36,8 +48,15 @@ impl Worker {
         work: impl FnOnce() -> T + Send + 'static,
     ) -> oneshot::Receiver<T> {
         let (done, outcome) = oneshot::channel();
-        // This fails only if an earlier job panicked, and then the receiver fails too.
-        _ = self.work.send(Box::new(move || _ = done.send(work())));
+        let job = move || _ = done.send(work());
+        match self {
+            // This fails only if an earlier job panicked, and then the receiver fails too.
+            Self::Thread(jobs) => _ = jobs.send(Box::new(job)),
+            Self::Tasks(platform) => platform.spawn(async {
+                tokio::time::sleep(VIRTUAL_JOB_TIME).await;
+                job();
+            }),
+        }
         outcome
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::command::{KeyRequest, KeysInUse};
 use super::error::KeyFileError;
-use super::key_file::Reader;
+use super::key_file::{KeyFile, Reader};
 use crate::core::Node as Core;
 use crate::core::crypto::{Counts, Entry, Keys, Sealer};
 use crate::core::types::time::Now;
@@ -25,11 +25,19 @@ pub(super) fn reply_without_keys(request: KeyRequest) {
     }
 }
 
+/// How new keys reach the node.
+#[derive(Debug)]
+pub(super) enum KeySource {
+    Watched(Reader),
+    /// A node on a virtual host has no thread that could watch the file.
+    OnRequest(KeyFile),
+}
+
 /// The keys of a running node.
 #[derive(Debug)]
 pub(super) struct Encryption {
     sealer: Sealer,
-    reader: Reader,
+    source: KeySource,
     problem: Option<KeyFileError>,
     /// When an unknown key was last reported.
     reported: Option<Duration>,
@@ -40,8 +48,8 @@ impl Encryption {
     /// let it fill the log.
     const REPORT_INTERVAL: Duration = Duration::from_secs(60);
 
-    pub(super) fn new(config: &Config, keys: Keys, identity: &Identity, reader: Reader) -> Self {
-        Self { sealer: Sealer::new(config, keys, identity), reader, problem: None, reported: None }
+    pub(super) fn new(config: &Config, keys: Keys, identity: &Identity, source: KeySource) -> Self {
+        Self { sealer: Sealer::new(config, keys, identity), source, problem: None, reported: None }
     }
 
     pub(super) fn begin(&mut self, identity: &Identity) {
@@ -110,7 +118,12 @@ impl Encryption {
         match request {
             // Callers may have stopped waiting.
             KeyRequest::InUse(answer) => _ = answer.send(Some(self.in_use(core))),
-            KeyRequest::Reload(answer) => self.reader.reload(answer),
+            KeyRequest::Reload(answer) => match &self.source {
+                KeySource::Watched(reader) => reader.reload(answer),
+                KeySource::OnRequest(file) => {
+                    self.handle(core, KeyRequest::Apply(file.read(), Some(answer)));
+                }
+            },
             KeyRequest::Apply(outcome, answer) => {
                 let taken = outcome.map(|keys| self.set_keys(keys));
                 if let Err(error) = &taken {

@@ -144,6 +144,12 @@ pub enum StartError {
          `enable_all`, or use `start_on_thread`, which needs none"
     )]
     Runtime,
+    /// The node cannot use its [transport](crate::transport), or its host of a test network.
+    #[error("a node without a UDP socket of its own {problem}")]
+    Transport {
+        /// What is wrong, and what to do.
+        problem: &'static str,
+    },
 }
 
 /// Why a key file was rejected. A running node keeps its current keys, and never falls back to

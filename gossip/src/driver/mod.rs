@@ -3,6 +3,8 @@
 //! All I/O is here: sockets, clocks, DNS lookups, the state file and the key file. The driver
 //! passes commands, datagrams and time to the core, sends the core's datagrams, and publishes its
 //! events and status. All protocol decisions belong to the core.
+//!
+//! A node on a test network gets all of these from its [`platform`] instead of the operating system.
 
 mod blocked_runtime;
 pub(crate) mod clock;
@@ -18,6 +20,7 @@ pub(crate) mod key_file;
 pub(crate) mod leases;
 pub(crate) mod net;
 mod no_voters;
+pub(crate) mod platform;
 pub(crate) mod seed_parsing;
 pub(crate) mod seeds;
 pub(crate) mod shared_status;

@@ -13,6 +13,14 @@ pub(crate) enum Seed {
     Name(String),
 }
 
+impl Seed {
+    pub(super) fn name_and_port(&self) -> Option<(&str, u16)> {
+        let Self::Name(name) = self else { return None };
+        let (host, port) = name.rsplit_once(':')?;
+        Some((host, port.parse().ok()?))
+    }
+}
+
 impl FromStr for Seed {
     type Err = StartError;
 

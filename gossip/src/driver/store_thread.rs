@@ -10,6 +10,7 @@ use std::{fmt, io, thread};
 use tokio::runtime;
 use tokio::sync::{Mutex, mpsc};
 
+use super::platform::Platform;
 use crate::store::{Store, StoreError, StoreReply, StoreRequest};
 
 /// A [`Store`] of any type.
@@ -50,7 +51,19 @@ impl SharedStore {
     }
 
     async fn call(self, request: StoreRequest, timeout: Duration) -> StoreReply {
-        self.0.lock().await.call(request, timeout).await
+        let call = async { self.0.lock().await.call(request, timeout).await };
+        match tokio::time::timeout(timeout, call).await {
+            Ok(reply) => reply,
+            Err(_) => failed(format_args!("the store has not answered within {timeout:?}")),
+        }
+    }
+
+    /// In a task of its own, a panic of the store fails only this request.
+    async fn call_in_task(self, request: StoreRequest, timeout: Duration) -> StoreReply {
+        match tokio::spawn(self.call(request, timeout)).await {
+            Ok(reply) => reply,
+            Err(error) => failed(format_args!("the client of the store has failed: {error}")),
+        }
     }
 }
 
@@ -69,16 +82,27 @@ pub(crate) struct StoreThread {
 }
 
 impl StoreThread {
-    pub(crate) async fn start(store: SharedStore, timeout: Duration) -> io::Result<Self> {
+    /// On a virtual host, a task takes the place of the thread.
+    pub(crate) async fn start(
+        platform: &Platform,
+        store: SharedStore,
+        timeout: Duration,
+    ) -> io::Result<Self> {
         let (requests, pending) = mpsc::channel(1);
         let (done, replies) = mpsc::channel(1);
+        if platform.is_virtual() {
+            platform
+                .spawn(serve(pending, done, move |request| store.clone().call(request, timeout)));
+            return Ok(Self { requests, replies });
+        }
+        let call = move |request| store.clone().call_in_task(request, timeout);
         let (started, has_started) = tokio::sync::oneshot::channel();
         thread::Builder::new().name("gossip-store".to_owned()).spawn(move || {
             // The caller may have stopped waiting.
             match runtime::Builder::new_current_thread().enable_all().build() {
                 Ok(runtime) => {
                     _ = started.send(Ok(()));
-                    runtime.block_on(serve(store, timeout, pending, done));
+                    runtime.block_on(serve(pending, done, call));
                 }
                 Err(error) => _ = started.send(Err(error)),
             }
@@ -100,24 +124,20 @@ impl StoreThread {
     }
 }
 
-async fn serve(
-    store: SharedStore,
-    timeout: Duration,
+fn failed(message: fmt::Arguments<'_>) -> StoreReply {
+    StoreReply::Failed(StoreError::new(message))
+}
+
+async fn serve<F: Future<Output = StoreReply>>(
     mut requests: mpsc::Receiver<StoreRequest>,
     replies: mpsc::Sender<StoreReply>,
+    call: impl Fn(StoreRequest) -> F,
 ) {
-    let failed = |message: fmt::Arguments<'_>| StoreReply::Failed(StoreError::new(message));
     while let Some(request) = requests.recv().await {
-        // In a task of its own, a panic of the store fails only this request.
-        let call =
-            tokio::spawn(tokio::time::timeout(timeout, store.clone().call(request, timeout)));
         let reply = tokio::select! {
-            outcome = call => match outcome {
-                Ok(Ok(reply)) => reply,
-                Ok(Err(_)) => failed(format_args!("the store has not answered within {timeout:?}")),
-                Err(error) => failed(format_args!("the client of the store has failed: {error}")),
-            },
+            biased;
             () = replies.closed() => return,
+            reply = call(request) => reply,
         };
         if replies.send(reply).await.is_err() {
             return;

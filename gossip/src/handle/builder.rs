@@ -7,6 +7,8 @@ use std::time::Duration;
 use super::metadata::{ready_value, weight_value};
 use crate::driver::exit::options::ExitOptions;
 use crate::driver::net::socket::SocketOptions;
+use crate::driver::net::transport::{SharedTransport, Transport};
+use crate::driver::platform::Platform;
 use crate::driver::store_thread::SharedStore;
 use crate::driver::{OnEviction, OnWrongClock};
 use crate::store::Store;
@@ -20,7 +22,7 @@ const EVENT_BUFFER_DEFAULT: usize = 1024;
 const EVENT_BUFFER_MAX: usize = 1 << 20;
 /// The default size of the socket buffers. A round figure: smaller buffers drop datagrams during a
 /// shorter pause of the process.
-const SOCKET_BUFFER_DEFAULT: usize = 4 << 20;
+pub(super) const SOCKET_BUFFER_DEFAULT: usize = 4 << 20;
 /// The DSCP field has six bits.
 const DSCP_MAX: u8 = 63;
 
@@ -41,7 +43,9 @@ const DSCP_MAX: u8 = 63;
 pub struct Builder {
     pub(super) config: ConfigBuilder,
     pub(super) name: String,
+    pub(crate) platform: Platform,
     pub(super) socket: SocketOptions,
+    pub(super) transport: Option<SharedTransport>,
     pub(super) advertise: Option<SocketAddr>,
     pub(super) seeds: Vec<String>,
     pub(super) data_dir: Option<PathBuf>,
@@ -62,6 +66,8 @@ impl Builder {
         Self {
             config: Config::builder(cluster),
             name,
+            platform: Platform::default(),
+            transport: None,
             socket: SocketOptions {
                 bind: (Ipv4Addr::LOCALHOST, 0).into(),
                 buffer: SOCKET_BUFFER_DEFAULT,
@@ -106,6 +112,14 @@ impl Builder {
     /// bound port.
     pub fn advertise(mut self, addr: SocketAddr) -> Self {
         self.advertise = Some(addr);
+        self
+    }
+
+    /// Sends and receives through a [transport](crate::transport) instead of a UDP socket. Its
+    /// address takes the place of [`bind`](Self::bind), and the options for the socket have no
+    /// effect.
+    pub fn transport(mut self, transport: impl Transport) -> Self {
+        self.transport = Some(SharedTransport::new(transport));
         self
     }
 
@@ -369,7 +383,7 @@ impl Builder {
         self
     }
 
-    /// Injects faults into the node's links, for tests.
+    /// Injects faults into the node's links, for tests over UDP sockets.
     #[cfg(feature = "faults")]
     pub fn faults(mut self, faults: crate::faults::LinkFaults) -> Self {
         self.faults = Some(faults);

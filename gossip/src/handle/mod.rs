@@ -40,6 +40,8 @@ mod monitoring;
 // These add no methods to `Node` or `Builder`.
 mod error;
 mod holder;
+mod identify;
+mod listen;
 mod pool;
 
 #[cfg(feature = "tower")]

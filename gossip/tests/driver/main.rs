@@ -8,6 +8,7 @@ mod flood;
 mod keys;
 mod leases;
 mod node;
+mod test_network;
 
 // A dependency on the simulator would build the core a second time.
 #[path = "../../../testing/sim/src/rng.rs"]

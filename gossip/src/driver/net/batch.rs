@@ -76,7 +76,6 @@ impl Batch {
     }
 
     /// Appends a copy of a datagram, truncated to the buffer size, unless the batch is full.
-    #[cfg(feature = "faults")]
     pub(crate) fn put(&mut self, from: SocketAddr, bytes: &[u8]) {
         let at = self.received.len();
         if let Some(buffer) = self.buffers.get_mut(at) {

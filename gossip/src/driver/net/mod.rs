@@ -1,4 +1,4 @@
-//! A node's UDP sockets, and the layers between them and the task.
+//! A node's UDP sockets or its transport, and the layers between them and the task.
 
 pub(crate) mod batch;
 pub(crate) mod error_queue;
@@ -13,4 +13,6 @@ pub(crate) mod socket;
 pub(crate) mod throttle;
 #[cfg(unix)]
 pub(crate) mod timestamps;
+pub(crate) mod transport;
 pub(crate) mod udp;
+pub(crate) mod udp_link;

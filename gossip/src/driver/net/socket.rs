@@ -22,12 +22,18 @@ pub(crate) struct SocketOptions {
     pub(crate) insecure: bool,
 }
 
+impl SocketOptions {
+    /// Fails if any host could reach the node, and that was not allowed.
+    pub(crate) fn check_exposure(&self) -> Result<(), StartError> {
+        let is_allowed = self.bind.ip().is_loopback() || self.insecure;
+        if is_allowed { Ok(()) } else { Err(StartError::Insecure { addr: self.bind }) }
+    }
+}
+
 /// Creates a non-blocking socket. Reuse options are off, so an address that is in use is refused.
 pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     let addr = options.bind;
-    if !addr.ip().is_loopback() && !options.insecure {
-        return Err(StartError::Insecure { addr });
-    }
+    options.check_exposure()?;
     if !(BUFFER_MIN..=BUFFER_MAX).contains(&options.buffer) {
         return Err(StartError::SocketBuffer {
             bytes: options.buffer,
@@ -102,7 +108,7 @@ impl Capacity {
         Self::in_bytes(socket.send_buffer_size().unwrap_or(BUFFER_MIN))
     }
 
-    fn in_bytes(bytes: usize) -> Self {
+    pub(crate) fn in_bytes(bytes: usize) -> Self {
         // The kernel accepts a datagram of any size as long as the buffer is not full.
         Self { min: bytes / Self::DATAGRAM_MAX + 1, max: bytes / Self::DATAGRAM_MIN + 1 }
     }

@@ -6,48 +6,28 @@
 //! error for the operator, because a voter that silently started with empty state could break its
 //! promises and vouchers.
 
+pub(crate) mod directory;
 mod format;
 
-use std::fs::{self, File, TryLockError};
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use self::directory::{Directory, STATE};
 use self::format::{parse, serialize};
 use crate::core::quorum::Durable;
 use crate::core::types::identity::StorageId;
 use crate::core::view::ClusterId;
 use crate::driver::error::StorageError;
+use crate::driver::platform::Platform;
 use crate::{Incarnation, NodeId};
-
-/// The largest file that is read, in bytes. A round figure far above any real state, which a
-/// smaller limit could lock out. Without one, a wrong file could exhaust the memory.
-const FILE_LEN_MAX: u64 = 256 * 1024;
-
-const STATE: &str = "state";
-const TEMPORARY: &str = "state.tmp";
-const LOCK: &str = "lock";
 
 /// The stable storage of one node, locked for as long as this value lives.
 #[derive(Debug)]
 pub(crate) struct Storage {
-    dir: PathBuf,
+    directory: Box<dyn Directory>,
+    /// The state file, for messages.
+    path: PathBuf,
     state: StateFile,
-    /// A separate file, because every write replaces the state file. The OS releases the lock
-    /// however the process ends.
-    _lock: Lock,
-}
-
-/// A file lock that is released explicitly on drop. Closing is not enough: a child process holds
-/// copies of its parent's descriptors between fork and exec, and the lock lasts until the last copy
-/// is closed.
-#[derive(Debug)]
-struct Lock(File);
-
-impl Drop for Lock {
-    fn drop(&mut self) {
-        // If this fails, the lock ends with the last copy.
-        _ = self.0.unlock();
-    }
+    platform: Platform,
 }
 
 /// The contents of the state file.
@@ -64,15 +44,15 @@ struct StateFile {
 impl Storage {
     /// Opens the storage in `dir`, or creates it there with the id `fresh`.
     pub(crate) fn open(
+        platform: Platform,
         dir: &Path,
         cluster: &str,
         id: &NodeId,
         fresh: StorageId,
     ) -> Result<Self, StorageError> {
-        create(dir)?;
-        let lock = lock(dir)?;
+        let directory = platform.open_directory(dir)?;
         let path = dir.join(STATE);
-        let state = match read(&path)? {
+        let state = match directory.read()? {
             Some(bytes) => parse(&bytes, &path)?,
             None => StateFile {
                 cluster: cluster.to_owned(),
@@ -92,7 +72,7 @@ impl Storage {
                 return Err(StorageError::Foreign { path, what, found, wanted });
             }
         }
-        Ok(Self { dir: dir.to_owned(), state, _lock: lock })
+        Ok(Self { directory, path, state, platform })
     }
 
     pub(crate) fn id(&self) -> StorageId {
@@ -110,7 +90,7 @@ impl Storage {
     /// bootstrap has completed.
     pub(crate) fn abandon_founding(&mut self, fresh: StorageId) -> Result<(), StorageError> {
         if self.state.durable.view.is_some() {
-            return Err(StorageError::Founded { path: self.dir.join(STATE) });
+            return Err(StorageError::Founded { path: self.path.clone() });
         }
         self.replace(StateFile {
             storage: fresh,
@@ -139,10 +119,8 @@ impl Storage {
     /// incarnations than this storage records (I3). It may have lost promises, so it must not vote
     /// under its old id again. The view is decided, and remains.
     pub(crate) fn reset_after_rollback(&mut self, seen: u64) -> Result<Incarnation, StorageError> {
-        let mut fresh = StorageId::default();
-        getrandom::fill(&mut fresh.0).map_err(|e| {
-            StorageError::io("draw another id for", &self.dir.join(STATE), e.into())
-        })?;
+        let fail = |error| StorageError::io("draw another id for", &self.path, error);
+        let fresh = StorageId(self.platform.random().map_err(fail)?);
         let durable = Durable { view: self.state.durable.view.clone(), ..Durable::default() };
         self.begin(seen, StateFile { storage: fresh, durable, ..self.state.clone() })
     }
@@ -158,7 +136,7 @@ impl Storage {
     }
 
     fn replace(&mut self, state: StateFile) -> Result<(), StorageError> {
-        write(&self.dir, &serialize(&state))?;
+        self.directory.write(&serialize(&state))?;
         // After a failed write, the copy in memory must not claim more than the disk holds.
         self.state = state;
         Ok(())
@@ -172,73 +150,12 @@ impl Storage {
 
     fn begin(&mut self, seen: u64, state: StateFile) -> Result<Incarnation, StorageError> {
         let next = state.incarnation.max(seen).saturating_add(1);
-        let incarnation = Incarnation::new(next).map_err(|_| StorageError::Exhausted {
-            path: self.dir.join(STATE),
-            incarnation: next,
-        })?;
+        let incarnation = Incarnation::new(next)
+            .map_err(|_| StorageError::Exhausted { path: self.path.clone(), incarnation: next })?;
         let incarnation = state.durable.begins_at(incarnation);
         self.replace(StateFile { incarnation: incarnation.get(), ..state })?;
         Ok(incarnation)
     }
-}
-
-/// Creates the directory if necessary, and fsyncs the parent of each new directory so that a power
-/// failure cannot remove it.
-fn create(dir: &Path) -> Result<(), StorageError> {
-    #[cfg(unix)]
-    let missing: Vec<&Path> = dir.ancestors().take_while(|path| !path.exists()).collect();
-    fs::create_dir_all(dir).map_err(|e| StorageError::io("create the directory", dir, e))?;
-    #[cfg(unix)]
-    for parent in missing.into_iter().filter_map(Path::parent) {
-        let parent = if parent.as_os_str().is_empty() { Path::new(".") } else { parent };
-        let synced = File::open(parent).and_then(|parent| parent.sync_all());
-        synced.map_err(|e| StorageError::io("sync the directory", parent, e))?;
-    }
-    Ok(())
-}
-
-fn lock(dir: &Path) -> Result<Lock, StorageError> {
-    let path = dir.join(LOCK);
-    let file = File::options()
-        .create(true)
-        .truncate(false)
-        .write(true)
-        .open(&path)
-        .map_err(|e| StorageError::io("open", &path, e))?;
-    match file.try_lock() {
-        Ok(()) => Ok(Lock(file)),
-        Err(TryLockError::WouldBlock) => Err(StorageError::Locked { path }),
-        Err(TryLockError::Error(e)) => Err(StorageError::io("lock", &path, e)),
-    }
-}
-
-fn read(path: &Path) -> Result<Option<Vec<u8>>, StorageError> {
-    match fs::metadata(path) {
-        Ok(meta) if meta.len() > FILE_LEN_MAX => {
-            return Err(StorageError::Length { path: path.to_owned(), found: meta.len() });
-        }
-        Err(e) if e.kind() == io::ErrorKind::NotFound => return Ok(None),
-        _ => {}
-    }
-    fs::read(path).map(Some).map_err(|e| StorageError::io("read", path, e))
-}
-
-fn write(dir: &Path, bytes: &[u8]) -> Result<(), StorageError> {
-    let (temporary, path) = (dir.join(TEMPORARY), dir.join(STATE));
-    let fail = |action, at: &Path| {
-        let at = at.to_owned();
-        move |e| StorageError::io(action, &at, e)
-    };
-    let mut file = File::create(&temporary).map_err(fail("create", &temporary))?;
-    file.write_all(bytes).map_err(fail("write", &temporary))?;
-    file.sync_all().map_err(fail("sync", &temporary))?;
-    // The rename comes after the fsync, so a crash leaves either the old file or the complete new
-    // one.
-    fs::rename(&temporary, &path).map_err(fail("replace", &path))?;
-    // Only Unix can fsync a directory.
-    #[cfg(unix)]
-    File::open(dir).and_then(|d| d.sync_all()).map_err(fail("sync the directory", dir))?;
-    Ok(())
 }
 
 #[cfg(test)]

@@ -1,6 +1,9 @@
 //! Each kind of invalid state file gives its own error, and none leads to a start with empty state.
 
 use super::format::{CHECKSUM_LEN, HEAD_LEN};
+use std::fs;
+
+use super::directory::*;
 use super::*;
 use crate::Identity;
 use crate::core::quorum::{ClusterId, Delta, InitialVoters, LeaseLength, View, Voters};
@@ -14,7 +17,7 @@ fn id(name: &str) -> NodeId {
 }
 
 fn open(dir: &Path) -> Result<Storage, StorageError> {
-    Storage::open(dir, "demo", &id("n1"), FRESH)
+    Storage::open(Platform::default(), dir, "demo", &id("n1"), FRESH)
 }
 
 /// A hard state in which every field is set.
@@ -82,7 +85,8 @@ fn incarnations_grow_over_restarts_and_above_what_others_have_seen() {
         assert_eq!(storage.next_incarnation(0).expect("writes").get(), expected);
     }
     let mut storage =
-        Storage::open(dir.path(), "demo", &id("n1"), StorageId([9; 16])).expect("opens");
+        Storage::open(Platform::default(), dir.path(), "demo", &id("n1"), StorageId([9; 16]))
+            .expect("opens");
     assert_eq!(storage.id(), FRESH, "the id of the first start stays");
     assert_eq!(storage.next_incarnation(41).expect("writes").get(), 42);
     assert_eq!(storage.next_incarnation(7).expect("writes").get(), 43);
@@ -268,12 +272,14 @@ fn a_torn_write_is_found_and_a_torn_temporary_file_does_not_matter() {
 #[test]
 fn a_file_of_another_node_or_cluster_is_refused() {
     let (dir, _) = used_dir();
-    let error = Storage::open(dir.path(), "demo", &id("n2"), FRESH).expect_err("foreign");
+    let error = Storage::open(Platform::default(), dir.path(), "demo", &id("n2"), FRESH)
+        .expect_err("foreign");
     assert!(
         matches!(&error, StorageError::Foreign { what: "node", found, .. } if found == "n1"),
         "{error}"
     );
-    let error = Storage::open(dir.path(), "prod", &id("n1"), FRESH).expect_err("foreign");
+    let error = Storage::open(Platform::default(), dir.path(), "prod", &id("n1"), FRESH)
+        .expect_err("foreign");
     assert!(matches!(&error, StorageError::Foreign { what: "cluster", .. }), "{error}");
 }
 

@@ -36,6 +36,7 @@ impl Task {
                 }
                 Command::SeedsResolved => self.seeds.apply_answers(&mut self.core, &self.clocks),
                 Command::SetSeeds(seeds, answer) => {
+                    let seeds = self.platform.resolve(seeds);
                     _ = answer.send(self.seeds.replace(seeds, &mut self.core, &self.clocks));
                 }
                 Command::Reconcile(done) => {

@@ -21,6 +21,7 @@ impl Task {
     async fn start_incarnation(&mut self, seen: Incarnation) -> Result<(), StopReason> {
         let rolled_back = self.core.is_rolled_back();
         let next = tokio::select! {
+            biased;
             next = self.writer.next_incarnation(seen, rolled_back) => next?,
             // Other commands wait for the new incarnation.
             _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
@@ -29,9 +30,7 @@ impl Task {
         // machine, it is another voter.
         let mut storage = next.storage;
         if rolled_back && self.store.is_some() {
-            let mut fresh = StorageId::default();
-            getrandom::fill(&mut fresh.0).map_err(|_| StopReason::Lost)?;
-            storage.get_or_insert(fresh);
+            storage.get_or_insert(StorageId(self.platform.random().map_err(|_| StopReason::Lost)?));
         }
         let incarnation = next.incarnation;
         tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");

@@ -38,6 +38,7 @@ use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
 use super::leases::Leases;
 use super::no_voters::NoVotersWarning;
+use super::platform::Platform;
 use super::storage_writer::StorageWriter;
 use super::store_thread::StoreThread;
 use super::timed_readiness::TimedReadiness;
@@ -62,6 +63,7 @@ pub(crate) struct Handles {
 /// closed, the storage is released and the lease handles are invalid before the channels close,
 /// which is how a handle learns that the node has stopped.
 struct Task {
+    platform: Platform,
     clocks: Clocks,
     network: Network,
     exit_files: Option<ExitUpdates>,

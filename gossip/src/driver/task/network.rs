@@ -37,9 +37,9 @@ const RECEIVE_ERRORS_MAX: u32 = 64;
 const OTHERS_MIN: usize = 256;
 const RECEIVE_TIME_MAX: Duration = Duration::from_millis(4);
 
-/// The sockets, the keys and the buffers.
+/// The link, the keys and the buffers.
 pub(super) struct Network {
-    link: Link,
+    link: Box<dyn Link>,
     /// Present if the cluster has keys.
     encryption: Option<Encryption>,
     /// The nonce counts of a previous process. A process without keys passes them on, because its
@@ -57,7 +57,7 @@ pub(super) struct Network {
 
 impl Network {
     pub(super) fn new(
-        link: Link,
+        link: Box<dyn Link>,
         encryption: Option<Encryption>,
         interval: Duration,
         capacity: Capacity,
@@ -167,7 +167,7 @@ impl Network {
         self.wakeups.polled(began, heartbeats, drained);
         // Refusals come last, because a heartbeat that was sent before one must not seem to refute
         // it.
-        let refusals_drained = self.link.receive_refusals(|to, sent| {
+        let refusals_drained = self.link.receive_refusals(&mut |to, sent| {
             // In this order, the time of sending is never underestimated.
             let ago = sent.elapsed();
             let now = clocks.now();

@@ -40,6 +40,7 @@ impl Task {
         self.no_voters.check(&self.core, || self.clocks.now());
         while let Some(event) = self.core.poll_event() {
             log_event(&event);
+            self.platform.on_event(&event);
             self.on_event(&event);
             self.publisher.publish_event(event);
         }

@@ -1,10 +1,9 @@
-//! Builds the task from what the builder has opened, and spawns it.
+//! Builds the task from what the builder has opened.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 
 use tokio::sync::{broadcast, watch};
-use tokio::task::JoinHandle;
 use tracing::Instrument;
 
 use super::network::Network;
@@ -15,7 +14,7 @@ use super::wake_timer::WakeTimer;
 use super::{Handles, Task};
 use crate::core::crypto::Keys;
 use crate::core::{Node as Core, Setup};
-use crate::driver::encryption::Encryption;
+use crate::driver::encryption::{Encryption, KeySource};
 use crate::driver::error::StartError;
 use crate::driver::exit::writer::{ExitFiles, ExitUpdates};
 use crate::driver::feeds::Feeds;
@@ -24,8 +23,8 @@ use crate::driver::key_file::{KeyFile, Reader};
 use crate::driver::leases::Leases;
 use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
-use crate::driver::net::udp::Udp;
 use crate::driver::no_voters::NoVotersWarning;
+use crate::driver::platform::Platform;
 use crate::driver::seeds::Seeds;
 use crate::driver::shared_status::SharedStatus;
 use crate::driver::storage_writer::{Opened, StorageWriter};
@@ -39,6 +38,7 @@ use crate::{Config, Event, Identity, Metadata};
 /// Everything that a task starts with.
 #[derive(Debug)]
 pub(crate) struct Launch {
+    pub(crate) platform: Platform,
     pub(crate) config: Config,
     pub(crate) identity: Identity,
     /// The advertised address.
@@ -47,9 +47,7 @@ pub(crate) struct Launch {
     /// The addresses of the seeds at the start.
     pub(crate) resolved: Vec<SocketAddr>,
     pub(crate) metadata: Metadata,
-    pub(crate) socket: Udp,
-    /// The socket for heartbeats, if the kernel separates them.
-    pub(crate) heartbeats: Option<Udp>,
+    pub(crate) link: Box<dyn Link>,
     /// The capacity of a socket's receive buffer.
     pub(crate) capacity: Capacity,
     /// The cluster's keys, and the file that they come from.
@@ -66,44 +64,39 @@ pub(crate) struct Launch {
     /// Whether the runtime runs nothing but this node.
     pub(crate) own_thread: bool,
     pub(crate) shared_status: Arc<SharedStatus>,
-    #[cfg(feature = "faults")]
-    pub(crate) faults: Option<crate::driver::net::faults::LinkFaults>,
 }
 
-/// Spawns the task.
+/// Returns the task, for the caller to spawn.
 pub(crate) fn start(
     launch: Launch,
     handles: Handles,
     events: broadcast::Sender<Event>,
     status: watch::Sender<Status>,
-) -> Result<JoinHandle<()>, StartError> {
+) -> Result<impl Future<Output = ()> + Send + use<>, StartError> {
     let clocks = launch.shared_status.clocks();
     let addr = launch.addr;
-    let alarm = Alarm::new();
+    let alarm = Alarm::new(&clocks);
     let alarm = alarm.map_err(|source| StartError::Socket {
         action: "set a timer for the",
         addr,
         source,
     })?;
-    let random = || getrandom::u64().map_err(|e| StartError::Random(e.into()));
+    let platform = launch.platform;
+    let random = || platform.random().map(u64::from_le_bytes).map_err(StartError::Random);
     let rng_seed = random()?;
-    let mut link = Link::new(launch.socket, launch.heartbeats, launch.config.watch_interval);
-    if launch.config.icmp {
-        link.collect_refusals();
+    let mut encryption = None;
+    if let Some((keys, file)) = launch.keys {
+        let fail = |source| StartError::Thread { purpose: "read the key file", source };
+        let source = if platform.is_virtual() {
+            KeySource::OnRequest(file)
+        } else {
+            KeySource::Watched(Reader::start(file, &keys, handles.sender.clone()).map_err(fail)?)
+        };
+        encryption = Some(Encryption::new(&launch.config, keys, &launch.identity, source));
     }
-    #[cfg(feature = "faults")]
-    link.set_emulator(launch.faults.map(crate::driver::net::faults::Emulator::new));
-    let encryption = match launch.keys {
-        None => None,
-        Some((keys, file)) => {
-            let fail = |source| StartError::Thread { purpose: "read the key file", source };
-            let reader = Reader::start(file, &keys, handles.sender.clone()).map_err(fail)?;
-            Some(Encryption::new(&launch.config, keys, &launch.identity, reader))
-        }
-    };
     let writer = StorageWriter::new(launch.storage);
     let interval = launch.config.interval();
-    let mut network = Network::new(link, encryption, interval, launch.capacity);
+    let mut network = Network::new(launch.link, encryption, interval, launch.capacity);
     let setup = Setup {
         config: launch.config.clone(),
         identity: launch.identity,
@@ -136,7 +129,8 @@ pub(crate) fn start(
     let task = Task {
         core,
         clocks,
-        timer: WakeTimer::new(alarm, interval, launch.own_thread),
+        timer: WakeTimer::new(alarm, interval, !launch.own_thread && !platform.is_virtual()),
+        platform,
         network,
         seeds: SeedRefresh::start(launch.seeds, launch.resolved, handles.sender.clone()),
         writer,
@@ -153,5 +147,5 @@ pub(crate) fn start(
         publisher,
     };
     let span = tracing::info_span!("gossip", node = %task.core.identity().id);
-    Ok(tokio::spawn(task.run().instrument(span)))
+    Ok(task.run().instrument(span))
 }

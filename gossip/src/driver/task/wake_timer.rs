@@ -25,8 +25,8 @@ pub(super) struct WakeTimer {
 }
 
 impl WakeTimer {
-    pub(super) fn new(alarm: Alarm, interval: Duration, own_thread: bool) -> Self {
-        let blocked = if own_thread { None } else { Some(BlockDetector::new(interval)) };
+    pub(super) fn new(alarm: Alarm, interval: Duration, may_be_blocked: bool) -> Self {
+        let blocked = may_be_blocked.then(|| BlockDetector::new(interval));
         Self { alarm, armed: None, near: interval / NEAR_DIVISOR, blocked }
     }
 

@@ -1,0 +1,73 @@
+//! A network in memory, on which you test your application with real nodes, repeatably and far
+//! faster than real time.
+//!
+//! ```
+//! use gossip::testing::{Network, Outcome};
+//!
+//! # #[tokio::main(flavor = "current_thread", start_paused = true)]
+//! # async fn main() -> Outcome {
+//! // in a #[tokio::test(start_paused = true)]
+//! let network = Network::new(1);
+//! let nodes = network.start_cluster(3).await?;
+//! let first = nodes[0].acquire("leader").await?;
+//!
+//! network.host("n1").pause();
+//! let second = nodes[1].acquire("leader").await?;
+//! assert!(first.check().is_err() && second.token() > first.token());
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! A [`Network`] cuts links, and loses and delays datagrams. Each [`Host`] runs nodes and your own
+//! tasks, and pauses, crashes and restarts them together. [`Network::random_faults`] plays a
+//! schedule that follows from the seed, and [`check_seeds`] runs a test with many seeds.
+//!
+//! A node on a host starts no thread and opens no socket. Its data directory is in memory, and only
+//! a key file is read from the real disk. The host sends no ICMP errors and no exit notices, and a
+//! node cannot [hand over](crate::Node::hand_over).
+//!
+//! # Repeating a failure
+//!
+//! A seed repeats a run exactly, with the same version of this crate, if the test:
+//!
+//! - runs on a current-thread runtime with paused time, which needs tokio's feature `test-util`;
+//! - starts tasks with [`Host::run`] and [`Host::spawn`]. A task from `tokio::spawn` is neither
+//!   paused nor crashed with its host;
+//! - uses no thread, `spawn_blocking`, socket or file;
+//! - takes the time from `tokio::time` and [`Host::wall_clock`], and not from `std::time`;
+//! - takes random numbers from [`Host::random`];
+//! - writes `biased;` in each `tokio::select!`, and does not iterate over a `HashMap` or `HashSet`.
+
+mod clock;
+mod disk;
+mod host;
+mod links;
+mod network;
+mod random_faults;
+mod scheduler;
+mod seeds;
+mod store;
+mod timeline;
+#[cfg(feature = "turmoil")]
+pub mod turmoil;
+mod world;
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+pub use self::host::Host;
+pub use self::network::Network;
+pub use self::random_faults::FaultKind;
+pub use self::seeds::check_seeds;
+pub use self::store::MemoryStore;
+pub use self::timeline::Failure;
+
+/// The result of a test or a program, in which `?` takes any error.
+pub type Outcome = Result<(), Box<dyn std::error::Error + Send + Sync>>;
+
+/// The port of a node that has not chosen one.
+pub const PORT: u16 = 7000;
+
+/// No lock is held while the application's code runs, so a panic leaves nothing half changed.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

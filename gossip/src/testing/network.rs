@@ -1,0 +1,199 @@
+//! The network: its hosts, and the faults between them.
+
+use std::ops::RangeInclusive;
+use std::sync::{Arc, Mutex};
+use std::thread;
+use std::time::Duration;
+
+use tokio::task::JoinHandle;
+
+use super::host::Host;
+use super::store::MemoryStore;
+use super::world::World;
+use super::{PORT, lock};
+use crate::Node;
+
+/// How many of the first hosts are seeds.
+const SEEDS: usize = 3;
+
+/// Hosts, and the links between them. A datagram takes 1 ms. Dropping the network ends all its
+/// tasks.
+///
+/// If the test panics, the network prints the seed and a timeline.
+///
+/// # Panics
+///
+/// When it is dropped, if a task of a host has failed, or if the test has exceeded its [time
+/// limit](Self::set_time_limit). All hosts crash at that failure, so that the test does not hang.
+#[derive(Debug)]
+pub struct Network {
+    pub(super) world: Arc<World>,
+    hosts: Mutex<Vec<Host>>,
+    seeds: Arc<Mutex<Vec<String>>>,
+    store: MemoryStore,
+    runner: JoinHandle<()>,
+}
+
+/// # Hosts
+impl Network {
+    /// A network without hosts, whose random choices follow from `seed`.
+    ///
+    /// # Panics
+    ///
+    /// Outside a tokio runtime.
+    pub fn new(seed: u64) -> Self {
+        let world = Arc::new(World::new(seed));
+        let runner = tokio::spawn(world.clone().run());
+        let (hosts, seeds) = Default::default();
+        Self { world, hosts, seeds, store: MemoryStore::new(), runner }
+    }
+
+    /// The host with this name. The first call adds it.
+    pub fn host(&self, name: &str) -> Host {
+        let mut hosts = lock(&self.hosts);
+        if let Some(host) = hosts.iter().find(|host| host.name() == name) {
+            return host.clone();
+        }
+        if hosts.len() < SEEDS {
+            lock(&self.seeds).push(format!("{name}:{PORT}"));
+        }
+        let host = Host::new(self.world.clone(), name, self.seeds.clone());
+        hosts.push(host.clone());
+        host
+    }
+
+    /// The hosts `n1`, `n2` and so on, which are added if necessary.
+    pub fn hosts(&self, count: usize) -> Vec<Host> {
+        (1..=count).map(|number| self.host(&format!("n{number}"))).collect()
+    }
+
+    /// Starts a node on each of [`hosts(count)`](Self::hosts), and waits until they have formed a
+    /// cluster. All are voters, so `count` is at most 9.
+    ///
+    /// These nodes do not return after a crash. For that, start them in a [program](Host::run).
+    ///
+    /// # Errors
+    ///
+    /// If a node does not start, or stops.
+    pub async fn start_cluster(
+        &self,
+        count: usize,
+    ) -> Result<Vec<Node>, Box<dyn std::error::Error + Send + Sync>> {
+        let hosts = self.hosts(count);
+        let mut nodes = Vec::new();
+        for host in &hosts {
+            let builder = host.builder().voters(hosts.iter().map(Host::name)).data_dir("data");
+            nodes.push(builder.start().await?);
+        }
+        for node in &nodes {
+            node.cluster_id().await?;
+        }
+        Ok(nodes)
+    }
+
+    /// The network's store, for [`Builder::store`](crate::Builder::store).
+    pub fn store(&self) -> MemoryStore {
+        self.store.clone()
+    }
+
+    /// Sets after how much simulated time the test fails, because it seems to hang. Default: ten
+    /// minutes.
+    pub fn set_time_limit(&self, limit: Duration) {
+        self.world.set_time_limit(limit);
+    }
+
+    pub(super) fn all_hosts(&self) -> Vec<Host> {
+        lock(&self.hosts).clone()
+    }
+}
+
+/// # Faults
+///
+/// These affect the datagrams that are sent from now on.
+///
+/// # Panics
+///
+/// If a name is that of no host.
+impl Network {
+    /// Cuts all links between these hosts and the present others, in both directions.
+    #[track_caller]
+    pub fn partition(&self, side: &[&str]) {
+        self.world.note(format_args!("{} cut off from the others", side.join(", ")));
+        self.set_partition(side, true);
+    }
+
+    /// Cuts the link from one host to another. The other direction still works.
+    #[track_caller]
+    pub fn cut(&self, from: &str, to: &str) {
+        self.world.note(format_args!("link from {from} to {to} cut"));
+        self.set_cut(from, to, true);
+    }
+
+    /// Repairs the link from one host to another.
+    #[track_caller]
+    pub fn repair(&self, from: &str, to: &str) {
+        self.world.note(format_args!("link from {from} to {to} repaired"));
+        self.set_cut(from, to, false);
+    }
+
+    /// Loses this share of all datagrams, from 0 to 1.
+    #[track_caller]
+    pub fn set_loss(&self, share: f64) {
+        assert!((0.0..=1.0).contains(&share), "a loss of {share} is outside 0..=1");
+        self.world.note(format_args!("loss of {:.0} %", 100.0 * share));
+        lock(&self.world.links).set_loss(share);
+    }
+
+    /// Delays each datagram by a random time within this range, which also reorders them.
+    pub fn set_delay(&self, delay: RangeInclusive<Duration>) {
+        self.world.note(format_args!("delay of {:.0?} to {:.0?}", delay.start(), delay.end()));
+        lock(&self.world.links).set_delay(Some(delay));
+    }
+
+    /// Begins or ends an outage of the [store](Self::store), during which it answers nothing.
+    pub fn set_store_available(&self, is_available: bool) {
+        self.world.note(if is_available { "store is back" } else { "store is down" });
+        self.store.set_available(is_available);
+    }
+
+    /// Ends all cuts, loss and delay, and an outage of the store. Hosts stay as they are.
+    pub fn heal(&self) {
+        self.world.note("network healed");
+        lock(&self.world.links).heal();
+        self.store.set_available(true);
+    }
+
+    #[track_caller]
+    pub(super) fn set_partition(&self, side: &[&str], is_cut: bool) {
+        for outside in self.all_hosts().iter().filter(|host| !side.contains(&host.name())) {
+            for inside in side {
+                self.set_cut(inside, outside.name(), is_cut);
+                self.set_cut(outside.name(), inside, is_cut);
+            }
+        }
+    }
+
+    #[track_caller]
+    fn set_cut(&self, from: &str, to: &str, is_cut: bool) {
+        let hosts = self.all_hosts();
+        for name in [from, to] {
+            assert!(hosts.iter().any(|host| host.name() == name), "no host is called {name:?}");
+        }
+        let (from, to) = (self.world.resolve(from), self.world.resolve(to));
+        lock(&self.world.links).set_cut(from, to, is_cut);
+    }
+}
+
+impl Drop for Network {
+    fn drop(&mut self) {
+        let failure = self.world.take_failure();
+        self.runner.abort();
+        self.world.crash_all();
+        self.all_hosts().iter().for_each(Host::forget_programs);
+        if thread::panicking() {
+            eprintln!("{}", failure.unwrap_or_else(|| self.world.report("the test has panicked")));
+        } else if let Some(failure) = failure {
+            panic!("{failure}");
+        }
+    }
+}

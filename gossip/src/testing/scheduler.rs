@@ -1,0 +1,150 @@
+//! Runs the tasks of all hosts.
+//!
+//! tokio can neither pause a task nor promise an order: its channels wake their readers in a random
+//! one. So all tasks run within one tokio task, and of those that are ready, the oldest runs first.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::{Arc, Mutex};
+use std::task::{Context, Wake, Waker};
+
+use super::lock;
+use crate::driver::platform::BoxFuture;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum HostState {
+    #[default]
+    Running,
+    Paused,
+    Crashed,
+}
+
+#[derive(Default)]
+pub(super) struct Scheduler {
+    tasks: Mutex<Tasks>,
+    ready: Arc<Mutex<Ready>>,
+}
+
+#[derive(Default)]
+struct Tasks {
+    by_id: BTreeMap<u64, Task>,
+    last_id: u64,
+    hosts: BTreeMap<IpAddr, HostState>,
+}
+
+struct Task {
+    host: IpAddr,
+    /// `None` while it is being polled.
+    future: Option<BoxFuture<'static, ()>>,
+    waker: Waker,
+}
+
+#[derive(Default)]
+struct Ready {
+    ids: BTreeSet<u64>,
+    /// Wakes the tokio task, if it waits.
+    runner: Option<Waker>,
+}
+
+struct TaskWaker {
+    id: u64,
+    ready: Arc<Mutex<Ready>>,
+}
+
+impl Wake for TaskWaker {
+    fn wake(self: Arc<Self>) {
+        let mut ready = lock(&self.ready);
+        ready.ids.insert(self.id);
+        if let Some(runner) = ready.runner.take() {
+            runner.wake();
+        }
+    }
+}
+
+impl Scheduler {
+    /// A crashed host drops the task.
+    pub(super) fn spawn(&self, host: IpAddr, future: BoxFuture<'static, ()>) {
+        if self.state(host) == HostState::Crashed {
+            return;
+        }
+        let mut tasks = lock(&self.tasks);
+        tasks.last_id += 1;
+        let id = tasks.last_id;
+        let waker = Waker::from(Arc::new(TaskWaker { id, ready: self.ready.clone() }));
+        waker.wake_by_ref();
+        tasks.by_id.insert(id, Task { host, future: Some(future), waker });
+    }
+
+    pub(super) fn state(&self, host: IpAddr) -> HostState {
+        lock(&self.tasks).hosts.get(&host).copied().unwrap_or_default()
+    }
+
+    pub(super) fn set_state(&self, host: IpAddr, state: HostState) {
+        let mut tasks = lock(&self.tasks);
+        tasks.hosts.insert(host, state);
+        match state {
+            HostState::Paused => {}
+            // Wake-ups during the pause were dropped.
+            HostState::Running => {
+                for task in tasks.by_id.values().filter(|task| task.host == host) {
+                    task.waker.wake_by_ref();
+                }
+            }
+            HostState::Crashed => {
+                let ended: Vec<_> =
+                    tasks.by_id.extract_if(.., |_, task| task.host == host).collect();
+                // Their destructors may use the scheduler.
+                drop(tasks);
+                drop(ended);
+            }
+        }
+    }
+
+    pub(super) fn wake_runner(&self) {
+        if let Some(runner) = lock(&self.ready).runner.take() {
+            runner.wake();
+        }
+    }
+
+    /// Polls tasks until none is ready.
+    ///
+    /// # Errors
+    ///
+    /// The host of a task that has panicked, and the message.
+    pub(super) fn run(&self, cx: &Context<'_>) -> Result<(), (IpAddr, String)> {
+        while let Some(id) = self.next_ready(cx) {
+            let Some((host, mut future, waker)) = self.take(id) else { continue };
+            let poll = || future.as_mut().poll(&mut Context::from_waker(&waker));
+            let polled = catch_unwind(AssertUnwindSafe(poll)).map_err(|panic| {
+                let text = panic.downcast_ref::<&str>().copied();
+                let text = text.or(panic.downcast_ref::<String>().map(String::as_str));
+                (host, text.unwrap_or("a task has panicked").to_owned())
+            })?;
+            let mut tasks = lock(&self.tasks);
+            if polled.is_ready() {
+                tasks.by_id.remove(&id);
+            } else if let Some(task) = tasks.by_id.get_mut(&id) {
+                task.future = Some(future);
+            }
+        }
+        Ok(())
+    }
+
+    fn next_ready(&self, cx: &Context<'_>) -> Option<u64> {
+        let mut ready = lock(&self.ready);
+        let id = ready.ids.pop_first();
+        ready.runner = id.is_none().then(|| cx.waker().clone());
+        id
+    }
+
+    /// Takes a task out for a poll, unless it has ended or its host is paused.
+    fn take(&self, id: u64) -> Option<(IpAddr, BoxFuture<'static, ()>, Waker)> {
+        let Tasks { by_id, hosts, .. } = &mut *lock(&self.tasks);
+        let task = by_id.get_mut(&id)?;
+        if hosts.get(&task.host) == Some(&HostState::Paused) {
+            return None;
+        }
+        Some((task.host, task.future.take()?, task.waker.clone()))
+    }
+}
