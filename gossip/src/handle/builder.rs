@@ -119,6 +119,7 @@ impl Builder {
     /// address takes the place of [`bind`](Self::bind), and the options for the socket have no
     /// effect.
     pub fn transport(mut self, transport: impl Transport) -> Self {
+        self.socket.bind = transport.local_addr();
         self.transport = Some(SharedTransport::new(transport));
         self
     }

@@ -78,22 +78,21 @@ impl Builder {
         Ok(Listener { link: Box::new(link), bound, capacity, keys })
     }
 
-    /// The application's transport, or else that of a virtual host.
+    /// The transport of a virtual host, or else the application's.
     async fn open_transport(&self) -> Result<Option<Box<dyn Transport>>, StartError> {
         #[cfg(feature = "faults")]
         if self.faults.is_some() && !self.has_udp_socket() {
             let problem = "takes no `faults`: inject them in its transport or test network";
             return Err(StartError::Transport { problem });
         }
-        if let Some(transport) = &self.transport {
-            let problem =
-                "needs a new transport for each start: a clone of its builder has used it";
-            return transport.take().map(Some).ok_or(StartError::Transport { problem });
+        if let Some(host) = &self.platform.virtual_host {
+            let addr = self.socket.bind;
+            let fail = |source| StartError::Socket { action: "bind a simulated", addr, source };
+            return host.bind(addr.port()).await.map(Some).map_err(fail);
         }
-        let Some(host) = &self.platform.virtual_host else { return Ok(None) };
-        let addr = self.socket.bind;
-        let fail = |source| StartError::Socket { action: "bind a simulated", addr, source };
-        host.bind(addr.port()).await.map(Some).map_err(fail)
+        let Some(transport) = &self.transport else { return Ok(None) };
+        let problem = "needs a new transport for each start: a clone of its builder has used it";
+        transport.take().map(Some).ok_or(StartError::Transport { problem })
     }
 }
 

@@ -6,11 +6,13 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use std::{fmt, io};
 
+use tokio::sync::oneshot;
+
 use super::clock::HostClock;
 use super::disk::Disk;
 use super::links::Socket;
 use super::scheduler::HostState;
-use super::world::World;
+use super::world::{Program, World};
 use super::{Outcome, PORT, lock};
 use crate::core::context::rng::Rng;
 use crate::driver::clock::VirtualClock;
@@ -22,8 +24,6 @@ use crate::{Builder, Event, Node};
 
 /// The wall clock at the start of every run: 1 January 2030.
 const WALL_AT_START: Duration = Duration::from_secs(1_893_456_000);
-
-type Program = Arc<dyn Fn(Host) -> BoxFuture<'static, Outcome> + Send + Sync>;
 
 /// A machine of a [`Network`](super::Network), which runs nodes and your own tasks. Clones refer to
 /// the same host.
@@ -39,7 +39,17 @@ struct Shared {
     clock: Arc<HostClock>,
     disk: Disk,
     rng: Mutex<Rng>,
-    programs: Mutex<Vec<Program>>,
+}
+
+/// A task from [`Host::spawn`]. Dropping this does not end it.
+#[derive(Debug)]
+pub struct TaskHandle(oneshot::Receiver<()>);
+
+impl TaskHandle {
+    /// Waits for the task's end. Returns false if it has failed, or its host has crashed first.
+    pub async fn finished(self) -> bool {
+        self.0.await.is_ok()
+    }
 }
 
 /// # Nodes and tasks
@@ -52,7 +62,6 @@ impl Host {
             clock: Arc::new(HostClock::new(WALL_AT_START + world.elapsed())),
             disk: Disk::default(),
             rng: Mutex::new(world.new_rng()),
-            programs: Mutex::default(),
             world,
         }))
     }
@@ -75,7 +84,7 @@ impl Host {
 
     /// Makes a builder of your application start its node on this host, also with
     /// `start_on_thread`. The node listens on the host's address, with the port of
-    /// [`bind`](Builder::bind) or else [`PORT`].
+    /// [`bind`](Builder::bind) or else [`PORT`], and not on a [`transport`](Builder::transport).
     pub fn attach(&self, mut builder: Builder) -> Builder {
         builder.platform.virtual_host = Some(self.0.clone());
         builder
@@ -87,20 +96,24 @@ impl Host {
     where
         F: Future<Output = Outcome> + Send + 'static,
     {
-        let program: Program = Arc::new(move |host| Box::pin(program(host)));
-        lock(&self.0.programs).push(program.clone());
-        self.spawn(program(self.clone()));
+        let host = self.clone();
+        let start: Program = Arc::new(move || _ = host.spawn(program(host.clone())));
+        lock(&self.0.world.programs).entry(self.ip()).or_default().push(start.clone());
+        start();
     }
 
-    /// Starts a task that is paused with the host, and ends when the host crashes. If it returns an
-    /// error or panics, the test fails.
-    pub fn spawn(&self, task: impl Future<Output = Outcome> + Send + 'static) {
-        let host = self.clone();
+    /// Starts a task that is paused with the host, and ends when the host crashes or the network is
+    /// dropped. If it returns an error or panics, the test fails.
+    pub fn spawn(&self, task: impl Future<Output = Outcome> + Send + 'static) -> TaskHandle {
+        let (host, (done, finished)) = (self.clone(), oneshot::channel());
         self.0.spawn(Box::pin(async move {
-            if let Err(error) = task.await {
-                host.0.world.fail(format_args!("{}: {error}", host.name()));
+            match task.await {
+                // The handle may have been dropped.
+                Ok(()) => _ = done.send(()),
+                Err(error) => host.0.world.fail(format_args!("{}: {error}", host.name())),
             }
         }));
+        TaskHandle(finished)
     }
 
     /// A random number that follows from the network's seed.
@@ -111,12 +124,6 @@ impl Host {
     /// Adds a line to the timeline that a failure prints.
     pub fn note(&self, what: impl fmt::Display) {
         self.0.note(what);
-    }
-
-    /// Programs may hold the host, which would then never be freed.
-    pub(super) fn forget_programs(&self) {
-        let programs = std::mem::take(&mut *lock(&self.0.programs));
-        drop(programs);
     }
 }
 
@@ -138,7 +145,8 @@ impl Host {
         }
     }
 
-    /// Drops the host's nodes and tasks at once. The host is silent until it restarts.
+    /// Drops the host's nodes and tasks, each at its `await`. Unlike in a real crash, their
+    /// destructors run. The host is silent until it restarts.
     pub fn crash(&self) {
         if self.state() != HostState::Crashed {
             self.set_state(HostState::Crashed, "crashes");
@@ -149,9 +157,9 @@ impl Host {
     pub fn restart(&self) {
         self.crash();
         self.set_state(HostState::Running, "restarts");
-        let programs = lock(&self.0.programs).clone();
-        for program in programs {
-            self.spawn(program(self.clone()));
+        let programs = lock(&self.0.world.programs).get(&self.ip()).cloned();
+        for start in programs.unwrap_or_default() {
+            start();
         }
     }
 

@@ -54,7 +54,7 @@ mod world;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-pub use self::host::Host;
+pub use self::host::{Host, TaskHandle};
 pub use self::network::Network;
 pub use self::random_faults::FaultKind;
 pub use self::seeds::check_seeds;

@@ -24,7 +24,8 @@ const SEEDS: usize = 3;
 /// # Panics
 ///
 /// When it is dropped, if a task of a host has failed, or if the test has exceeded its [time
-/// limit](Self::set_time_limit). All hosts crash at that failure, so that the test does not hang.
+/// limit](Self::set_time_limit). All hosts crash at that failure, so calls to their nodes fail.
+/// Only [`check_seeds`](super::check_seeds) also ends a test that waits for something else.
 #[derive(Debug)]
 pub struct Network {
     pub(super) world: Arc<World>,
@@ -188,8 +189,7 @@ impl Drop for Network {
     fn drop(&mut self) {
         let failure = self.world.take_failure();
         self.runner.abort();
-        self.world.crash_all();
-        self.all_hosts().iter().for_each(Host::forget_programs);
+        self.world.end_all();
         if thread::panicking() {
             eprintln!("{}", failure.unwrap_or_else(|| self.world.report("the test has panicked")));
         } else if let Some(failure) = failure {

@@ -1,9 +1,10 @@
 //! A schedule of faults that follows from the network's seed.
 
 use std::ops::RangeInclusive;
+use std::thread;
 use std::time::Duration;
 
-use tokio::time::{Instant, sleep_until};
+use tokio::time::{Instant, sleep, sleep_until};
 
 use super::host::Host;
 use super::links::between;
@@ -65,24 +66,37 @@ type End<'a> = Box<dyn FnOnce() + Send + 'a>;
 /// The faults of one kind, which follow each other.
 struct Series<'a> {
     kind: FaultKind,
-    next_change: Instant,
+    /// Counted from the start of the schedule.
+    next_change: Duration,
     active: Option<End<'a>>,
 }
 
+impl Drop for Series<'_> {
+    fn drop(&mut self) {
+        // The timeline of a test that panics must end with what has led to it.
+        if let Some(end) = self.active.take().filter(|_| !thread::panicking()) {
+            end();
+        }
+    }
+}
+
 impl Network {
-    /// Plays faults of these kinds on the present hosts for `length`, and ends them all. A fault
-    /// begins about every two seconds, and lasts up to three. Different kinds may overlap.
+    /// Plays faults of these kinds on the present hosts for `length`. A fault begins about every
+    /// two seconds, and lasts up to three. Different kinds may overlap.
+    ///
+    /// All faults end when this returns or is dropped. So do those of the same kinds that the test
+    /// has set itself, if a random one has replaced them.
     pub async fn random_faults(&self, kinds: &[FaultKind], length: Duration) {
         let (mut rng, hosts, start) = (self.world.new_rng(), self.all_hosts(), Instant::now());
         let gap = |rng: &mut Rng| between(rng, &GAP) * kinds.len() as u32;
         let mut all = Vec::new();
         for &kind in kinds.iter().filter(|_| !hosts.is_empty()) {
-            all.push(Series { kind, next_change: start + gap(&mut rng), active: None });
+            all.push(Series { kind, next_change: gap(&mut rng), active: None });
         }
         while let Some(series) = all.iter_mut().min_by_key(|series| series.next_change)
-            && series.next_change < start + length
+            && series.next_change < length
         {
-            sleep_until(series.next_change).await;
+            sleep_until(start + series.next_change).await;
             if let Some(end) = series.active.take() {
                 end();
                 series.next_change += gap(&mut rng);
@@ -91,10 +105,7 @@ impl Network {
                 series.next_change += between(&mut rng, &LENGTH);
             }
         }
-        sleep_until(start + length).await;
-        for end in all.into_iter().filter_map(|series| series.active) {
-            end();
-        }
+        sleep(length.saturating_sub(start.elapsed())).await;
     }
 
     fn begin(&self, kind: FaultKind, mut others: Vec<Host>, rng: &mut Rng) -> End<'_> {

@@ -9,8 +9,14 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex};
 use std::task::{Context, Wake, Waker};
 
+use tokio::time::Instant;
+
 use super::lock;
 use crate::driver::platform::BoxFuture;
+
+/// Paused time advances only when all tasks wait, so a busy loop would never reach the time limit.
+/// The number is far above any burst of work, and is reached within seconds.
+const POLLS_AT_ONCE_MAX: u32 = 1_000_000;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum HostState {
@@ -30,6 +36,8 @@ pub(super) struct Scheduler {
 struct Tasks {
     by_id: BTreeMap<u64, Task>,
     last_id: u64,
+    /// The moment of the last poll, and the number of polls at that moment.
+    polls: Option<(Instant, u32)>,
     hosts: BTreeMap<IpAddr, HostState>,
 }
 
@@ -111,24 +119,39 @@ impl Scheduler {
     ///
     /// # Errors
     ///
-    /// The host of a task that has panicked, and the message.
+    /// The host of a task that has panicked or never waits, and a message.
     pub(super) fn run(&self, cx: &Context<'_>) -> Result<(), (IpAddr, String)> {
+        let now = Instant::now();
         while let Some(id) = self.next_ready(cx) {
-            let Some((host, mut future, waker)) = self.take(id) else { continue };
-            let poll = || future.as_mut().poll(&mut Context::from_waker(&waker));
-            let polled = catch_unwind(AssertUnwindSafe(poll)).map_err(|panic| {
+            let Some((host, future, waker)) = self.take(id) else { continue };
+            if self.count_poll(now) > POLLS_AT_ONCE_MAX {
+                return Err((host, "tasks run on and on while no time passes: add a sleep".into()));
+            }
+            catch_unwind(AssertUnwindSafe(|| self.poll(id, future, &waker))).map_err(|panic| {
                 let text = panic.downcast_ref::<&str>().copied();
                 let text = text.or(panic.downcast_ref::<String>().map(String::as_str));
                 (host, text.unwrap_or("a task has panicked").to_owned())
             })?;
-            let mut tasks = lock(&self.tasks);
-            if polled.is_ready() {
-                tasks.by_id.remove(&id);
-            } else if let Some(task) = tasks.by_id.get_mut(&id) {
-                task.future = Some(future);
-            }
         }
         Ok(())
+    }
+
+    /// Polls a task, and puts it back unless it has ended or has crashed its own host.
+    fn poll(&self, id: u64, mut future: BoxFuture<'static, ()>, waker: &Waker) {
+        let is_done = future.as_mut().poll(&mut Context::from_waker(waker)).is_ready();
+        let mut tasks = lock(&self.tasks);
+        if is_done {
+            tasks.by_id.remove(&id);
+        } else if let Some(task) = tasks.by_id.get_mut(&id) {
+            task.future = Some(future);
+        }
+    }
+
+    /// Returns the number of polls at this moment.
+    fn count_poll(&self, now: Instant) -> u32 {
+        let polls = &mut lock(&self.tasks).polls;
+        let before = polls.filter(|(at, _)| *at == now).map_or(0, |(_, count)| count);
+        polls.insert((now, before + 1)).1
     }
 
     fn next_ready(&self, cx: &Context<'_>) -> Option<u64> {

@@ -14,7 +14,7 @@ pub(super) const SEED_VARIABLE: &str = "GOSSIP_SEED";
 pub(super) struct Timeline(VecDeque<String>);
 
 impl Timeline {
-    pub(super) fn push(&mut self, at: Duration, what: impl fmt::Display) {
+    pub(super) fn push(&mut self, at: Duration, what: &str) {
         if self.0.len() == LINES_MAX {
             self.0.pop_front();
         }

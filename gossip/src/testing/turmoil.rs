@@ -1,4 +1,4 @@
-//! Nodes on the hosts of a [turmoil](https://docs.rs/turmoil) simulation, for applications that
+//! Nodes on the hosts of a [turmoil](https://docs.rs/turmoil) 0.7 simulation, for applications that
 //! simulate their own TCP traffic too.
 //!
 //! A node sends through turmoil's UDP socket, so turmoil's partitions, latency and crashes apply to
@@ -98,7 +98,9 @@ impl VirtualHost for Shared {
     fn bind(&self, port: u16) -> BoxFuture<'_, io::Result<Box<dyn Transport>>> {
         Box::pin(async move {
             if !turmoil::in_simulation() {
-                return Err(io::Error::other("start the node from a host of a turmoil simulation"));
+                return Err(io::Error::other(
+                    "start the node from a host of a simulation of turmoil 0.7",
+                ));
             }
             let addr =
                 SocketAddr::new(self.resolve(&self.name), if port == 0 { PORT } else { port });

@@ -1,7 +1,9 @@
 //! What a network and its hosts share, and the tokio task that runs them.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::future::poll_fn;
+use std::io::{self, Write as _};
 use std::net::{IpAddr, Ipv4Addr};
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
@@ -22,6 +24,9 @@ const TIME_LIMIT_DEFAULT: Duration = Duration::from_secs(600);
 /// The first host has the address after this one.
 const SUBNET: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 0);
 
+/// Spawns a task on a host at each of its starts.
+pub(super) type Program = Arc<dyn Fn() + Send + Sync>;
+
 pub(super) struct World {
     seed: u64,
     started: Instant,
@@ -30,6 +35,7 @@ pub(super) struct World {
     /// The names that have an address, in the order of these addresses.
     names: Mutex<Vec<String>>,
     timeline: Mutex<Timeline>,
+    pub(super) programs: Mutex<BTreeMap<IpAddr, Vec<Program>>>,
     failure: watch::Sender<Option<Failure>>,
     pub(super) scheduler: Scheduler,
     pub(super) links: Arc<Mutex<Links>>,
@@ -46,6 +52,7 @@ impl World {
             rng: Mutex::new(rng),
             names: Mutex::default(),
             timeline: Mutex::default(),
+            programs: Mutex::default(),
             failure: watch::Sender::new(None),
             scheduler: Scheduler::default(),
         }
@@ -76,19 +83,21 @@ impl World {
     }
 
     pub(super) fn note(&self, what: impl fmt::Display) {
-        lock(&self.timeline).push(self.elapsed(), what);
+        let what = what.to_string();
+        lock(&self.timeline).push(self.elapsed(), &what);
     }
 
     /// A report with the timeline up to now.
     pub(super) fn report(&self, reason: impl fmt::Display) -> Failure {
-        lock(&self.timeline).failure(self.seed, reason.to_string())
+        let reason = reason.to_string();
+        lock(&self.timeline).failure(self.seed, reason)
     }
 
     /// Records the first failure, and ends all tasks, so that the test stops waiting for them.
     pub(super) fn fail(&self, reason: impl fmt::Display) {
         let failure = self.report(reason);
         self.failure.send_modify(|first| _ = first.get_or_insert(failure));
-        self.crash_all();
+        self.end_all();
     }
 
     pub(super) fn take_failure(&self) -> Option<Failure> {
@@ -100,7 +109,10 @@ impl World {
         _ = self.failure.subscribe().wait_for(Option::is_some).await;
     }
 
-    pub(super) fn crash_all(&self) {
+    /// Drops all programs and tasks, and with them all that they hold.
+    pub(super) fn end_all(&self) {
+        let programs = std::mem::take(&mut *lock(&self.programs));
+        drop(programs);
         let count = lock(&self.names).len();
         for index in 0..count {
             self.scheduler.set_state(addr_of(index), HostState::Crashed);
@@ -110,17 +122,16 @@ impl World {
     /// Delivers datagrams and runs the hosts' tasks, until it is aborted.
     pub(super) async fn run(self: Arc<Self>) {
         let mut arrival = pin!(sleep(Duration::ZERO));
-        let mut end = pin!(sleep(Duration::ZERO));
+        let (mut end, mut has_ended) = (pin!(sleep(Duration::ZERO)), false);
         let run = poll_fn(|cx| {
             let limit = *lock(&self.time_limit);
-            if let Some(deadline) = self.started.checked_add(limit) {
+            if let Some(deadline) = self.started.checked_add(limit).filter(|_| !has_ended) {
                 if end.deadline() != deadline {
                     end.as_mut().reset(deadline);
                 }
-                if end.as_mut().poll(cx).is_ready() {
-                    self.fail(format_args!(
-                        "the test still runs after {limit:?}: see `set_time_limit`"
-                    ));
+                has_ended = end.as_mut().poll(cx).is_ready();
+                if has_ended {
+                    self.time_out(limit);
                 }
             }
             loop {
@@ -140,6 +151,16 @@ impl World {
         });
         // With tokio's budget, a task's result would depend on how much the others have done.
         tokio::task::unconstrained(run).await
+    }
+
+    fn time_out(&self, limit: Duration) {
+        let is_awaited = self.failure.receiver_count() > 0;
+        self.fail(format_args!("the test still runs after {limit:?}: see `set_time_limit`"));
+        // Only `check_seeds` can end the test. Another one may never end, and the test harness would
+        // keep the output of `eprintln!` until then.
+        if !is_awaited && let Some(failure) = &*self.failure.borrow() {
+            _ = writeln!(io::stderr(), "{failure}");
+        }
     }
 
     fn name_of(&self, host: IpAddr) -> String {

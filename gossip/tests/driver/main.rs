@@ -9,6 +9,7 @@ mod keys;
 mod leases;
 mod node;
 mod test_network;
+mod transport;
 
 // A dependency on the simulator would build the core a second time.
 #[path = "../../../testing/sim/src/rng.rs"]

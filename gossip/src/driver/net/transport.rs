@@ -28,11 +28,13 @@ pub trait Transport: Send + 'static {
     fn send(&mut self, to: SocketAddr, datagram: &[u8]) -> io::Result<()>;
 
     /// Copies the next datagram into `buffer`, and returns its length and the address at which its
-    /// sender receives. Cut off what does not fit.
+    /// sender receives. Cut off what does not fit. Without a datagram, return `Pending`, and wake the
+    /// waker of the latest call when one arrives.
     ///
     /// # Errors
     ///
-    /// Any, if the transport has failed. After 64 errors in a row, the node stops.
+    /// Any, if the transport has failed for good. **The node stops then**, so never return the error
+    /// of one connection.
     fn poll_receive(
         &mut self,
         cx: &mut Context<'_>,
@@ -63,22 +65,27 @@ impl fmt::Debug for SharedTransport {
 pub(crate) struct TransportLink {
     transport: Box<dyn Transport>,
     buffer: Box<Buffer>,
-    /// What the transport has returned, and the task has not taken yet.
-    received: Option<io::Result<(usize, SocketAddr)>>,
+    /// The length and the sender of the datagram in the buffer.
+    received: Option<(usize, SocketAddr)>,
+    failure: Option<io::Error>,
     send_errors: u64,
 }
 
 impl TransportLink {
     pub(crate) fn new(transport: Box<dyn Transport>) -> Self {
-        Self { transport, buffer: Box::new([0; DATAGRAM_MAX + 1]), received: None, send_errors: 0 }
+        let buffer = Box::new([0; DATAGRAM_MAX + 1]);
+        Self { transport, buffer, received: None, failure: None, send_errors: 0 }
     }
 
-    /// Takes a datagram that is already there.
-    fn try_receive(&mut self) -> Option<io::Result<(usize, SocketAddr)>> {
+    /// Takes a datagram that is already there. An error is kept for the task's next wait.
+    fn try_receive(&mut self) -> Option<(usize, SocketAddr)> {
         // When a task has used up its budget, tokio's channels and sockets pretend to be empty.
         // Heartbeats that have arrived would then count as missing.
         let poll = tokio::task::unconstrained(poll_fn(|cx| self.poll_readable(cx)));
-        _ = pin!(poll).poll(&mut Context::from_waker(Waker::noop()));
+        let polled = pin!(poll).poll(&mut Context::from_waker(Waker::noop()));
+        if let Poll::Ready(Err(error)) = polled {
+            self.failure = Some(error);
+        }
         self.received.take()
     }
 }
@@ -95,8 +102,11 @@ impl Link for TransportLink {
     }
 
     fn poll_readable(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        if let Some(error) = self.failure.take() {
+            return Poll::Ready(Err(error));
+        }
         if self.received.is_none() {
-            self.received = Some(ready!(self.transport.poll_receive(cx, &mut *self.buffer)));
+            self.received = Some(ready!(self.transport.poll_receive(cx, &mut *self.buffer))?);
         }
         Poll::Ready(Ok(()))
     }
@@ -107,16 +117,8 @@ impl Link for TransportLink {
             return Ok(true);
         }
         while batch.len() < Batch::CAPACITY {
-            match self.try_receive() {
-                None => return Ok(true),
-                Some(Ok((len, from))) => batch.put(from, &self.buffer[..len.min(DATAGRAM_MAX + 1)]),
-                // The task ignores some kinds of errors, which mean no harm on a UDP socket.
-                Some(Err(error)) if batch.len() == 0 => return Err(io::Error::other(error)),
-                Some(Err(error)) => {
-                    self.received = Some(Err(error));
-                    break;
-                }
-            }
+            let Some((len, from)) = self.try_receive() else { return Ok(true) };
+            batch.put(from, &self.buffer[..len.min(DATAGRAM_MAX + 1)]);
         }
         Ok(false)
     }

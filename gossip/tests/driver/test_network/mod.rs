@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use gossip::error::{StartError, StorageError};
-use gossip::testing::{Failure, Host, Network, Outcome, check_seeds};
+use gossip::testing::{Failure, FaultKind, Host, Network, Outcome, check_seeds};
 use gossip::voters::QuorumStatus;
 use gossip::{Node, NodeId};
 use tokio::sync::mpsc;
@@ -201,4 +201,30 @@ fn nodes_need_no_io() -> Outcome {
         assert!(network.start_cluster(3).await?[2].acquire("leader").await?.check().is_ok());
         Ok(())
     })
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_task_that_never_waits_fails_the_test() {
+    let outcome = check_seeds([1], async |network| {
+        let busy = std::future::poll_fn(|cx| {
+            cx.waker().wake_by_ref();
+            std::task::Poll::Pending
+        });
+        network.host("n1").spawn(busy).finished().await;
+        Ok(())
+    });
+    assert!(outcome.await.expect_err("it fails").reason.starts_with("n1: tasks run on and on"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn random_faults_end_when_their_future_is_dropped() {
+    let network = Network::new(1);
+    let host = network.host("n1");
+    let mut faults = Box::pin(network.random_faults(&[FaultKind::Crash], Duration::MAX));
+    let crash = host.spawn(std::future::pending()).finished();
+    assert!(
+        !tokio::select! { biased; is_finished = crash => is_finished, () = &mut faults => true }
+    );
+    drop(faults);
+    assert!(host.spawn(async { Ok(()) }).finished().await);
 }

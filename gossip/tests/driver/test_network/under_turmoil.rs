@@ -33,7 +33,8 @@ fn ask_leader(sim: &mut turmoil::Sim<'_>, client: &'static str) -> (String, u64)
     let (answer, answered) = std::sync::mpsc::channel();
     sim.client(client, async move {
         let node = builder(&TurmoilHost::new(client, 1), client).start().await?;
-        tokio::time::sleep(Duration::from_secs(5)).await;
+        // This node relays probes across a partition, so the voters take five seconds to decide.
+        tokio::time::sleep(Duration::from_secs(10)).await;
         let leader = node.holder("leader").await?.ok_or("no leader")?.id().to_string();
         let token = TcpStream::connect((leader.as_str(), 80)).await?.read_u64().await?;
         node.leave().await?;
