@@ -59,6 +59,10 @@ pub struct Args {
     /// Also print when other nodes change their opinions (event opinion), not only this node
     #[arg(long)]
     pub(crate) opinions: bool,
+    /// Print the names in a pool of all members, with the default hold time, whenever they change
+    /// (event pool)
+    #[arg(long)]
+    pub(crate) pool: bool,
     /// Leave when standard input ends; on Linux, also die with the parent process. For programs
     /// that start nodes and must leave none behind
     #[arg(long)]

@@ -13,6 +13,7 @@ mod args;
 mod command;
 mod host;
 mod output;
+mod pool;
 #[cfg(test)]
 mod session_tests;
 #[cfg(test)]
@@ -33,6 +34,7 @@ use tokio::sync::{Mutex, mpsc};
 pub use args::Args;
 use command::Command;
 use output::Printer;
+use pool::PoolWatch;
 
 /// Runs a node until it has left the cluster, or has to stop. Returns the exit status.
 pub fn run(args: &Args) -> ExitCode {
@@ -72,6 +74,7 @@ async fn run_node(args: &Args) -> anyhow::Result<()> {
     let printer = Printer::start(std::io::stdout());
     let inputs = Inputs {
         events: node.events(),
+        pool: if args.pool { Some(PoolWatch::start(&node).await?) } else { None },
         commands: host::read_lines(),
         commands_open: true,
         exit_with_commands: args.exit_with_parent,
@@ -116,6 +119,7 @@ struct Session {
 /// The inputs of a session, except signals.
 struct Inputs {
     events: Events,
+    pool: Option<PoolWatch>,
     commands: mpsc::Receiver<String>,
     commands_open: bool,
     /// Whether the node leaves when standard input ends.
@@ -166,7 +170,7 @@ impl Session {
         reason
     }
 
-    /// Waits for the next event, command or error, and handles it.
+    /// Waits for the next event, change of the pool, command or error, and handles it.
     async fn step(&mut self, inputs: &mut Inputs, leaving: bool) -> Next {
         tokio::select! {
             event = inputs.events.next() => match event {
@@ -184,6 +188,9 @@ impl Session {
                     }
                 }
             },
+            Some(names) = async { inputs.pool.as_mut()?.next().await } => {
+                self.printer.print_pool(names);
+            }
             Some(message) = self.errors.recv() => self.printer.print(Report::error(message)),
             // If the output is closed, the node leaves, as any filter in a pipe would end.
             () = self.printer.closed(), if !leaving => return Next::Leave,

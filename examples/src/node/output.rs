@@ -1,4 +1,4 @@
-//! The node's output: JSON Lines, as `gossip::report` defines them.
+//! The node's output: JSON Lines, as `gossip::report` defines them, and the event `pool`.
 
 use std::future::Future;
 use std::io::{self, Write};
@@ -13,10 +13,16 @@ const LINES_MAX: usize = 4096;
 /// How long to wait at the end for the last lines to be written.
 const FINISH_MAX: Duration = Duration::from_secs(5);
 
+/// A line that waits to be written.
+enum Output {
+    Report(Line),
+    Pool { at: Duration, members: Vec<String> },
+}
+
 /// Prints in a separate thread, so that a reader that stops reading does not stop the node.
 pub(crate) struct Printer {
     started: Instant,
-    lines: mpsc::Sender<Line>,
+    lines: mpsc::Sender<Output>,
     lost: u64,
     /// Closed once the thread has ended.
     written: oneshot::Receiver<()>,
@@ -35,11 +41,20 @@ impl Printer {
     }
 
     pub(crate) fn print(&mut self, report: Report) {
+        self.send(|at| Output::Report(Line::new(at, report)));
+    }
+
+    pub(crate) fn print_pool(&mut self, members: Vec<String>) {
+        self.send(|at| Output::Pool { at, members });
+    }
+
+    fn send(&mut self, line: impl FnOnce(Duration) -> Output) {
         let now = self.started.elapsed();
-        if self.lost > 0 && self.lines.try_send(Line::new(now, Report::lagged(self.lost))).is_ok() {
+        let lagged = |lost| Output::Report(Line::new(now, Report::lagged(lost)));
+        if self.lost > 0 && self.lines.try_send(lagged(self.lost)).is_ok() {
             self.lost = 0;
         }
-        if self.lines.try_send(Line::new(now, report)).is_err() {
+        if self.lines.try_send(line(now)).is_err() {
             self.lost += 1;
         }
     }
@@ -61,12 +76,20 @@ impl Printer {
     }
 }
 
-fn write_lines(mut lines: mpsc::Receiver<Line>, out: impl Write) -> io::Result<()> {
+fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result<()> {
     let mut out = io::BufWriter::new(out);
     while let Some(line) = lines.blocking_recv() {
         let mut next = Some(line);
         while let Some(line) = next {
-            serde_json::to_writer(&mut out, &line)?;
+            match line {
+                Output::Report(line) => serde_json::to_writer(&mut out, &line)?,
+                Output::Pool { at, members } => {
+                    let t = at.as_secs_f64();
+                    write!(out, r#"{{"t":{t:.6},"event":"pool","members":"#)?;
+                    serde_json::to_writer(&mut out, &members)?;
+                    out.write_all(b"}")?;
+                }
+            }
             out.write_all(b"\n")?;
             next = lines.try_recv().ok();
         }
