@@ -82,6 +82,8 @@ impl Claim {
 const STORAGE_FAILED: &str = "gossip.storage_failed";
 /// The event that a node logs when a voter is silent or has lost its disk.
 const VOTES: &str = "gossip.votes";
+/// The event that a node logs when it delays its rejoin after repeated evictions.
+const REJOINS_LATER: &str = "gossip.comes_back_later";
 /// The event that a node logs when a wall clock is wrong. Whether it is, another claim judges.
 const CLOCK_OFF: &str = "gossip.clock_off";
 
@@ -196,6 +198,9 @@ fn no_surprise(log: &Log) -> Judgement {
                 return None;
             }
             Line::Complaint(text) if text.contains(VOTES) && any_node_was_harmed(log, at) => {
+                return None;
+            }
+            Line::Complaint(text) if text.contains(REJOINS_LATER) && evicted(log, by, at) => {
                 return None;
             }
             Line::Complaint(text) if text.contains(CLOCK_OFF) => return None,

@@ -4,10 +4,12 @@
 //! and what was measured.
 
 mod calm;
+mod churn;
 mod clock;
 mod cost;
 mod lease;
-mod offer;
+mod lossy_join;
+mod sick_member;
 mod suspicion;
 mod traffic;
 mod verdict;

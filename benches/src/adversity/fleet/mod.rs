@@ -66,6 +66,8 @@ pub(crate) struct Launch {
     /// How many of our nodes, from the first on, write their lines to a file. The log has those
     /// lines only once the scenario is over.
     pub(crate) spooled: usize,
+    /// Whether our nodes print their pool whenever it changes.
+    pub(crate) pools: bool,
     /// Further options for our nodes.
     pub(crate) options: &'static [&'static str],
 }
@@ -93,6 +95,7 @@ impl Launch {
             own_clocks: Vec::new(),
             exit_notices: false,
             spooled: 0,
+            pools: false,
             options: &["--opinions"],
         }
     }
@@ -213,6 +216,7 @@ impl Fleet {
         ));
         if self.system.is_ours() {
             words.extend(self.launch.options.iter().map(|option| (*option).to_owned()));
+            words.extend(self.launch.pools.then(|| "--pool".to_owned()));
         }
         if let Some(storage) = &self.storage {
             words.extend(["--write-to".into(), storage.path().to_string_lossy().into_owned()]);

@@ -26,8 +26,8 @@ pub(crate) enum Line {
     Unobserved(usize),
     /// The process has been told that other nodes suspect this one.
     ToldOf(usize),
-    /// The members that the process has listed when asked.
-    Members(Vec<usize>),
+    /// The pool of the process has changed, and now has these members.
+    Pool(Vec<usize>),
     /// The process did not run for this long.
     Paused {
         seconds: f64,
@@ -123,9 +123,7 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::Unobserved { node, .. } => about(&node, Line::Unobserved),
         Report::Opinion { node, opinion: Opinion::Suspect, .. }
         | Report::Unreachable { node, .. } => about(&node, Line::ToldOf),
-        Report::Members { members, .. } => {
-            Line::Members(members.iter().filter_map(|member| index(&member.node)).collect())
-        }
+        Report::Unknown => parse_pool(text, nodes).unwrap_or(Line::Other),
         Report::Paused { seconds, .. } => Line::Paused { seconds },
         Report::Counters(report::Counters { sent_bytes, sent, rejected, paused_us, .. }) => {
             Line::Counters { sent_bytes, sent, rejected, paused_us }
@@ -160,6 +158,13 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::Error { message, .. } => Line::Error(message),
         _ => Line::Other,
     }
+}
+
+/// Reads the event `pool`, which the `node` example adds to those of the library.
+fn parse_pool(text: &str, nodes: usize) -> Option<Line> {
+    let value = serde_json::from_str::<Value>(text).ok().filter(|line| line["event"] == "pool")?;
+    let names = value["members"].as_array()?.iter().filter_map(Value::as_str);
+    Some(Line::Pool(names.filter_map(|name| index(name, nodes)).collect()))
 }
 
 /// Reads a line of a peer's agent (`benches/peers/agent`). It has the same form, but of an event it
@@ -243,6 +248,8 @@ mod tests {
             ),
             Line::Standing { standing: "isolated".into() }
         );
+        let pool = r#"{"t":1,"event":"pool","members":["n1","n3"]}"#;
+        assert_eq!(parse(pool, 5), Line::Pool(vec![0, 2]));
         assert_eq!(parse("oops", 5), Line::Complaint("oops".into()));
         assert_eq!(parse(r#"{"t":1,"event":"of next year"}"#, 5), Line::Other);
     }

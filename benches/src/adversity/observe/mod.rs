@@ -8,11 +8,13 @@ mod belief;
 mod lease;
 mod line;
 mod log;
+mod lossy_join;
 mod metrics;
-mod offers;
+mod pools;
 mod presence;
 mod quorum;
 mod recovery;
+mod sick_member;
 #[cfg(test)]
 pub(crate) mod synthetic;
 mod traffic;
@@ -24,11 +26,13 @@ pub(crate) use log::{
     Action, BareLoops, Fault, LINKS_ARE_SET, LINKS_CHANGE, LONG_PAUSE_S, Log, Sample, Sent, What,
     name,
 };
+pub(crate) use lossy_join::LossyJoin;
 pub(crate) use metrics::{
     Cost, Detection, accusations, costs, death_reports, detections, mistakes, notices,
 };
-pub(crate) use offers::{OFFERS_WATCHED, Offers};
+pub(crate) use pools::{COUNTING_BEGINS, COUNTING_ENDS, POOLS_WATCHED, Pools};
 pub(crate) use presence::Presence;
 pub(crate) use quorum::{Quorum, deaths, survivors_declared_dead};
 pub(crate) use recovery::{known_by_all, recoveries};
+pub(crate) use sick_member::SickMember;
 pub(crate) use traffic::Traffic;

@@ -1,7 +1,9 @@
 //! Hand-written logs for tests of claims and figures.
 
 use super::log::Sample;
-use super::{Action, Fault, LeaseState, Line, Log, View, What};
+use super::{
+    Action, COUNTING_BEGINS, COUNTING_ENDS, Fault, LeaseState, Line, Log, POOLS_WATCHED, View, What,
+};
 
 /// A log in which all nodes observe each other, and have trusted each other since 0.5 s.
 pub(crate) fn healthy(nodes: usize) -> Log {
@@ -16,6 +18,39 @@ pub(crate) fn healthy(nodes: usize) -> Log {
         log.says(0.4, observer, Line::Joined { target, incarnation: 1 });
         log.says(0.5, observer, Line::Trusted(target));
     }
+    log
+}
+
+/// When an observer added a target to its pool (`true`) or removed it.
+type PoolChange = (f64, usize, usize, bool);
+
+/// Three nodes with complete pools, of which n3 is cut off from and until these times. The counted
+/// time is from 10 s to 70 s.
+pub(crate) fn sick_member(cuts: &[(f64, Option<f64>)], changes: &[PoolChange]) -> Log {
+    let mut log = healthy(3);
+    for &(from, until) in cuts {
+        log.did(from, Action::FaultBegins(Fault { sick: [2].into(), ..Fault::default() }));
+        until.into_iter().for_each(|at| log.did(at, Action::FaultEnds(String::new())));
+    }
+    with_pools(log, 70.0, changes)
+}
+
+/// Two nodes that start at 1 s, during a fault. The counted time is from 10 s to 40 s.
+pub(crate) fn lossy_join(changes: &[PoolChange]) -> Log {
+    let mut log = Log::new(2, 32);
+    log.did(0.5, Action::FaultBegins(Fault::default()));
+    (0..2).for_each(|node| log.did(1.0, Action::Started(node)));
+    with_pools(log, 40.0, changes)
+}
+
+fn with_pools(mut log: Log, counted_until: f64, changes: &[PoolChange]) -> Log {
+    log.did(-1.0, Action::Mark(POOLS_WATCHED));
+    log.did(10.0, Action::Mark(COUNTING_BEGINS));
+    log.did(counted_until, Action::Mark(COUNTING_ENDS));
+    for &(at, observer, target, added) in changes {
+        log.says(at, observer, if added { Line::Trusted(target) } else { Line::Suspected(target) });
+    }
+    log.sort();
     log
 }
 

@@ -40,11 +40,11 @@ struct Panel {
 
 const PANELS: [Panel; 7] = [
     Panel {
-        title: "killed: on offer for, s",
+        title: "killed: in a pool for, s",
         unit: 1.0,
-        marked: "dead on offer median",
-        line: Some(("dead on offer median", "dead on offer longest")),
-        count: Some(("dead on offer at the end", "remain")),
+        marked: "dead in pools median",
+        line: Some(("dead in pools median", "dead in pools longest")),
+        count: Some(("dead in pools at the end", "remain")),
     },
     Panel {
         title: "killed: suspected after, s",

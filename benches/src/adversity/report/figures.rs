@@ -2,8 +2,8 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, Detection, Log, Offers, Traffic, accusations, costs, death_reports, detections,
-    known_by_all, mistakes, notices, recoveries, survivors_declared_dead,
+    Cost, Detection, Log, LossyJoin, Pools, SickMember, Traffic, accusations, costs, death_reports,
+    detections, known_by_all, mistakes, notices, recoveries, survivors_declared_dead,
 };
 
 /// One figure.
@@ -56,19 +56,35 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
         push("dead reports missing", (!death_reports.is_empty()).then_some(missing as f64), "");
     }
 
-    let offers = Offers::of(log);
-    let dead = offers.of_dead();
+    let pools = Pools::of(log);
+    let dead = pools.of_dead();
     let mut seconds: Vec<f64> = dead.iter().map(|dead| dead.seconds).collect();
     let count = |count: usize| (!dead.is_empty()).then_some(count as f64);
-    push("dead on offer median", median(&mut seconds), "s");
-    push("dead on offer longest", seconds.last().copied(), "s");
-    push("dead offered again", count(dead.iter().map(|dead| dead.returns).sum()), "times");
+    push("dead in pools median", median(&mut seconds), "s");
+    push("dead in pools longest", seconds.last().copied(), "s");
+    push("dead added again", count(dead.iter().map(|dead| dead.returns).sum()), "times");
     push(
-        "dead on offer at the end",
+        "dead in pools at the end",
         count(dead.iter().filter(|dead| dead.remains).count()),
         "members",
     );
-    push("running off offer longest", offers.longest_gap().map(|gap| gap.seconds), "s");
+    push("running missing longest", pools.longest_gap().map(|gap| gap.seconds), "s");
+
+    if let Some(sick) = SickMember::of(log) {
+        push("pools agreed after", sick.agreed_s, "s");
+        push("pools differ", Some(sick.differ_s), "s");
+        push("sick in pools at the end", Some(sick.pools_at_end as f64), "pools");
+        push("sick in pools while cut off", Some(100.0 * sick.listed_while_cut), "%");
+        push("sick in pools between cuts", sick.listed_between_cuts.map(|part| 100.0 * part), "%");
+        push("sick changes most", Some(sick.changes_max as f64), "changes");
+        push("sick back after", sick.back_s, "s");
+        push("healthy removed", Some(sick.healthy_removals as f64), "times");
+    }
+    if let Some(join) = LossyJoin::of(log) {
+        push("all in pools after", join.joined_s, "s");
+        push("healthy removed", Some(join.removals as f64), "times");
+        push("healthy in pools", Some(100.0 * join.listed), "%");
+    }
 
     let notices = notices(log);
     let mut after: Vec<f64> = notices.iter().filter_map(|n| n.after).collect();

@@ -15,12 +15,14 @@ mod frontier;
 mod idle;
 mod join;
 mod loss;
+mod lossy_join;
 mod partition;
 mod pause;
 mod pressure;
 mod quorum;
 mod quota;
 mod restart;
+mod sick_member;
 mod stage;
 mod zone;
 
@@ -152,6 +154,14 @@ impl Scenario {
         Self { launch, ..self }
     }
 
+    /// This scenario, and the same under another name for our nodes without voters or disks.
+    fn and_without_voters(self, name: &'static str) -> [Self; 2] {
+        let about = "as the scenario without -no-voters in its name, but no node is a voter";
+        let without = Self { name, about, ..self.clone() }.ours_only();
+        let without = without.launched(|launch| (launch.voters, launch.disks) = (0, false));
+        [self, without]
+    }
+
     /// All claims of the scenario, the common ones last.
     pub(crate) fn all_claims(&self) -> Vec<Claim> {
         // A contest in which the lease never moves tests nothing.
@@ -176,6 +186,8 @@ pub(crate) fn all() -> Vec<Scenario> {
         restart::scenarios(),
         join::scenarios(),
         churn::scenarios(),
+        sick_member::scenarios(),
+        lossy_join::scenarios(),
         quorum::scenarios(),
         firewall::scenarios(),
         idle::scenarios(),
@@ -218,6 +230,14 @@ mod tests {
             "clock-second",
             "cpu-quota",
             "churn",
+            "partial-20",
+            "partial-20-no-voters",
+            "partial-6",
+            "partial-6-no-voters",
+            "flapping",
+            "flapping-no-voters",
+            "join-loss",
+            "join-loss-no-voters",
             "verdict",
             "lease",
             "lease-cut",

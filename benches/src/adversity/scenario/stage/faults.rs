@@ -13,10 +13,11 @@ impl Stage {
         self.fault_excusing(text, links, excused)
     }
 
-    /// Breaks the links of a node so that it can still be reached, but is of little use.
+    /// Breaks the links of a node so that it is of little use, and may be evicted.
     pub(crate) fn fault_of(&mut self, text: &str, links: Links, sick: usize) -> anyhow::Result<()> {
         self.note(text);
-        let fault = Fault { text: text.to_owned(), sick: [sick].into(), ..Fault::default() };
+        let excused = links.silent_pairs().collect();
+        let fault = Fault { text: text.to_owned(), excused, sick: [sick].into(), slow: false };
         self.did(Action::FaultBegins(fault));
         self.set_links(links)
     }

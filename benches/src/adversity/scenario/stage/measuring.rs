@@ -1,4 +1,4 @@
-//! Records what nodes cost, send and offer.
+//! Records what nodes cost and send, and their pools.
 
 use std::time::Instant;
 
@@ -7,32 +7,52 @@ use anyhow::Context as _;
 use super::Stage;
 use crate::adversity::fleet::{State, Throttling, Trouble, interrupt};
 use crate::adversity::network::Meter;
-use crate::adversity::observe::{Action, BareLoops, OFFERS_WATCHED, What};
+use crate::adversity::observe::{
+    Action, BareLoops, COUNTING_BEGINS, COUNTING_ENDS, Log, POOLS_WATCHED, Pools, What,
+};
 
 /// How long bare loops need until they run steadily.
 const BARE_LOOPS_SETTLE_S: f64 = 3.0;
-/// How often our nodes are asked for their workers, while offers are watched.
-const ASK_WORKERS_S: f64 = 0.05;
+/// How often a waiting script reads the whole log.
+const LOG_POLL_PERIOD_S: f64 = 0.2;
 /// How often traffic is read while it is watched.
 const TRAFFIC_PERIOD_S: f64 = 0.1;
 
 impl Stage {
-    /// From now on the log has the members that each node offers for work. Peers report them
-    /// unasked.
-    pub(crate) fn watch_offers(&mut self) {
-        self.did(Action::Mark(OFFERS_WATCHED));
-        if self.fleet.system().is_ours() {
-            self.ask_workers_at = self.now();
-        }
+    /// Makes the log have the pool of each node. Call it before any node starts.
+    pub(crate) fn watch_pools(&mut self) {
+        self.did(Action::Mark(POOLS_WATCHED));
+        self.fleet.launch_mut().pools = true;
     }
 
-    pub(super) fn ask_for_workers(&mut self) {
-        if self.now() >= self.ask_workers_at {
-            self.ask_workers_at = self.now() + ASK_WORKERS_S;
-            for node in self.fleet.in_state(State::Running) {
-                self.fleet.tell(node, "workers");
+    /// Waits until the pool of each running node has exactly the running nodes, or the time is
+    /// over. Returns whether they do.
+    pub(crate) fn wait_for_pools(&mut self, seconds: f64) -> bool {
+        let running = self.fleet.in_state(State::Running);
+        self.poll_log(seconds, |log| Pools::of(log).are_exactly(&running))
+    }
+
+    /// Waits until the log meets a condition that is too costly to check after each line.
+    pub(crate) fn poll_log(&mut self, seconds: f64, holds: impl Fn(&Log) -> bool) -> bool {
+        let until = self.now() + seconds;
+        while !holds(&self.log) {
+            if self.now() >= until || Instant::now() >= self.deadline || interrupt::happened() {
+                return false;
             }
+            self.wait(LOG_POLL_PERIOD_S);
         }
+        true
+    }
+
+    /// Counts the figures about pools while a part of the script runs.
+    pub(crate) fn counting(
+        &mut self,
+        script: impl FnOnce(&mut Self) -> anyhow::Result<()>,
+    ) -> anyhow::Result<()> {
+        self.did(Action::Mark(COUNTING_BEGINS));
+        script(self)?;
+        self.did(Action::Mark(COUNTING_ENDS));
+        Ok(())
     }
 
     /// Records the mean traffic of these nodes now, ten times a second, and when the time is over.

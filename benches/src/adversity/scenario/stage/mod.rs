@@ -53,10 +53,6 @@ pub(crate) struct Stage {
     speaking: BTreeSet<usize>,
     /// Nodes that have ended by themselves, as an evicted node may.
     ended: BTreeSet<usize>,
-    /// When our nodes are next asked for their workers.
-    ask_workers_at: f64,
-    /// The last list of members from each node. Only a different one is logged.
-    listed: BTreeMap<usize, Vec<usize>>,
     /// After this moment every wait returns immediately, so that no loop runs longer.
     deadline: Instant,
 }
@@ -84,8 +80,6 @@ impl Stage {
             contest: Contest::default(),
             speaking: BTreeSet::new(),
             ended: BTreeSet::new(),
-            ask_workers_at: f64::INFINITY,
-            listed: BTreeMap::new(),
             deadline,
         }
     }

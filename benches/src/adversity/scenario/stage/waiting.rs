@@ -27,7 +27,6 @@ impl Stage {
                 return false;
             }
             self.contend();
-            self.ask_for_workers();
             self.listen(left.min(POLL_PERIOD));
         }
     }
@@ -124,11 +123,6 @@ impl Stage {
                 return;
             }
         };
-        if let Line::Members(members) = &line
-            && self.listed.insert(by, members.clone()).as_ref() == Some(members)
-        {
-            return;
-        }
         self.beliefs.hear(at, by, &line);
         match line {
             // This may be a later incarnation of the same process, which continues to ask for what
