@@ -200,7 +200,7 @@ fn no_surprise(log: &Log) -> Judgement {
             Line::Complaint(text) if text.contains(VOTES) && any_node_was_harmed(log, at) => {
                 return None;
             }
-            Line::Complaint(text) if text.contains(REJOINS_LATER) && evicted(log, by, at) => {
+            Line::Complaint(text) if text.contains(REJOINS_LATER) && was_made_sick(log, by, at) => {
                 return None;
             }
             Line::Complaint(text) if text.contains(CLOCK_OFF) => return None,
@@ -237,6 +237,12 @@ fn any_node_was_harmed(log: &Log, at: f64) -> bool {
                 | Action::FaultBegins(_)
         )
     })
+}
+
+/// Whether the harness had by then caused a fault for which this node may be evicted.
+fn was_made_sick(log: &Log, node: usize, at: f64) -> bool {
+    let mut earlier = log.actions().take_while(|(t, _)| *t <= at);
+    earlier.any(|(_, did)| matches!(did, Action::FaultBegins(fault) if fault.sick.contains(&node)))
 }
 
 /// Whether the harness has filled this node's disk.

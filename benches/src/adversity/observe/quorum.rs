@@ -130,6 +130,17 @@ impl<'a> Quorum<'a> {
         }))
     }
 
+    /// As [`could_decide`](Self::could_decide), but it is enough if `by` has a link to a running
+    /// node for which that holds, since nodes pass decisions on.
+    pub(crate) fn could_learn(&self, epoch: u64, by: usize, at: f64, within: f64) -> Option<bool> {
+        let mut others = self.presence.running(at).into_iter();
+        let tells = |node| {
+            !apart(self.log, node, by, at)
+                && self.could_decide(epoch, node, at, within) == Some(true)
+        };
+        Some(self.could_decide(epoch, by, at, within)? || others.any(tells))
+    }
+
     /// Whether the links let a node reach a majority of the voters that decide this epoch, during
     /// all of the `within` seconds before `at`. Also true if those voters are not known: then
     /// nothing excuses a verdict.

@@ -43,7 +43,7 @@ fn majorities_decide(log: &Log) -> Judgement {
     let quorum = Quorum::of(log);
     let mut views = 0;
     for (epoch, at, by) in quorum.views() {
-        match quorum.could_decide(epoch, by, at, REPORT_S) {
+        match quorum.could_learn(epoch, by, at, REPORT_S) {
             Some(true) => views += 1,
             Some(false) => {
                 return Judgement::Broken(format!(
@@ -206,6 +206,18 @@ mod tests {
             }
             log.view(at, 3, 1);
             assert_eq!(majorities_decide(&log).is_broken(), broken, "{at}");
+        }
+    }
+
+    #[test]
+    fn a_node_with_one_link_may_be_the_first_to_report_a_view() {
+        for (first_cut, broken) in [(1, false), (0, true)] {
+            let mut log = healthy(5);
+            log.view(1.0, 0, 0);
+            let cut: Vec<_> = (first_cut..4).flat_map(|node| [(node, 4), (4, node)]).collect();
+            log.fault(2.0, &cut);
+            log.view(6.0, 4, 1);
+            assert_eq!(majorities_decide(&log).is_broken(), broken);
         }
     }
 
