@@ -6,7 +6,7 @@ use crate::published::manual::{head, line, publish};
 use crate::published::raw::{Figures, rows};
 
 #[test]
-fn dead_members_on_offer() {
+fn dead_members_in_pools() {
     let mut systems: BTreeMap<(bool, String), Figures> = BTreeMap::new();
     for row in rows("churn/figures.csv") {
         let system = row["system"].clone();
@@ -14,22 +14,22 @@ fn dead_members_on_offer() {
     }
     let mut table = head(&[
         "24 replacements",
-        "dead on offer, median",
+        "dead and in a pool, median",
         "longest",
-        "offered again",
-        "on offer at the end",
-        "running and not on offer, longest",
+        "added again",
+        "in a pool at the end",
+        "running and missing from a pool, longest",
     ]);
     for ((_, system), figures) in systems {
         let seconds = |name| figures.seconds(name);
         let count = |name| figures.sum(name).to_string();
         table += &line([
             system,
-            seconds("dead on offer median"),
-            seconds("dead on offer longest"),
-            count("dead offered again"),
-            count("dead on offer at the end"),
-            seconds("running off offer longest"),
+            seconds("dead in pools median"),
+            seconds("dead in pools longest"),
+            count("dead added again"),
+            count("dead in pools at the end"),
+            seconds("running missing longest"),
         ]);
     }
     publish("compare.md", "churn", &table);

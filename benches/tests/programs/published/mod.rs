@@ -9,6 +9,7 @@ mod cost;
 mod crashes;
 mod faults;
 mod manual;
+mod pools;
 mod raw;
 mod state;
 mod thresholds;
