@@ -123,7 +123,7 @@ impl World {
     pub(super) async fn run(self: Arc<Self>) {
         let mut arrival = pin!(sleep(Duration::ZERO));
         let (mut end, mut has_ended) = (pin!(sleep(Duration::ZERO)), false);
-        let run = poll_fn(|cx| {
+        let run = poll_fn(|cx| -> Poll<()> {
             let limit = *lock(&self.time_limit);
             if let Some(deadline) = self.started.checked_add(limit).filter(|_| !has_ended) {
                 if end.deadline() != deadline {
@@ -150,7 +150,7 @@ impl World {
             }
         });
         // With tokio's budget, a task's result would depend on how much the others have done.
-        tokio::task::unconstrained(run).await
+        tokio::task::unconstrained(run).await;
     }
 
     fn time_out(&self, limit: Duration) {

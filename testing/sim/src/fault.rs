@@ -547,7 +547,7 @@ impl World {
     }
 
     /// Gives a command to a process. Returns whether the process is running and has accepted it.
-    pub(crate) fn command(
+    pub fn command(
         &mut self,
         host: usize,
         command: impl FnOnce(&mut gossip::core::Node, gossip::core::Now) -> bool,

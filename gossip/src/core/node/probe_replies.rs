@@ -28,8 +28,9 @@ impl Node {
             let sent = sent.min(self.cx.now.boot);
             let is_believed = self.detection.on_refusal(&mut self.cx, &mut self.prober, to, sent);
             self.prober.on_refusal(&mut self.cx, to, sent, is_believed);
-            let (tracker, mut env) = self.reachability_and_surroundings();
-            tracker.on_refusal(&mut env, to);
+            if is_believed {
+                self.apply_reachability(self.reachability.on_refusal(self.knowledge(), to, sent));
+            }
             self.publish_changed_opinions();
         }
     }

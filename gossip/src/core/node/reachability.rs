@@ -121,7 +121,7 @@ impl Node {
 
 /// Effects.
 impl Node {
-    fn apply_reachability(&mut self, change: Option<Change>) {
+    pub(super) fn apply_reachability(&mut self, change: Option<Change>) {
         match change {
             None => {}
             Some(Change::Unreachable(key)) => {

@@ -193,11 +193,12 @@ impl Checks {
         Some(self.open.values().find(|check| check.nonce == nonce)?.target)
     }
 
-    /// The member at this address, if it is being checked because it was reported as unreachable.
-    pub(super) fn reported_at(&self, addr: SocketAddr) -> Option<Key> {
-        let mut targets = self.open.values().map(|check| check.target);
-        let target = targets.find(|target| is_same_addr(target.addr, addr))?;
-        (target.cause == Cause::ReportedUnreachable).then_some(target.key)
+    /// The member at this address, if it is being checked because it was reported as unreachable,
+    /// and a datagram that was `sent` then may be its latest probe.
+    pub(super) fn reported_at(&self, addr: SocketAddr, sent: Duration) -> Option<Key> {
+        let check = self.open.values().find(|check| is_same_addr(check.target.addr, addr))?;
+        let is_reported = check.target.cause == Cause::ReportedUnreachable;
+        (is_reported && sent >= check.sent).then_some(check.target.key)
     }
 
     /// Whether a member has left two rounds unanswered.

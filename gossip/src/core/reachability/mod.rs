@@ -135,15 +135,16 @@ impl ReachabilityTracker {
         failures
     }
 
-    /// Handles the refusal of a datagram to `to`. A member there that another node has reported
-    /// takes no work until it answers.
-    pub(crate) fn on_refusal(&mut self, env: &mut Surroundings<'_>, to: SocketAddr) {
-        if let Some(key) = self.checks.reported_at(to)
-            && !env.known.has_majority()
-            && self.unsure.insert(key)
-        {
-            env.cx.note_change();
-        }
+    /// Handles the refusal of a datagram that was `sent` to `to`. It confirms another node's report
+    /// about the member there, so the check need not go on.
+    pub(crate) fn on_refusal(
+        &self,
+        known: Knowledge<'_>,
+        to: SocketAddr,
+        sent: Duration,
+    ) -> Option<Change> {
+        let key = self.checks.reported_at(to, sent)?;
+        (!known.has_majority()).then_some(Change::Unreachable(key))
     }
 
     /// Concludes a check that has been answered.

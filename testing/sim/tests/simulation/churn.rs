@@ -484,17 +484,24 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
     ]);
 }
 
-/// Every 2.5 s, which is three intervals, the oldest of eight nodes is killed and a new one joins.
+/// Every 2.5 s, which is three intervals, the oldest of eight nodes is killed and a new one joins
+/// through the three newest, which are the last to hear of a kill.
 #[test]
 fn killed_members_leave_every_pool_in_time_in_the_economy_profile() {
     for seed in 0..env("SIM_CHURN_SEEDS", 3) {
         let mut world = cluster(config(800).economy(), 8, Voters::None, seed);
         world.run_for(Duration::from_secs(45));
+        world.lookups = false;
         let (mut killed_at, mut longest) = (Vec::new(), 0);
         for victim in 0..24 {
             world.kill(victim);
             killed_at.push(world.now);
-            add_node(&mut world);
+            let newest = world.hosts.iter().rev().take(3).map(|host| host.addr).collect();
+            let new = add_node(&mut world);
+            world.command(new, |node, now| {
+                node.set_seeds(now, newest);
+                true
+            });
             for _ in 0..50 {
                 world.run_for(Duration::from_millis(50));
                 for host in running(&world) {
