@@ -243,7 +243,8 @@ impl Detection {
     pub(crate) fn give_up_on(&mut self, cx: &mut Context, key: Key) {
         let Some(at) = self.peers.position_of_key(key) else { return };
         let peer = &self.peers[at];
-        if !peer.neighbour || !peer.is_heard() {
+        // A refusal or an exit notice also shows that this node is not cut off.
+        if !peer.neighbour || !peer.is_heard() || peer.judgement.reason().is_some() {
             return;
         }
         if !self.seems_cut_off(peer.silence.reaches(2 * cx.config.interval)) {

@@ -156,7 +156,10 @@ impl Membership {
         let mut next = Key(cx.rng.word());
         for _ in 0..WELCOME_RECORDS_MAX {
             let Some((key, slot)) = self.members.at_or_after(next) else { break };
-            if key != self.own && !self.stale.contains(key) {
+            // The new node would offer a crashed member until it has found that out by itself. One
+            // that runs reaches it by anti-entropy.
+            let is_accused = self.members.accusers(key) >= 2;
+            if key != self.own && !self.stale.contains(key) && !is_accused {
                 let fits = encoder.push(&Item::Record(slot.record.clone()));
                 if !fits {
                     break;

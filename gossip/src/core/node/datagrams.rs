@@ -216,6 +216,10 @@ impl Node {
                 self.seeds.dead.forget(record.addr);
                 self.update_neighbours();
                 self.detection.end_presumption(Some(key));
+                if matches!(merged, Merged::New) {
+                    let (tracker, mut env) = self.reachability_and_surroundings();
+                    tracker.probe_new_member(&mut env, key);
+                }
             }
             Merged::Newer(before) => self.detection.update_peer(&self.cx, before, record),
             Merged::Left(_) => {

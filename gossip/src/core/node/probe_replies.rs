@@ -29,7 +29,9 @@ impl Node {
             let is_believed = self.detection.on_refusal(&mut self.cx, &mut self.prober, to, sent);
             self.prober.on_refusal(&mut self.cx, to, sent, is_believed);
             if is_believed {
-                self.apply_reachability(self.reachability.on_refusal(self.knowledge(), to, sent));
+                let (tracker, mut env) = self.reachability_and_surroundings();
+                let change = tracker.on_refusal(&mut env, to, sent);
+                self.apply_reachability(change);
             }
             self.publish_changed_opinions();
         }

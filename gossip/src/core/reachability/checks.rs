@@ -62,6 +62,8 @@ pub(super) enum Cause {
     Rumoured(InstanceId),
     /// The member is unreachable or forgotten here, and it is its turn to be probed.
     Retry,
+    /// This node has just learnt of the member. Only a refusal of the probe has any effect.
+    New,
 }
 
 #[derive(Debug, Clone)]
@@ -84,7 +86,7 @@ impl Check {
             Cause::ReportedUnreachable | Cause::ReportedForgotten | Cause::Rumoured(_) => {
                 probes_needed.max(3)
             }
-            Cause::Retry => 1,
+            Cause::Retry | Cause::New => 1,
         };
         self.rounds >= rounds
     }
@@ -95,8 +97,10 @@ impl Checks {
     /// lately, or there is no room.
     pub(super) fn start(&mut self, env: &mut Surroundings<'_>, target: Target) {
         if let Some(open) = self.open.get_mut(&target.key) {
-            // Any cause outranks a retry, and an operator's request outranks any other.
-            if open.target.cause == Cause::Retry || target.cause == Cause::ReportedForgotten {
+            // Any cause outranks a single probe, and an operator's request outranks any other.
+            if matches!(open.target.cause, Cause::Retry | Cause::New)
+                || target.cause == Cause::ReportedForgotten
+            {
                 open.target = target;
             }
         } else if self.open.len() < CHECKS_MAX && !self.answered.contains_key(&target.key) {
@@ -193,12 +197,10 @@ impl Checks {
         Some(self.open.values().find(|check| check.nonce == nonce)?.target)
     }
 
-    /// The member at this address, if it is being checked because it was reported as unreachable,
-    /// and a datagram that was `sent` then may be its latest probe.
-    pub(super) fn reported_at(&self, addr: SocketAddr, sent: Duration) -> Option<Key> {
+    /// The target at this address, if a datagram that was `sent` then may be its latest probe.
+    pub(super) fn target_at(&self, addr: SocketAddr, sent: Duration) -> Option<Target> {
         let check = self.open.values().find(|check| is_same_addr(check.target.addr, addr))?;
-        let is_reported = check.target.cause == Cause::ReportedUnreachable;
-        (is_reported && sent >= check.sent).then_some(check.target.key)
+        (sent >= check.sent).then_some(check.target)
     }
 
     /// Whether a member has left two rounds unanswered.
@@ -209,7 +211,7 @@ impl Checks {
     /// Ends the check of a member that has answered, or whose heartbeat has arrived.
     pub(super) fn pass(&mut self, cx: &Context, key: Key) {
         let check = self.open.remove(&key);
-        if check.is_some() {
+        if check.is_some_and(|check| check.target.cause != Cause::New) {
             self.answered.insert(key, cx.now.boot + COOLDOWN_INTERVALS * cx.config.interval);
         }
     }

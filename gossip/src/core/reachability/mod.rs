@@ -54,6 +54,7 @@ pub(crate) struct ReachabilityTracker {
     /// Where the checks of members that this node does not observe go on.
     unobserved_from: Option<Key>,
     last_retry: Duration,
+    new_members_probed: u32,
 }
 
 /// What the tracker uses of the node.
@@ -91,9 +92,9 @@ impl ReachabilityTracker {
     pub(crate) fn advance_checks(&mut self, env: &mut Surroundings<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         for Target { key, instance, cause, .. } in self.checks.advance(env) {
-            // A member that was unreachable before simply stays so.
-            let was_reachable = !matches!(cause, Cause::Rumoured(_) | Cause::Retry);
-            if was_reachable && env.known.members().by_instance(instance) == Some(key) {
+            // A member that was unreachable before simply stays so, and one probe proves nothing.
+            let counts = !matches!(cause, Cause::Rumoured(_) | Cause::Retry | Cause::New);
+            if counts && env.known.members().by_instance(instance) == Some(key) {
                 failures.push(Failure { key, forget: cause == Cause::ReportedForgotten });
             }
         }
@@ -116,8 +117,8 @@ impl ReachabilityTracker {
         failures
     }
 
-    /// The neighbours whose processes are known to have ended, to this node and by an exit notice
-    /// or to a second observer.
+    /// The neighbours whose processes have ended, by an exit notice or by refusals that no relay
+    /// and no heartbeat has contradicted.
     pub(crate) fn ended(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         for peer in known.detection.peers().neighbours() {
@@ -128,23 +129,30 @@ impl ReachabilityTracker {
                 failures.push(Failure { key: peer.key, forget: false });
             }
         }
-        if !failures.is_empty() {
-            let ended = known.members().ended(|observer| known.is_credible(observer));
-            failures.retain(|failure| ended.contains(&failure.key));
-        }
         failures
     }
 
-    /// Handles the refusal of a datagram that was `sent` to `to`. It confirms another node's report
-    /// about the member there, so the check need not go on.
+    /// Handles the refusal of a datagram that was `sent` to `to`.
     pub(crate) fn on_refusal(
-        &self,
-        known: Knowledge<'_>,
+        &mut self,
+        env: &mut Surroundings<'_>,
         to: SocketAddr,
         sent: Duration,
     ) -> Option<Change> {
-        let key = self.checks.reported_at(to, sent)?;
-        (!known.has_majority()).then_some(Change::Unreachable(key))
+        let Target { key, cause, .. } = self.checks.target_at(to, sent)?;
+        match cause {
+            // The refusal confirms the other node's report.
+            Cause::ReportedUnreachable if !env.known.has_majority() => {
+                Some(Change::Unreachable(key))
+            }
+            // It may come from a firewall, so the member gets a full check.
+            Cause::New => {
+                self.unsure.insert(key);
+                env.cx.note_change();
+                None
+            }
+            _ => None,
+        }
     }
 
     /// Concludes a check that has been answered.

@@ -20,6 +20,9 @@ pub(crate) const CHECK_AFTER_INTERVALS: u32 = 3;
 /// decide before a check starts. It is far more than any verdict takes, so it matters only if they
 /// are heard but cannot write.
 const VERDICT_TIMEOUT_INTERVALS: u32 = 300;
+/// How many members a new node probes as it learns of them. That covers a small cluster, and keeps
+/// a join to a large one cheap.
+const NEW_MEMBERS_PROBED_MAX: u32 = 32;
 
 impl ReachabilityTracker {
     /// Once an interval: starts the checks that are called for. Returns whether any neighbour is
@@ -126,6 +129,18 @@ impl ReachabilityTracker {
         if unsure != self.unsure {
             self.unsure = unsure;
             env.cx.note_change();
+        }
+    }
+
+    /// Without voters, sends one probe to each of the first members that this node learns of. One
+    /// that has just been killed was suspected before this node could hear of it.
+    pub(crate) fn probe_new_member(&mut self, env: &mut Surroundings<'_>, key: Key) {
+        if self.new_members_probed < NEW_MEMBERS_PROBED_MAX
+            && env.cx.config.icmp
+            && !env.known.membership.has_voters(env.cx)
+        {
+            self.new_members_probed += 1;
+            self.check(env, key, Cause::New);
         }
     }
 
