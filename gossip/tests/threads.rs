@@ -3,30 +3,25 @@
 #![cfg(all(feature = "tokio", target_os = "linux"))]
 #![allow(clippy::expect_used, reason = "a test that cannot go on has failed")]
 
-use std::future::Future;
-use std::net::SocketAddr;
+#[path = "driver/common.rs"]
+#[allow(dead_code, reason = "the tests of the driver use the rest")]
+mod common;
+
 use std::pin::pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, Wake, Waker};
 use std::thread::{self, Thread};
 use std::time::Duration;
 
-use gossip::{Builder, Node};
-use tempfile::TempDir;
+use gossip::Node;
 use tokio::sync::Mutex;
 
-const NAMES: [&str; 3] = ["n1", "n2", "n3"];
+use self::common::{loopback_voter, soon, until};
+
 const LEASE: Duration = Duration::from_millis(500);
 
 /// Held by the test that runs.
 static ALONE: Mutex<()> = Mutex::const_new(());
-
-/// Waits for at most 30 s, far longer than anything here takes, even on a busy machine.
-async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(Duration::from_secs(30), future)
-        .await
-        .unwrap_or_else(|_| panic!("{what} took 30 s"))
-}
 
 /// The names of this process's threads that belong to nodes, or that tokio has started for them.
 fn threads() -> Vec<String> {
@@ -40,21 +35,7 @@ fn threads() -> Vec<String> {
 }
 
 async fn gone(what: &str) {
-    soon(what, async {
-        while threads().iter().any(|name| name == what) {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    })
-    .await;
-}
-
-fn voter(index: usize, disk: &TempDir, seeds: &[SocketAddr]) -> Builder {
-    Node::builder("apart-test", NAMES[index])
-        .configure(|c| c.interval(LEASE / 10))
-        .seeds(seeds.iter().map(SocketAddr::to_string))
-        .voters(NAMES)
-        .lease(LEASE)
-        .data_dir(disk.path())
+    until(what, async || threads().iter().all(|name| name != what)).await;
 }
 
 /// Acquires a lease, blocks the runtime for three times as long as it lasts, and returns whether it
@@ -70,11 +51,13 @@ async fn keeps_its_lease(node: &Node) -> bool {
 #[tokio::test]
 async fn a_program_that_blocks_its_runtime_keeps_its_lease_if_the_node_has_its_own_thread() {
     let _alone = ALONE.lock().await;
-    let disks = NAMES.map(|_| tempfile::tempdir().expect("a directory"));
-    let one = voter(0, &disks[0], &[]).start_on_thread().await.expect("starts");
-    let two = voter(1, &disks[1], &[one.addr()]).start_on_thread().await.expect("starts");
-    let seeds = [one.addr(), two.addr()];
-    let three = voter(2, &disks[2], &seeds).start().await.expect("starts");
+    let dir = tempfile::tempdir().expect("a directory");
+    let voter = |name, seeds: &[Node]| {
+        loopback_voter(name, dir.path(), seeds).configure(|c| c.interval(LEASE / 10)).lease(LEASE)
+    };
+    let one = voter("n1", &[]).start_on_thread().await.expect("starts");
+    let two = voter("n2", std::slice::from_ref(&one)).start_on_thread().await.expect("starts");
+    let three = voter("n3", &[one.clone(), two.clone()]).start().await.expect("starts");
     assert!(!keeps_its_lease(&three).await, "its node stood still for longer than a lease lasts");
     // A busy machine may starve a node for half a second, whatever thread it is on. A node that is
     // blocked never keeps its lease.

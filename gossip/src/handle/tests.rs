@@ -1,7 +1,6 @@
 //! Tests of the task that need access to its core, for example to overflow the bounded event queue.
 
-use std::future::Future;
-use std::net::UdpSocket;
+use std::future::poll_fn;
 use std::time::Duration;
 
 use super::*;
@@ -9,10 +8,11 @@ use crate::codec::limits::DATAGRAM_MAX;
 use crate::core::events::event::Refusal;
 use crate::core::types::identity::InstanceId;
 use crate::driver::OnEviction;
+use crate::testing::{Network, PORT};
 use crate::wire::{self, Encoder, Head};
 use crate::{Config, Incarnation};
 
-const CLUSTER: &str = "handle-test";
+const CLUSTER: &str = "test";
 
 /// Fails the test if the future takes 30 s.
 async fn with_timeout<T>(what: &str, future: impl Future<Output = T>) -> T {
@@ -21,15 +21,15 @@ async fn with_timeout<T>(what: &str, future: impl Future<Output = T>) -> T {
         .unwrap_or_else(|_| panic!("{what} took 30 s"))
 }
 
-fn builder() -> Builder {
-    Node::builder(CLUSTER, "n1").configure(|c| c.events_max(16).interval(Duration::from_millis(50)))
+fn network() -> Network {
+    let network = Network::new(1);
+    network.set_time_limit(Duration::from_secs(30));
+    network
 }
 
-/// A socket that never replies, and its address.
-fn silent_socket() -> (UdpSocket, SocketAddr) {
-    let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
-    let addr = socket.local_addr().expect("bound");
-    (socket, addr)
+fn builder(network: &Network) -> Builder {
+    let builder = network.host("n1").attach(Node::builder(CLUSTER, "n1"));
+    builder.configure(|c| c.events_max(16).interval(Duration::from_millis(50)))
 }
 
 /// Delivers one refusal of the current incarnation per reason, all in one iteration of the task's
@@ -54,56 +54,59 @@ async fn incarnation(node: &Node) -> Incarnation {
     node.identity().await.expect("runs").incarnation
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_refusal_ends_the_incarnation_even_if_its_event_is_dropped() {
-    let node = builder().start().await.expect("starts");
+    let network = network();
+    let node = builder(&network).start().await.expect("starts");
     let before = incarnation(&node).await;
     let highest = before.next().next();
     let flood = std::iter::repeat_n(Refusal::Full, 16);
     refuse(&node, std::iter::once(Refusal::Incarnation { highest }).chain(flood)).await;
-    assert!(with_timeout("the rejoin", node.rejoined(before)).await.expect("runs") > highest);
+    assert!(node.rejoined(before).await.expect("runs") > highest);
 }
 
 /// A refusal that names the node's own incarnation means eviction if the node has joined, and
 /// otherwise a low number.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_refusal_evicts_only_a_node_that_has_joined() {
-    let alone = || builder().on_eviction(OnEviction::Stop);
+    let network = network();
+    let alone = || builder(&network).on_eviction(OnEviction::Stop);
     let node = alone().start().await.expect("starts");
-    with_timeout("ready", node.ready()).await.expect("runs");
+    node.ready().await.expect("runs");
     let highest = incarnation(&node).await;
     refuse(&node, [Refusal::Incarnation { highest }]).await;
-    let reason = with_timeout("the stop", node.stopped()).await;
+    let reason = node.stopped().await;
     assert!(matches!(reason, StopReason::Evicted { epoch: None }), "{reason}");
 
-    let (_socket, addr) = silent_socket();
+    let addr = SocketAddr::new(network.host("silent").ip(), PORT);
     for (seed, above) in [(Some(addr), false), (None, true)] {
         let node = alone().seeds(seed.map(|seed| seed.to_string())).start().await.expect("starts");
         let before = incarnation(&node).await;
         let highest = if above { before.next() } else { before };
         refuse(&node, [Refusal::Incarnation { highest }]).await;
-        with_timeout("the rejoin", node.rejoined(before)).await.expect("it goes on");
+        node.rejoined(before).await.expect("it goes on");
+        node.shutdown().await;
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_new_incarnation_uses_the_current_seed_addresses() {
-    let (_gone, before) = silent_socket();
-    let (socket, after) = silent_socket();
-    let node = builder().seed(before.to_string()).start().await.expect("starts");
+    let network = network();
+    let before = SocketAddr::new(network.host("gone").ip(), PORT);
+    let after = network.host("seed").builder().platform.virtual_host.expect("a host");
+    let mut socket = after.bind(PORT).await.expect("bound");
+    let node = builder(&network).seed(before.to_string()).start().await.expect("starts");
     let first = incarnation(&node).await;
-    node.set_seeds([after.to_string()]).await.expect("valid");
+    node.set_seeds([socket.local_addr().to_string()]).await.expect("valid");
     refuse(&node, [Refusal::Incarnation { highest: first }]).await;
-    with_timeout("the rejoin", node.rejoined(first)).await.expect("runs");
+    node.rejoined(first).await.expect("runs");
     let own = node.identity().await.expect("runs").instance_id();
 
-    socket.set_nonblocking(true).expect("set");
-    let socket = tokio::net::UdpSocket::from_std(socket).expect("watched");
     let config = Config::builder(CLUSTER).build().expect("valid");
+    let (mut buf, mut items) = ([0; DATAGRAM_MAX], Vec::new());
     let called = async {
-        let (mut buf, mut items) = ([0; DATAGRAM_MAX], Vec::new());
         loop {
-            let (len, _) = socket.recv_from(&mut buf).await.expect("received");
+            let (len, _) = poll_fn(|cx| socket.poll_receive(cx, &mut buf)).await.expect("received");
             if wire::decode(&config, &buf[..len], &mut items).is_ok_and(|frame| frame.from == own) {
                 return;
             }
@@ -113,16 +116,17 @@ async fn a_new_incarnation_uses_the_current_seed_addresses() {
 }
 
 /// One iteration may emit as many events as the core buffers.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_subscriber_with_a_buffer_of_events_max_loses_nothing() {
     const COUNT: usize = 3000;
-    let node = builder().configure(|c| c.events_max(COUNT)).event_buffer(COUNT);
+    let network = network();
+    let node = builder(&network).configure(|c| c.events_max(COUNT)).event_buffer(COUNT);
     let node = node.start().await.expect("starts");
     let mut events = node.events();
     refuse(&node, std::iter::repeat_n(Refusal::Full, COUNT)).await;
     let mut read = 0;
     while read < COUNT {
-        match with_timeout("an event", events.next()).await {
+        match events.next().await {
             Some(Event::Refused { .. }) => read += 1,
             Some(Event::Lagged { lost }) => panic!("{lost} were lost"),
             Some(_) => {}
@@ -176,7 +180,8 @@ async fn warned(warnings: &Mutex<Vec<String>>, wanted: &str, mut meanwhile: impl
 async fn a_program_that_blocks_its_runtime_is_warned() {
     let warnings = Arc::new(Mutex::new(Vec::new()));
     let _guard = tracing::subscriber::set_default(Warnings(warnings.clone()));
-    let _node = builder().start().await.expect("starts");
+    let node = Node::builder(CLUSTER, "n1").configure(|c| c.interval(Duration::from_millis(50)));
+    let _node = node.start().await.expect("starts");
     let compute = || {
         let began = std::time::Instant::now();
         while began.elapsed() < Duration::from_millis(200) {
@@ -187,21 +192,16 @@ async fn a_program_that_blocks_its_runtime_is_warned() {
 }
 
 /// For operators who read no events, this warning is the only sign of why no lease is granted.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn differing_initial_voters_are_logged() {
+    let network = network();
     let warnings = Arc::new(Mutex::new(Vec::new()));
     // The runtime has only one thread, which is this one.
     let _guard = tracing::subscriber::set_default(Warnings(warnings.clone()));
-    let disks = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
-    let mut nodes: Vec<Node> = Vec::new();
-    for (index, name) in ["n1", "n2"].into_iter().enumerate() {
-        let interval = Duration::from_millis(50 * (index as u64 + 1));
-        let voter =
-            Node::builder(CLUSTER, name).configure(|c| c.interval(interval)).voters(["n1", "n2"]);
-        let voter = voter
-            .data_dir(disks[index].path())
-            .seeds(nodes.iter().map(|node| node.addr().to_string()));
-        nodes.push(voter.start().await.expect("starts"));
+    let mut nodes = Vec::new();
+    for (host, interval) in network.hosts(2).iter().zip([50, 100].map(Duration::from_millis)) {
+        let voter = host.builder().configure(|c| c.interval(interval)).voters(["n1", "n2"]);
+        nodes.push(voter.data_dir("data").start().await.expect("starts"));
     }
     warned(&warnings, "gossip.founders_differ", || ()).await;
 }

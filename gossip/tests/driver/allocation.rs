@@ -5,11 +5,10 @@
 use std::time::Duration;
 
 use allocation_counter::measure;
-use gossip::Node;
-use gossip::lease::Lease;
-use tempfile::TempDir;
+use gossip::{Builder, Node};
 
-const NAMES: [&str; 3] = ["n1", "n2", "n3"];
+use crate::common::{KEY, start_loopback_voters};
+
 const INTERVAL: Duration = Duration::from_millis(20);
 /// Longer than a busy machine keeps a thread waiting.
 const LEASE: Duration = Duration::from_secs(20);
@@ -18,29 +17,6 @@ const WINDOW: u32 = 25;
 /// At least one of this many windows must contain only heartbeats. On a busy machine, nodes probe
 /// each other in many windows, and in some they contact seeds.
 const WINDOWS: usize = 60;
-
-const KEYS: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
-
-/// Starts voters that have a view, with these keys if any. One of them holds a lease.
-async fn start(keys: Option<&str>) -> (Vec<TempDir>, Vec<Node>, Lease) {
-    let (mut disks, mut nodes) = (Vec::new(), Vec::<Node>::new());
-    for name in NAMES {
-        let disk = tempfile::tempdir().expect("a directory");
-        let builder = Node::builder("allocation", name)
-            .configure(|c| c.interval(INTERVAL).lease(LEASE).deaf_after(LEASE));
-        let builder = builder.seeds(nodes.iter().map(|node| node.addr().to_string()));
-        let mut builder = builder.voters(NAMES).data_dir(disk.path());
-        if let Some(keys) = keys {
-            let file = disk.path().join("keys");
-            std::fs::write(&file, keys).expect("writable");
-            builder = builder.key_file(file);
-        }
-        nodes.push(builder.start().await.expect("starts"));
-        disks.push(disk);
-    }
-    let lease = nodes[0].acquire("db").await.expect("granted");
-    (disks, nodes, lease)
-}
 
 async fn heartbeats(nodes: &[Node]) -> u64 {
     let mut all = 0;
@@ -57,7 +33,7 @@ fn heartbeats_allocate_nothing() {
 
 #[test]
 fn sealed_heartbeats_allocate_nothing() {
-    check(Some(KEYS));
+    check(Some(KEY));
 }
 
 fn check(keys: Option<&str>) {
@@ -66,7 +42,18 @@ fn check(keys: Option<&str>) {
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let wait =
         |intervals| runtime.block_on(async { tokio::time::sleep(intervals * INTERVAL).await });
-    let (_disks, nodes, lease) = runtime.block_on(start(keys));
+    let dir = tempfile::tempdir().expect("a directory");
+    let start = async |voter: Builder| {
+        let mut voter = voter.configure(|c| c.interval(INTERVAL).lease(LEASE).deaf_after(LEASE));
+        if let Some(keys) = keys {
+            let file = dir.path().join("keys");
+            std::fs::write(&file, keys).expect("writable");
+            voter = voter.key_file(file);
+        }
+        voter.start().await
+    };
+    let nodes = runtime.block_on(start_loopback_voters(dir.path(), start));
+    let lease = runtime.block_on(nodes[0].acquire("db")).expect("granted");
     wait(100);
     let window = || {
         let before = runtime.block_on(heartbeats(&nodes));

@@ -1,13 +1,16 @@
-//! Running nodes, with real sockets, disks and clocks on loopback.
+//! Running nodes. `system`, `allocation` and `flood` use real sockets, disks and clocks. All other
+//! tests run on the test network, with paused time.
 #![cfg(feature = "tokio")]
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod allocation;
 mod clocks;
+mod common;
 mod flood;
 mod keys;
 mod leases;
 mod node;
+mod system;
 mod test_network;
 mod transport;
 

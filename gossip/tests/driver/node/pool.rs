@@ -6,10 +6,12 @@ use gossip::error::{MetadataError, NodeError, StopReason};
 use gossip::lease::LeaseWait;
 use gossip::pool::{Change, Changes};
 use gossip::{Metadata, Node, Pool};
+use tokio::time::Instant;
 
-use super::{builder, id, soon, start};
+use super::{builder, start};
+use crate::common::{id, network};
 
-/// Longer than any test, so that a busy machine removes no member.
+/// Longer than any test, so that no suspicion removes a member.
 const LONG: Duration = Duration::from_secs(3600);
 
 async fn pool(node: &Node) -> Pool {
@@ -17,11 +19,11 @@ async fn pool(node: &Node) -> Pool {
 }
 
 async fn sized(pool: &Pool, len: usize) {
-    soon("the pool", pool.wait_for(|members| members.len() == len)).await.expect("runs");
+    pool.wait_for(|members| members.len() == len).await.expect("runs");
 }
 
 async fn next(changes: &mut Changes) -> String {
-    match soon("a change", changes.next()).await {
+    match changes.next().await {
         Some(Change::Added(peer)) => format!("added {}", peer.id()),
         Some(Change::Updated { after, .. }) => format!("updated {}", after.id()),
         Some(Change::Removed(peer)) => format!("removed {}", peer.id()),
@@ -29,13 +31,14 @@ async fn next(changes: &mut Changes) -> String {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_pool_follows_readiness_metadata_draining_and_leaving() {
-    let one = start("one", &[]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
     let mut changes = pool(&one).await.changes();
     assert_eq!(next(&mut changes).await, "added one");
 
-    let two = builder("two", &[one.addr()])
+    let two = builder(&network, "two", &[one.addr()])
         .ready(false)
         .zone("b")
         .weight(3)
@@ -61,19 +64,21 @@ async fn a_pool_follows_readiness_metadata_draining_and_leaving() {
     two.set_draining(false).await.expect("runs");
     assert_eq!(next(&mut changes).await, "added two");
 
-    soon("leaving", two.leave()).await.expect("leaves");
+    two.leave().await.expect("leaves");
     assert_eq!(next(&mut changes).await, "removed two");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_readiness_with_a_time_limit_ends_unless_it_is_renewed_or_replaced() {
     const SHORT: Duration = Duration::from_millis(50);
-    let one = builder("one", &[]).ready(false).start().await.expect("starts");
-    let two = start("two", &[one.addr()]).await;
+    let network = network();
+    let one = builder(&network, "one", &[]).ready(false).start().await.expect("starts");
+    let two = start(&network, "two", &[one.addr()]).await;
     let (own, theirs) = (pool(&one).await, pool(&two).await);
     assert!(one.set_ready_for(Duration::MAX).await.expect("fits"));
     assert!(own.snapshot().rank().is_some());
     sized(&theirs, 2).await;
+    sized(&own, 2).await;
 
     // The expiry needs no room.
     for key in 0.. {
@@ -82,6 +87,9 @@ async fn a_readiness_with_a_time_limit_ends_unless_it_is_renewed_or_replaced() {
         }
     }
     assert!(!one.set_ready_for(SHORT).await.expect("runs"), "a renewal changes nothing");
+    let renewed = Instant::now();
+    sized(&own, 1).await;
+    assert!((SHORT..SHORT + SHORT / 10).contains(&renewed.elapsed()), "{:?}", renewed.elapsed());
     sized(&theirs, 1).await;
 
     // The other node's later expiry shows that the short time has passed.
@@ -92,17 +100,16 @@ async fn a_readiness_with_a_time_limit_ends_unless_it_is_renewed_or_replaced() {
             if is_cancelled { one.set_ready(true).await } else { one.set_ready_for(LONG).await };
         replaced.expect("runs");
         two.set_ready_for(2 * SHORT).await.expect("fits");
-        soon("the expiry", theirs.wait_for(|members| members.rank().is_none()))
-            .await
-            .expect("runs");
+        theirs.wait_for(|members| members.rank().is_none()).await.expect("runs");
         assert!(own.snapshot().rank().is_some(), "{is_cancelled}");
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_crashed_member_is_removed_when_its_hold_time_ends() {
-    let one = start("one", &[]).await;
-    let two = start("two", &[one.addr()]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
+    let two = start(&network, "two", &[one.addr()]).await;
     let (patient, usual) = (pool(&one).await, one.pool().build().await.expect("runs"));
     sized(&patient, 2).await;
     sized(&usual, 2).await;
@@ -111,9 +118,10 @@ async fn a_crashed_member_is_removed_when_its_hold_time_ends() {
     assert_eq!(patient.snapshot().len(), 2);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_pool_of_a_stopped_node_is_empty_and_its_changes_end() {
-    let one = start("one", &[]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
     let pool = pool(&one).await;
     let mut changes = pool.changes();
     assert_eq!(next(&mut changes).await, "added one");
@@ -128,10 +136,12 @@ async fn the_pool_of_a_stopped_node_is_empty_and_its_changes_end() {
     assert!(matches!(one.pool().build().await, Err(NodeError::Stopped(_))));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_node_with_full_metadata_is_in_the_pool_and_is_told_that_it_cannot_drain() {
-    let full =
-        builder("one", &[]).metadata("zone", "x".repeat(252)).metadata("ready", "x".repeat(251));
+    let network = network();
+    let full = builder(&network, "one", &[])
+        .metadata("zone", "x".repeat(252))
+        .metadata("ready", "x".repeat(251));
     let one = full.ready(false).ready(true).weight(1).start().await.expect("starts");
     let pool = pool(&one).await;
     assert!(!one.set_ready(true).await.expect("needs no room"));
@@ -145,12 +155,13 @@ async fn a_node_with_full_metadata_is_in_the_pool_and_is_told_that_it_cannot_dra
     assert!(matches!(one.pool().with_key("").build().await, Err(NodeError::Metadata(_))));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn reading_a_snapshot_and_placing_a_key_allocate_nothing() {
-    let one = start("one", &[]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
     let mut others = Vec::new();
     for name in ["two", "three", "four"] {
-        others.push(start(name, &[one.addr()]).await);
+        others.push(start(&network, name, &[one.addr()]).await);
     }
     let pool = pool(&one).await;
     sized(&pool, 4).await;
@@ -162,20 +173,22 @@ async fn reading_a_snapshot_and_placing_a_key_allocate_nothing() {
     assert_eq!(allocated.count_total, 0);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
-    let disk = tempfile::tempdir().expect("a directory");
-    let voter =
-        builder("one", &[]).voters(["one"]).lease(Duration::from_secs(60)).data_dir(disk.path());
+    let network = network();
+    let voter = builder(&network, "one", &[])
+        .voters(["one"])
+        .lease(Duration::from_secs(60))
+        .data_dir("data");
     let one = voter.start().await.expect("starts");
-    let two = start("two", &[one.addr()]).await;
+    let two = start(&network, "two", &[one.addr()]).await;
     let mut leader = two.watch_holder("leader").await.expect("runs");
     assert_eq!(leader.next().await.expect("runs"), None);
 
-    let lease = soon("the lease", one.acquire("leader")).await.expect("granted");
+    let lease = one.acquire("leader").await.expect("granted");
     one.set_metadata("url", "here").await.expect("fits");
     let holder = loop {
-        let holder = soon("the holder", leader.next()).await.expect("runs").expect("held");
+        let holder = leader.next().await.expect("runs").expect("held");
         if holder.peer.as_ref().is_some_and(|peer| peer.value("url") == Some("here")) {
             break holder;
         }
@@ -185,10 +198,10 @@ async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
     assert_eq!(one.why_waiting("leader").await.expect("runs"), None);
 
     // Once a node has been granted a lease, it is in quorum.
-    let _other = soon("another lease", two.acquire("other")).await.expect("granted");
+    let _other = two.acquire("other").await.expect("granted");
     assert_eq!(two.why_waiting("leader").await.expect("runs"), Some(LeaseWait::Held(holder)));
     lease.release().await;
-    assert_eq!(soon("the release", leader.next()).await.expect("runs"), None);
+    assert_eq!(leader.next().await.expect("runs"), None);
 
     let mut other = two.watch_holder("other").await.expect("runs");
     assert!(other.current().is_some());
@@ -197,68 +210,68 @@ async fn the_holder_of_a_lease_is_known_to_others_and_explains_their_wait() {
     assert!(other.next().await.is_err());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_node_without_a_view_or_a_majority_says_why_a_lease_waits() {
+    let network = network();
     let why = async |node: &Node| node.why_waiting("leader").await.expect("runs");
-    assert_eq!(why(&start("one", &[]).await).await, Some(LeaseWait::NoVoters));
-    let silent = std::net::UdpSocket::bind("127.0.0.1:0").expect("a socket");
-    assert_eq!(
-        why(&start("one", &[silent.local_addr().expect("bound")]).await).await,
-        Some(LeaseWait::Joining)
-    );
+    assert_eq!(why(&start(&network, "one", &[]).await).await, Some(LeaseWait::NoVoters));
+    let silent = (network.host("silent").ip(), gossip::testing::PORT).into();
+    assert_eq!(why(&start(&network, "two", &[silent]).await).await, Some(LeaseWait::Joining));
 
-    let disks = tempfile::tempdir().expect("a directory");
-    let voter = |name, seeds: &[_]| {
-        builder(name, seeds).voters(["a", "b"]).data_dir(disks.path().join(name))
-    };
+    let voter =
+        |name, seeds: &[_]| builder(&network, name, seeds).voters(["a", "b"]).data_dir("data");
     let a = voter("a", &[]).start().await.expect("starts");
     assert_eq!(why(&a).await, Some(LeaseWait::Bootstrapping { founders: vec![id("a"), id("b")] }));
     let b = voter("b", &[a.addr()]).start().await.expect("starts");
-    let lease = soon("the lease", a.acquire("leader")).await.expect("granted");
+    let lease = a.acquire("leader").await.expect("granted");
     b.shutdown().await;
-    soon("the end of the lease", lease.expired()).await;
+    lease.expired().await;
     assert_eq!(why(&a).await, Some(LeaseWait::NoQuorum));
 }
 
-#[cfg(feature = "faults")]
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_pool_keeps_its_members_when_its_node_is_declared_dead_and_rejoins() {
-    use gossip::faults::{Direction, Fault, LinkFaults};
-
-    let disk = tempfile::tempdir().expect("a directory");
-    let one =
-        builder("one", &[]).voters(["one"]).data_dir(disk.path()).start().await.expect("starts");
-    let faults = LinkFaults::new(1);
-    let two = builder("two", &[one.addr()]).faults(faults.clone()).start().await.expect("starts");
+    let network = network();
+    let one = builder(&network, "one", &[])
+        .voters(["one"])
+        .data_dir("data")
+        .start()
+        .await
+        .expect("starts");
+    let two = start(&network, "two", &[one.addr()]).await;
     let (theirs, own) = (pool(&one).await, pool(&two).await);
-    soon("a view", two.cluster_id()).await.expect("runs");
+    two.cluster_id().await.expect("runs");
     sized(&theirs, 2).await;
     sized(&own, 2).await;
     let before = two.identity().await.expect("runs").incarnation;
 
-    faults.set(Direction::In, None, Fault::CUT);
-    faults.set(Direction::Out, None, Fault::CUT);
+    network.partition(&["two"]);
     sized(&theirs, 1).await;
-    faults.heal();
+    network.heal();
     let rejoined = own.wait_for(|members| {
         assert!(members.get(one.id()).is_some(), "{members:?}");
         members.get(two.id()).is_some_and(|own| own.identity().incarnation > before)
     });
-    soon("the new incarnation", rejoined).await.expect("runs");
+    rejoined.await.expect("runs");
     one.set_draining(true).await.expect("fits");
     sized(&own, 1).await;
 }
 
 #[cfg(feature = "tower")]
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopped() {
     use tower::balance::p2c::Balance;
     use tower::load::Constant;
     use tower::{BoxError, Service as _, ServiceExt as _, service_fn};
 
-    let client = start("client", &[]).await;
+    let network = network();
+    let client = start(&network, "client", &[]).await;
     let server = async |name| {
-        builder(name, &[client.addr()]).metadata("url", name).start().await.expect("starts")
+        builder(&network, name, &[client.addr()])
+            .metadata("url", name)
+            .start()
+            .await
+            .expect("starts")
     };
     let pool = client.pool().with_key("url").hold(LONG).build().await.expect("runs");
     let services = pool.discover(|peer| {
@@ -266,7 +279,7 @@ async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopp
         service_fn(move |()| std::future::ready(Ok::<_, BoxError>(url.clone())))
     });
     let mut balancer = Balance::new(Constant::new(services, 0));
-    let mut request = async || soon("a service", balancer.ready()).await?.call(()).await;
+    let mut request = async || balancer.ready().await?.call(()).await;
 
     let a = server("a").await;
     assert_eq!(request().await.expect("served"), "a");
@@ -275,7 +288,7 @@ async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopp
     a.set_draining(true).await.expect("fits");
     let only_b =
         pool.wait_for(|members| members.iter().map(|peer| peer.value("url")).eq([Some("moved")]));
-    soon("the pool", only_b).await.expect("runs");
+    only_b.await.expect("runs");
     for _ in 0..10 {
         assert_eq!(request().await.expect("served"), "moved");
     }
@@ -311,20 +324,21 @@ impl tower::Service<()> for Connection {
 }
 
 #[cfg(feature = "tower")]
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_member_is_in_the_pool() {
     use std::cell::RefCell;
     use std::sync::Arc;
     use std::sync::atomic::{AtomicBool, Ordering};
 
-    use tokio::time::{Instant, pause, resume, sleep, timeout};
+    use tokio::time::{sleep, timeout};
     use tower::ServiceExt as _;
     use tower::balance::p2c::Balance;
     use tower::load::Constant;
 
     const MINUTE: Duration = Duration::from_secs(60);
-    // On its own thread, the node keeps real time.
-    let node = builder("one", &[]).start_on_thread().await.expect("starts");
+    let network = network();
+    network.set_time_limit(5 * MINUTE);
+    let node = start(&network, "one", &[]).await;
     let (up, connected) = (Arc::new(AtomicBool::new(false)), RefCell::new(Vec::new()));
     let services = pool(&node).await.discover_reconnecting(|_| {
         connected.borrow_mut().push(Instant::now());
@@ -336,7 +350,6 @@ async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_membe
         connected.take().windows(2).map(|pair| (pair[1] - pair[0]).as_millis() / 100).collect()
     };
 
-    pause();
     assert!(timeout(Duration::from_secs(20), balancer.ready()).await.is_err());
     assert_eq!(pauses(), [1, 2, 4, 8, 16, 32, 50, 50]);
     up.store(true, Ordering::Relaxed);
@@ -351,15 +364,12 @@ async fn a_balancer_gets_a_failed_service_again_ever_more_rarely_while_its_membe
     assert_eq!(pauses(), [2, 4]);
 
     // A member that has left the pool during the pause is not offered.
-    resume();
     node.set_draining(true).await.expect("fits");
-    pause();
     assert!(timeout(MINUTE, balancer.ready()).await.is_err());
     assert!(connected.take().is_empty());
 
-    resume();
     node.shutdown().await;
     for _ in 0..3 {
-        assert!(soon("the error", balancer.ready()).await.is_err());
+        assert!(balancer.ready().await.is_err());
     }
 }

@@ -2,14 +2,15 @@
 
 use std::time::Duration;
 
-use crate::rng::Rng;
 use gossip::error::NodeError;
 use gossip::state::{Batch, Change, Subscription, VALUE_MAX, WriteError};
 
-use super::{soon, start};
+use super::start;
+use crate::common::network;
+use crate::rng::Rng;
 
 async fn next(changes: &mut Subscription) -> String {
-    match soon("a change", changes.next()).await {
+    match changes.next().await {
         Some(Change::Set { member, key, value, .. }) => {
             format!("{member} {key}={}", String::from_utf8_lossy(&value))
         }
@@ -19,9 +20,10 @@ async fn next(changes: &mut Subscription) -> String {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_subscription_reports_what_exists_then_writes_removals_expiry_and_the_leave() {
-    let one = start("one", &[]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
     one.state().write(Batch::new().set("shard/1", "a").set("other", "b")).await.expect("fits");
     assert_eq!(
         one.state().of(one.id()).map(|own| own.len()),
@@ -29,7 +31,7 @@ async fn a_subscription_reports_what_exists_then_writes_removals_expiry_and_the_
         "a node reads its own write at once"
     );
 
-    let two = start("two", &[one.addr()]).await;
+    let two = start(&network, "two", &[one.addr()]).await;
     let mut changes = two.state().subscribe("shard/");
     assert_eq!([next(&mut changes).await, next(&mut changes).await], ["one live", "one shard/1=a"]);
     one.state().write(Batch::new().remove("shard/1").set("shard/2", "b")).await.expect("fits");
@@ -49,15 +51,16 @@ async fn a_subscription_reports_what_exists_then_writes_removals_expiry_and_the_
     assert!(matches!(two.state().set("late", "").await, Err(NodeError::Stopped(_))));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_newcomer_that_has_caught_up_has_the_largest_value() {
-    let (one, mut rng) = (start("one", &[]).await, Rng::new(1));
-    soon("a node alone", one.state().caught_up()).await.expect("runs");
+    let network = network();
+    let (one, mut rng) = (start(&network, "one", &[]).await, Rng::new(1));
+    one.state().caught_up().await.expect("runs");
     let mut value: Vec<u8> = (0..VALUE_MAX / 8).flat_map(|_| rng.word().to_le_bytes()).collect();
     one.state().set("blob", value.clone()).await.expect("fits");
 
-    let two = start("two", &[one.addr()]).await;
-    soon("the state", two.state().caught_up()).await.expect("runs");
+    let two = start(&network, "two", &[one.addr()]).await;
+    two.state().caught_up().await.expect("runs");
     assert!(two.state().of(one.id()).is_some_and(|copy| copy.get("blob") == Some(&value)));
     let metrics = two.metrics().await.expect("runs").to_string();
     assert!(metrics.contains("gossip_state_bytes{of=\"all\"} 1048612"), "{metrics}");
@@ -67,26 +70,28 @@ async fn a_newcomer_that_has_caught_up_has_the_largest_value() {
     assert!(matches!(refused, Err(NodeError::State(WriteError::Value { .. }))), "{refused:?}");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn other_members_have_a_write_after_a_flush_and_after_a_leave() {
-    let one = start("one", &[]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
     one.state().set("blob", "").await.expect("fits");
-    soon("a flush without other members", one.state().flush()).await.expect("runs");
-    let (two, mut rng) = (start("two", &[one.addr()]).await, Rng::new(1));
+    one.state().flush().await.expect("runs");
+    let (two, mut rng) = (start(&network, "two", &[one.addr()]).await, Rng::new(1));
     let mut blob = || -> Vec<u8> { (0..5000).flat_map(|_| rng.word().to_le_bytes()).collect() };
     let version_at_one = || one.state().of(two.id()).map(|copy| copy.version());
 
     let version = two.state().set("blob", blob()).await.expect("fits");
-    soon("a flush", two.state().flush()).await.expect("runs");
+    two.state().flush().await.expect("runs");
     assert_eq!(version_at_one(), Some(version));
     let version = two.state().set("blob", blob()).await.expect("fits");
     two.leave().await.expect("runs");
     assert_eq!(version_at_one(), Some(version));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn more_writers_than_the_task_admits_all_get_an_answer() {
-    let one = start("one", &[]).await;
+    let network = network();
+    let one = start(&network, "one", &[]).await;
     let flood = || {
         let mut writes = tokio::task::JoinSet::new();
         for number in 0..200 {
@@ -95,7 +100,7 @@ async fn more_writers_than_the_task_admits_all_get_an_answer() {
         }
         writes.join_all()
     };
-    assert!(soon("the writes", flood()).await.iter().all(Result::is_ok));
+    assert!(flood().await.iter().all(Result::is_ok));
     assert_eq!(one.state().of(one.id()).map(|own| own.len()), Some(200));
-    soon("the writes to a node that stops", async { tokio::join!(flood(), one.shutdown()) }).await;
+    tokio::join!(flood(), one.shutdown());
 }

@@ -1,8 +1,11 @@
 //! ICMP "port unreachable" from the real kernel.
 
-use gossip::member::SuspicionReason;
+use std::net::SocketAddr;
 
-use super::*;
+use gossip::member::SuspicionReason;
+use gossip::{Builder, Event, Node, Opinion};
+
+use crate::common::{KEY, builder, event, id, soon, suspected};
 
 /// Three nodes that have heard each other.
 async fn three(adjust: impl Fn(Builder) -> Builder) -> Vec<Node> {
@@ -26,7 +29,7 @@ async fn three(adjust: impl Fn(Builder) -> Builder) -> Vec<Node> {
 async fn a_closed_port_is_the_reason_for_a_suspicion_with_and_without_encryption() {
     let dir = tempfile::tempdir().expect("a directory");
     let keys = dir.path().join("keys");
-    std::fs::write(&keys, "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=").expect("writable");
+    std::fs::write(&keys, KEY).expect("writable");
     for (bind, sealed) in [("127.0.0.1:0", false), ("127.0.0.1:0", true), ("[::1]:0", false)] {
         if std::net::UdpSocket::bind(bind).is_err() {
             continue;
