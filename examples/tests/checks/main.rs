@@ -3,6 +3,8 @@
 
 mod links;
 mod manual;
+#[cfg(unix)]
+mod nodes;
 mod paused_leader;
 mod rotation;
 mod upgrade;

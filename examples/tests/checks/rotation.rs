@@ -6,14 +6,11 @@
 #![cfg(unix)]
 
 use std::fs;
-use std::net::SocketAddr;
-use std::path::PathBuf;
-use std::process::Command;
 use std::time::{Duration, Instant};
 
-use fleet::{Fleet, Printed};
-use gossip::report::{LeaseState, Line, Report};
-use tempfile::TempDir;
+use gossip::report::{LeaseState, Report};
+
+use crate::nodes::{Nodes, Said, current_program};
 
 const KEYS: [&str; 2] = [
     "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
@@ -26,70 +23,47 @@ const HOLDER: usize = 3;
 /// Longer than two reloads of a key file.
 const LONGEST: Duration = Duration::from_secs(40);
 
-struct Cluster {
-    dir: TempDir,
-    addrs: Vec<SocketAddr>,
-    fleet: Fleet,
+fn write_keys(nodes: &Nodes, node: usize, lines: &[&str]) {
+    fs::write(nodes.dir.path().join(format!("{node}.keys")), lines.join("\n")).expect("writable");
 }
 
-impl Cluster {
-    fn list(&self, node: usize, lines: &[&str]) {
-        fs::write(self.dir.path().join(format!("{node}.keys")), lines.join("\n"))
-            .expect("writable");
-    }
+fn start(nodes: &mut Nodes, node: usize) {
+    let keys = nodes.dir.path().join(format!("{node}.keys"));
+    nodes.start(node, &current_program(), &["--keys".into(), keys]);
+}
 
-    fn start(&mut self, node: usize) {
-        // Examples are built next to the tests.
-        let test = std::env::current_exe().expect("this program");
-        let program: PathBuf =
-            test.parent().and_then(|deps| deps.parent()).expect("a folder").join("examples/node");
-        let file = |kind: &str| self.dir.path().join(format!("{node}.{kind}"));
-        let mut command = Command::new(program);
-        command.args(["--cluster", "rotation", "--exit-with-parent", "--voters", "n0,n1,n2"]);
-        command.args(["--name", &format!("n{node}"), "--bind", &self.addrs[node].to_string()]);
-        command.arg("--data").arg(file("data")).arg("--keys").arg(file("keys"));
-        let seeds: Vec<String> = self.addrs.iter().map(SocketAddr::to_string).collect();
-        command.args(["--seed", &seeds.join(",")]);
-        self.fleet.start(node, command).expect("starts");
-    }
-
-    /// Reads all nodes' reports until `wanted` returns a value. Fails if a node suspects another or
-    /// loses the lease meanwhile.
-    fn hear<T>(&mut self, what: &str, mut wanted: impl FnMut(usize, Report) -> Option<T>) -> T {
-        let until = Instant::now() + LONGEST;
-        while Instant::now() < until {
-            let Some(heard) = self.fleet.hear(Duration::from_secs(1)) else { continue };
-            let Printed::Line(line) = heard.what else { continue };
-            let Line { report, .. } = serde_json::from_str(&line).expect("a line");
-            let by = heard.by;
-            // A node that is leaving receives no more heartbeats, so it may suspect the others.
-            assert!(by == AWAY || !matches!(report, Report::Suspected { .. }), "n{by}: {line}");
-            let lost =
-                matches!(&report, Report::Lease { state, .. } if *state != LeaseState::Granted);
-            assert!(!lost && !matches!(report, Report::KeyUnknown { .. }), "n{by}: {line}");
-            if let Some(found) = wanted(by, report) {
-                return found;
-            }
+/// Reads all nodes' reports until `wanted` returns a value. Fails if a node suspects another or
+/// loses the lease meanwhile.
+fn hear<T>(nodes: &mut Nodes, what: &str, mut wanted: impl FnMut(usize, Report) -> Option<T>) -> T {
+    let until = Instant::now() + LONGEST;
+    loop {
+        let (by, Said::Report(report)) = nodes.next(what, until) else { continue };
+        let report = *report;
+        // A node that is leaving receives no more heartbeats, so it may suspect the others.
+        assert!(by == AWAY || !matches!(report, Report::Suspected { .. }), "n{by}: {report:?}");
+        let lost = matches!(&report, Report::Lease { state, .. } if *state != LeaseState::Granted);
+        assert!(!lost && !matches!(report, Report::KeyUnknown { .. }), "n{by}: {report:?}");
+        if let Some(found) = wanted(by, report) {
+            return found;
         }
-        panic!("{what} took more than {LONGEST:?}");
     }
+}
 
-    /// Waits until each of these nodes has this many entries in its key list, and all other nodes
-    /// use the first one for it.
-    fn speak(&mut self, nodes: &[usize], entries: usize) {
-        for &node in nodes {
-            self.fleet.tell(node, "keys");
-            while !self.hear("a change of keys", |by, report| match report {
-                Report::Keys { keys, .. } if by == node => {
-                    Some(keys.len() == entries && keys[0].members.len() == nodes.len() - 1)
-                }
-                _ => None,
-            }) {
-                std::thread::sleep(Duration::from_millis(200));
-                // Keep metadata updates flowing.
-                self.fleet.tell(node, &format!("set now {:?}", self.fleet.begun().elapsed()));
-                self.fleet.tell(node, "keys");
+/// Waits until each of these nodes has this many entries in its key list, and all other nodes
+/// use the first one for it.
+fn speak(nodes: &mut Nodes, running: &[usize], entries: usize) {
+    for &node in running {
+        nodes.fleet.tell(node, "keys");
+        while !hear(nodes, "a change of keys", |by, report| match report {
+            Report::Keys { keys, .. } if by == node => {
+                Some(keys.len() == entries && keys[0].members.len() == running.len() - 1)
             }
+            _ => None,
+        }) {
+            std::thread::sleep(Duration::from_millis(200));
+            // Keep metadata updates flowing.
+            nodes.fleet.tell(node, &format!("set now {:?}", nodes.fleet.begun().elapsed()));
+            nodes.fleet.tell(node, "keys");
         }
     }
 }
@@ -97,39 +71,37 @@ impl Cluster {
 #[test]
 #[ignore = "takes a minute; the simulation of sealed links is its short form"]
 fn keys_are_replaced_while_nodes_run_and_one_is_away() {
-    let addrs = fleet::free_addrs(NODES).expect("free ports");
-    let dir = tempfile::tempdir().expect("a directory");
-    let mut cluster = Cluster { dir, addrs, fleet: Fleet::new(NODES) };
+    let nodes = &mut Nodes::new(NODES);
     for node in 0..NODES {
-        cluster.list(node, &["plain"]);
-        cluster.start(node);
+        write_keys(nodes, node, &["plain"]);
+        start(nodes, node);
     }
-    cluster.speak(&[0, 1, 2, 3, 4], 1);
-    cluster.fleet.tell(HOLDER, "acquire job");
-    cluster.hear("a grant", |_, report| matches!(report, Report::Lease { .. }).then_some(()));
+    speak(nodes, &[0, 1, 2, 3, 4], 1);
+    nodes.fleet.tell(HOLDER, "acquire job");
+    hear(nodes, "a grant", |_, report| matches!(report, Report::Lease { .. }).then_some(()));
 
     for (old, new, order) in
         [("plain", KEYS[0], [2, 4, 0, 3, 1]), (KEYS[0], KEYS[1], [1, 3, 4, 0, 2])]
     {
-        cluster.fleet.tell(AWAY, "leave");
-        cluster.hear("a leave notice", |by, report| {
+        nodes.fleet.tell(AWAY, "leave");
+        hear(nodes, "a leave notice", |by, report| {
             (by == AWAY && matches!(report, Report::Stopped { .. })).then_some(())
         });
         for node in order {
-            cluster.list(node, &[new, old]);
+            write_keys(nodes, node, &[new, old]);
             std::thread::sleep(Duration::from_secs(1));
         }
-        cluster.speak(&[0, 1, 2, 3], 2);
-        cluster.start(AWAY);
-        cluster.speak(&[0, 1, 2, 3, 4], 2);
+        speak(nodes, &[0, 1, 2, 3], 2);
+        start(nodes, AWAY);
+        speak(nodes, &[0, 1, 2, 3, 4], 2);
         for node in order {
-            cluster.list(node, &[new]);
+            write_keys(nodes, node, &[new]);
         }
-        cluster.speak(&[0, 1, 2, 3, 4], 1);
+        speak(nodes, &[0, 1, 2, 3, 4], 1);
     }
     for node in 0..NODES {
-        cluster.fleet.tell(node, "counters");
-        let refused = cluster.hear("counters", |by, report| match report {
+        nodes.fleet.tell(node, "counters");
+        let refused = hear(nodes, "counters", |by, report| match report {
             Report::Counters(counters) if by == node => Some(counters.rejected),
             _ => None,
         });

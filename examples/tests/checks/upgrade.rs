@@ -5,15 +5,13 @@
 #![cfg(unix)]
 
 use std::collections::BTreeSet;
-use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::process::Command;
 use std::time::{Duration, Instant};
 
-use fleet::{Fleet, Printed};
 use gossip::Incarnation;
-use gossip::report::{LeaseState, Line, QuorumStatus, Report, Verdict};
-use tempfile::TempDir;
+use gossip::report::{LeaseState, QuorumStatus, Report, Verdict};
+
+use crate::nodes::{Nodes, Said, current_program};
 
 const VOTERS: [usize; 3] = [0, 1, 2];
 /// The lease holder. It does not vote, and is upgraded last.
@@ -31,9 +29,7 @@ enum Release {
 use Release::{Today, V0_1, V0_2, V0_3};
 
 struct Cluster {
-    dir: TempDir,
-    addrs: Vec<SocketAddr>,
-    fleet: Fleet,
+    nodes: Nodes,
     /// The incarnation of each running node.
     incarnations: [Option<Incarnation>; NODES],
     /// Whether the holder has to keep its lease.
@@ -52,11 +48,7 @@ fn program(release: Release) -> PathBuf {
         V0_1 => released("0.1.0"),
         V0_2 => released("0.2.0"),
         V0_3 => released("0.3.0"),
-        Today => {
-            // Examples are built next to the tests.
-            let test = std::env::current_exe().expect("this program");
-            test.parent().and_then(|deps| deps.parent()).expect("a folder").join("examples/node")
-        }
+        Today => current_program(),
     }
 }
 
@@ -64,67 +56,45 @@ impl Cluster {
     fn start(&mut self, node: usize, release: Release) {
         println!(
             "{:>5.1} s  n{node} starts with {release:?}",
-            self.fleet.begun().elapsed().as_secs_f64()
+            self.nodes.fleet.begun().elapsed().as_secs_f64()
         );
-        let mut command = Command::new(program(release));
-        command.args([
-            "--cluster",
-            "upgrade",
-            "--exit-with-parent",
-            "--voters",
-            "n0,n1,n2",
-            "--lease",
-            "3s",
-        ]);
-        command.args(["--name", &format!("n{node}"), "--bind", &self.addrs[node].to_string()]);
-        command.arg("--data").arg(self.dir.path().join(format!("{node}")));
-        let seeds: Vec<String> = self.addrs.iter().map(SocketAddr::to_string).collect();
-        command.args(["--seed", &seeds.join(",")]);
-        self.fleet.start(node, command).expect("starts");
+        self.nodes.start(node, &program(release), &["--lease", "3s"]);
     }
 
     /// Reads all nodes' output until `wanted` returns a value. Fails if a running node is declared
     /// dead or the lease is lost meanwhile.
     fn hear<T>(&mut self, what: &str, mut wanted: impl FnMut(usize, Said) -> Option<T>) -> T {
         let until = Instant::now() + LONGEST;
-        while Instant::now() < until {
-            let Some(heard) = self.fleet.hear(Duration::from_secs(1)) else { continue };
-            let by = heard.by;
-            let said = match heard.what {
-                Printed::Line(line) => {
-                    let Line { report, .. } = serde_json::from_str(&line).expect("a line");
-                    self.check(by, &report, &line);
-                    Said::Report(Box::new(report))
-                }
-                Printed::Complaint(text) => Said::Complaint(text),
-                Printed::End => continue,
-            };
+        loop {
+            let (by, said) = self.nodes.next(what, until);
+            if let Said::Report(report) = &said {
+                self.check(by, report);
+            }
             if let Some(found) = wanted(by, said) {
                 return found;
             }
         }
-        panic!("{what} took more than {LONGEST:?}");
     }
 
-    fn check(&mut self, by: usize, report: &Report, line: &str) {
+    fn check(&mut self, by: usize, report: &Report) {
         match report {
             Report::Started { incarnation, .. } => {
                 let former = self.incarnations[by].replace(*incarnation);
-                assert_eq!(former, None, "n{by} has started a new incarnation: {line}");
+                assert_eq!(former, None, "n{by} has started a new incarnation: {report:?}");
             }
             Report::Stopped { .. } => self.incarnations[by] = None,
             Report::Verdict { node, incarnation, verdict: Verdict::Dead, .. } => {
                 let of = (0..NODES).find(|of| format!("n{of}") == node.as_str()).expect("a node");
                 assert!(
                     self.incarnations[of].is_none_or(|runs| runs > *incarnation),
-                    "n{by}: {line}"
+                    "n{by}: {report:?}"
                 );
             }
             Report::Outdated { node, .. } => _ = self.outdated.insert(node.to_string()),
             Report::Lease { state, .. } if self.held && by == HOLDER => {
                 assert!(
                     [LeaseState::Endangered, LeaseState::Safe].contains(state),
-                    "n{by}: {line}"
+                    "n{by}: {report:?}"
                 );
             }
             _ => {}
@@ -144,11 +114,11 @@ impl Cluster {
     }
 
     fn stop(&mut self, node: usize) {
-        self.fleet.tell(node, "leave");
+        self.nodes.fleet.tell(node, "leave");
         self.await_report("a leave notice", node, |report| {
             matches!(report, Report::Stopped { .. }).then_some(())
         });
-        self.fleet.await_end(node, Duration::from_secs(10)).expect("it ends");
+        self.nodes.fleet.await_end(node, Duration::from_secs(10)).expect("it ends");
     }
 
     /// Follows the manual: replaces one node, and waits until it is in quorum before the next.
@@ -167,7 +137,7 @@ impl Cluster {
 
     /// The cluster version that this node sees, and the nodes that prevent a higher one.
     fn level(&mut self, node: usize) -> (u8, Vec<String>) {
-        self.fleet.tell(node, "level");
+        self.nodes.fleet.tell(node, "level");
         self.await_report("a level", node, |report| match report {
             Report::Level { level, behind, .. } => {
                 Some((*level, behind.iter().map(ToString::to_string).collect()))
@@ -177,27 +147,18 @@ impl Cluster {
     }
 
     fn granted(&mut self, node: usize, lease: &str) {
-        self.fleet.tell(node, &format!("acquire {lease}"));
+        self.nodes.fleet.tell(node, &format!("acquire {lease}"));
         self.await_report("a grant", node, |report| {
             matches!(report, Report::Lease { state: LeaseState::Granted, .. }).then_some(())
         });
     }
 }
 
-enum Said {
-    Report(Box<Report>),
-    Complaint(String),
-}
-
 /// Starts a cluster of a release, and upgrades its voters, with a rollback and a second upgrade.
 /// The holder still runs the release.
 fn upgrade_voters(from: Release) -> Cluster {
-    let addrs = fleet::free_addrs(NODES).expect("free ports");
-    let (dir, fleet) = (tempfile::tempdir().expect("a directory"), Fleet::new(NODES));
     let mut cluster = Cluster {
-        dir,
-        addrs,
-        fleet,
+        nodes: Nodes::new(NODES),
         incarnations: [None; NODES],
         held: false,
         outdated: BTreeSet::new(),
@@ -219,7 +180,7 @@ fn upgrade_voters(from: Release) -> Cluster {
 /// Raises the cluster version without waiting for the nodes that are `behind`.
 fn raise_level(cluster: &mut Cluster, behind: &[String]) {
     assert_eq!(cluster.level(0), (0, behind.to_vec()));
-    cluster.fleet.tell(1, "level raise");
+    cluster.nodes.fleet.tell(1, "level raise");
     let until = Instant::now() + LONGEST;
     for node in VOTERS {
         while cluster.level(node) != (2, behind.to_vec()) {
@@ -231,10 +192,10 @@ fn raise_level(cluster: &mut Cluster, behind: &[String]) {
 
 /// The old node has held its lease throughout. It releases the lease, and is upgraded too.
 fn upgrade_holder(cluster: &mut Cluster) {
-    cluster.fleet.tell(HOLDER, "standing");
+    cluster.nodes.fleet.tell(HOLDER, "standing");
     cluster.await_quorum(HOLDER);
     cluster.held = false;
-    cluster.fleet.tell(HOLDER, "release job");
+    cluster.nodes.fleet.tell(HOLDER, "release job");
     cluster.granted(1, "job");
     cluster.replace(HOLDER, Today);
     cluster.granted(HOLDER, "other");

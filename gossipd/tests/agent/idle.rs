@@ -1,10 +1,11 @@
 //! An agent without clients uses no CPU beyond its member's.
 
 use std::fs;
-use std::io::{BufRead as _, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
+
+use fleet::Fleet;
 
 use crate::agents::Agent;
 
@@ -40,55 +41,19 @@ fn an_idle_agent_has_no_timer_of_its_own() {
     assert!(heard() > before + 10, "meanwhile the member has worked");
 }
 
-/// Members without an agent around them: the `node` program. They are killed when this is dropped.
-struct Nodes(Vec<Child>);
-
-impl Nodes {
-    fn start(disks: &Path) -> Self {
-        let program = Path::new(env!("CARGO_BIN_EXE_gossipd")).with_file_name("examples/node");
-        assert!(
-            program.exists(),
-            "build it first, with the same profile: cargo build --example node"
-        );
-        let (mut nodes, mut seed) = (Self(Vec::new()), String::new());
-        for name in ["n1", "n2", "n3"] {
-            let mut node = Command::new(&program);
-            node.args([
-                "--cluster",
-                "idle",
-                "--name",
-                name,
-                "--bind",
-                "127.0.0.1:0",
-                "--voters",
-                "n1,n2,n3",
-            ]);
-            node.arg("--data").arg(disks.join(name)).stdin(Stdio::null()).stdout(Stdio::piped());
-            if !seed.is_empty() {
-                node.args(["--seed", &seed]);
-            }
-            let mut node = node.spawn().expect("the program can be started");
-            let mut first = String::new();
-            // An idle node says so little that the pipe has room for the rest.
-            BufReader::new(node.stdout.as_mut().expect("it is piped"))
-                .read_line(&mut first)
-                .expect("its first line");
-            let first: serde_json::Value = serde_json::from_str(&first).expect("JSON");
-            seed = first["addr"].as_str().expect("an address").to_owned();
-            nodes.0.push(node);
-        }
-        nodes
+/// Members without an agent around them: the `node` program.
+fn start_nodes(disks: &Path) -> Fleet {
+    let program = Path::new(env!("CARGO_BIN_EXE_gossipd")).with_file_name("examples/node");
+    assert!(program.exists(), "build it first, with the same profile: cargo build --example node");
+    let (mut nodes, addrs) = (Fleet::new(3), fleet::free_addrs(3).expect("free ports"));
+    for (place, name) in ["n1", "n2", "n3"].into_iter().enumerate() {
+        let mut node = Command::new(&program);
+        node.args(["--cluster", "idle", "--exit-with-parent", "--voters", "n1,n2,n3"]);
+        node.args(["--name", name, "--bind", &addrs[place].to_string()]);
+        node.args(["--seed", &addrs[0].to_string()]).arg("--data").arg(disks.join(name));
+        nodes.start(place, node).expect("the program can be started");
     }
-}
-
-impl Drop for Nodes {
-    fn drop(&mut self) {
-        for node in &mut self.0 {
-            // It may have ended by itself.
-            _ = node.kill();
-            _ = node.wait();
-        }
-    }
+    nodes
 }
 
 /// The CPU time of all threads of some processes, in nanoseconds.
@@ -114,9 +79,9 @@ fn memory(pid: u32) -> f64 {
 #[ignore = "it measures for a minute, and needs the `node` program beside it"]
 fn an_idle_agent_costs_what_its_member_costs() {
     let disks = tempfile::tempdir().expect("a directory");
-    let (agents, nodes) = (Agent::three(), Nodes::start(disks.path()));
+    let (agents, nodes) = (Agent::three(), start_nodes(disks.path()));
     let agents: Vec<u32> = agents.iter().map(Agent::pid).collect();
-    let nodes: Vec<u32> = nodes.0.iter().map(Child::id).collect();
+    let nodes: Vec<u32> = (0..nodes.len()).map(|place| nodes.id(place).expect("it runs")).collect();
     std::thread::sleep(Duration::from_secs(5));
     let mut ratios: Vec<f64> = Vec::new();
     for _ in 0..10 {

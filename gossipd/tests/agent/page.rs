@@ -1,20 +1,13 @@
 //! The agent's page in a real browser.
 
 use std::net::{TcpListener, UdpSocket};
-use std::process::{Child, Command};
+use std::process::Command;
 
 use browser::Browser;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, Node};
 
-struct Agent(Child);
-
-impl Drop for Agent {
-    fn drop(&mut self) {
-        _ = self.0.kill();
-        _ = self.0.wait();
-    }
-}
+use crate::leases::process::Process;
 
 #[tokio::test]
 async fn a_new_visitor_of_the_page_sees_earlier_events() {
@@ -42,7 +35,7 @@ async fn a_new_visitor_of_the_page_sees_earlier_events() {
         .arg(dir.path().join("data"))
         .arg("--socket")
         .arg(dir.path().join("socket"));
-    let agent = Agent(command.spawn().unwrap());
+    let agent = Process::spawn(&mut command);
 
     let join = async |name: &str| {
         Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap()

@@ -20,7 +20,7 @@ use std::fs;
 use std::io::Write as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -28,6 +28,8 @@ use manifest::{Container, Pods};
 use net::Net;
 use pod::{PROGRAM, Pod};
 use tempfile::TempDir;
+
+use crate::leases::process::Process;
 
 const VOTERS: &str = include_str!("../../../deploy/voters.yaml");
 const SIDECAR: &str = include_str!("../../../deploy/sidecar.yaml");
@@ -68,14 +70,17 @@ fn cluster_ids(net: &Net, pods: &[Pod]) -> BTreeSet<String> {
 }
 
 /// A command that works under a lease, in the service next to a member.
-struct Worker(Child, PathBuf);
+struct Worker {
+    _process: Process,
+    said: PathBuf,
+}
 
 impl Worker {
     fn start(pod: &Pod, dir: &Path) -> Self {
         let said = dir.join("worker");
         let script = format!("echo $GOSSIP_TOKEN >> {}; exec sleep 1000", said.display());
         let mut command = pod.exec(&["lease", "hold", "job", "--", "sh", "-c", &script]);
-        let worker = Self(command.stdin(Stdio::null()).spawn().unwrap(), said);
+        let worker = Self { _process: Process::spawn(command.stdin(Stdio::null())), said };
         let until = Instant::now() + Duration::from_secs(20);
         while worker.starts() == 0 {
             assert!(Instant::now() < until, "the lease is not granted");
@@ -86,14 +91,7 @@ impl Worker {
 
     /// How often the command has started.
     fn starts(&self) -> usize {
-        fs::read_to_string(&self.1).map_or(0, |said| said.lines().count())
-    }
-}
-
-impl Drop for Worker {
-    fn drop(&mut self) {
-        _ = self.0.kill();
-        _ = self.0.wait();
+        fs::read_to_string(&self.said).map_or(0, |said| said.lines().count())
     }
 }
 

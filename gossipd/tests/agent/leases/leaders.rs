@@ -3,12 +3,12 @@
 use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 
 use rustix::process::Signal;
 
 use crate::leases::cluster::Agent;
-use crate::leases::process::{run, signal};
+use crate::leases::process::{Process, run, signal};
 
 const PAGES: [&str; 2] = [
     include_str!("../../../../docs/how-to/run-under-a-lease.md"),
@@ -43,13 +43,9 @@ fn is_there(program: &str) -> bool {
 
 /// A leader leads, and steps down when it is asked to, and when its agent says nothing more.
 fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
-    let command = command
-        .env("GOSSIP_SOCKET", &agent.socket)
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
+    command.env("GOSSIP_SOCKET", &agent.socket);
     for asked in [true, false] {
-        let mut leader = Leader(command.spawn().expect("it can be started"));
+        let mut leader = Process::start(command);
         let mut output =
             BufReader::new(leader.0.stdout.take().expect("piped")).lines().map_while(Result::ok);
         let said = output.next().expect("it says something");
@@ -63,15 +59,6 @@ fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
         signal(agent.process.pid(), Signal::CONT);
         let status = leader.0.wait().expect("a child");
         assert!(matches!(status.code(), Some(0 | 124)), "{status}");
-    }
-}
-
-struct Leader(Child);
-
-impl Drop for Leader {
-    fn drop(&mut self) {
-        _ = self.0.kill();
-        _ = self.0.wait();
     }
 }
 

@@ -8,7 +8,7 @@ mod gate;
 mod handover;
 mod http;
 mod leaders;
-mod process;
+pub(crate) mod process;
 mod process_tree;
 mod round;
 mod rounds;

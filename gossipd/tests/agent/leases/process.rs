@@ -11,14 +11,19 @@ use rustix::process::{Pid, Signal, kill_process};
 
 use crate::leases::cluster::soon;
 
-/// A child that does not outlive its test.
+/// A child that does not outlive its test. Unlike a process of `fleet`, it has an exit status, and
+/// stays in the process group that its command gives it.
 #[derive(Debug)]
-pub(crate) struct Process(Child);
+pub(crate) struct Process(pub(crate) Child);
 
 impl Process {
     /// Starts a process whose output is not read.
     pub(crate) fn start(command: &mut Command) -> Self {
-        let command = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        Self::spawn(command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()))
+    }
+
+    /// Starts a process with the command's own input and output.
+    pub(crate) fn spawn(command: &mut Command) -> Self {
         Self(command.spawn().expect("it can be started"))
     }
 

@@ -1,0 +1,61 @@
+//! A fleet of `node` programs on loopback. The first three are voters.
+
+use std::ffi::OsStr;
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use fleet::{Fleet, Printed};
+use gossip::report::{Line, Report};
+use tempfile::TempDir;
+
+pub(crate) struct Nodes {
+    pub(crate) fleet: Fleet,
+    pub(crate) dir: TempDir,
+    addrs: Vec<SocketAddr>,
+}
+
+pub(crate) enum Said {
+    Report(Box<Report>),
+    Complaint(String),
+}
+
+/// The program of this source tree. Examples are built next to the tests.
+pub(crate) fn current_program() -> PathBuf {
+    let test = std::env::current_exe().expect("this program");
+    test.parent().and_then(Path::parent).expect("a folder").join("examples/node")
+}
+
+impl Nodes {
+    pub(crate) fn new(count: usize) -> Self {
+        let addrs = fleet::free_addrs(count).expect("free ports");
+        Self { fleet: Fleet::new(count), dir: tempfile::tempdir().expect("a directory"), addrs }
+    }
+
+    pub(crate) fn start(&mut self, node: usize, program: &Path, options: &[impl AsRef<OsStr>]) {
+        let seeds: Vec<String> = self.addrs.iter().map(SocketAddr::to_string).collect();
+        let mut command = Command::new(program);
+        command.args(["--cluster", "checks", "--exit-with-parent", "--voters", "n0,n1,n2"]);
+        command.args(["--name", &format!("n{node}"), "--bind", &seeds[node]]);
+        command.args(["--seed", &seeds.join(",")]).args(options);
+        command.arg("--data").arg(self.dir.path().join(node.to_string()));
+        self.fleet.start(node, command).expect("starts");
+    }
+
+    /// The next output of any node. The test fails at the deadline.
+    pub(crate) fn next(&mut self, what: &str, deadline: Instant) -> (usize, Said) {
+        loop {
+            assert!(Instant::now() < deadline, "{what} took too long");
+            let Some(heard) = self.fleet.hear(Duration::from_secs(1)) else { continue };
+            match heard.what {
+                Printed::Line(line) => {
+                    let Line { report, .. } = serde_json::from_str(&line).expect("a line");
+                    return (heard.by, Said::Report(Box::new(report)));
+                }
+                Printed::Complaint(text) => return (heard.by, Said::Complaint(text)),
+                Printed::End => {}
+            }
+        }
+    }
+}
