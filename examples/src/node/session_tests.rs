@@ -46,9 +46,10 @@ fn session(node: Node) -> Session {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_lease_is_given_back_only_when_no_write_is_under_way() {
-    let mut session = session(Node::builder("test", "n1").start().await.expect("starts"));
+    let network = gossip::testing::Network::new(1);
+    let mut session = session(network.host("n1").builder().start().await.expect("starts"));
     let writing = session.writing.clone();
     let write = writing.lock().await;
     let mut release = pin!(session.on_line("release lock"));

@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use gossip::Node;
 use gossip::store::{Store, StoreError, Version};
+use gossip::testing::Network;
 
 const RULES: [&str; 2] =
     [include_str!("../../alerts/gossip.rules.yml"), include_str!("../../alerts/leases.rules.yml")];
@@ -35,18 +36,13 @@ fn figures(text: &str) -> BTreeSet<&str> {
     text.split(|c| !is_part(c)).filter(|word| word.starts_with("gossip_")).collect()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn rules_and_queries_name_figures_that_members_have() {
-    let disk = tempfile::tempdir().unwrap();
-    let one = Node::builder("demo", "one")
-        .voters(["one"])
-        .data_dir(disk.path())
-        .start_on_thread()
-        .await
-        .unwrap();
-    let two =
-        Node::builder("demo", "two").seed(one.addr().to_string()).start_on_thread().await.unwrap();
-    let three = Node::builder("other", "three").store(Unreachable).start_on_thread().await.unwrap();
+    let network = Network::new(1);
+    let one = network.host("one").builder().voters(["one"]).data_dir("data").start().await.unwrap();
+    let two = network.host("two").builder().start().await.unwrap();
+    let three = network.host("three").attach(Node::builder("other", "three"));
+    let three = three.store(Unreachable).start().await.unwrap();
     let _lease = one.acquire("leader").await.unwrap();
     let mut named: BTreeSet<&str> = RULES.iter().flat_map(|rules| figures(rules)).collect();
     named.extend(figures(CASES));
