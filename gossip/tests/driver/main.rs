@@ -1,5 +1,5 @@
-//! Running nodes. `system`, `allocation` and `flood` use real sockets, disks and clocks. All other
-//! tests run on the test network, with paused time.
+//! Running nodes. `system`, `allocation` and `flood` use real sockets, disks and clocks, and
+//! `transport` uses channels. All other tests run on the test network, with paused time.
 #![cfg(feature = "tokio")]
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 

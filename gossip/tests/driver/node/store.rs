@@ -1,7 +1,7 @@
 //! Nodes with a store, started through the builder.
 
 use gossip::Builder;
-use gossip::error::{CommandError, NodeError, StartError};
+use gossip::error::{CommandError, NodeError};
 use gossip::store::{INITIAL_RECORD, Store as _};
 use gossip::testing::Network;
 
@@ -36,21 +36,4 @@ async fn a_lease_and_the_vote_pass_to_the_next_pod_and_survive_a_stop_of_all() {
     two.leave().await.expect("leaves");
     let three = pod(&network, "three").start().await.expect("starts");
     assert!(three.acquire("leader").await.expect("granted").token() > second);
-}
-
-#[tokio::test(start_paused = true)]
-async fn options_that_do_not_go_with_a_store_are_rejected() {
-    let network = network();
-    let pod = pod(&network, "one");
-    for (builder, advice) in [
-        (pod.clone().data_dir("unused"), "data directory"),
-        (pod.clone().voters(["one"]), "initial voters"),
-        (pod.bind(([0, 0, 0, 0], 0).into()), "advertise"),
-    ] {
-        let error = builder.start().await.expect_err("rejected");
-        assert!(
-            matches!(error, StartError::Store { .. }) && error.to_string().contains(advice),
-            "{error}"
-        );
-    }
 }

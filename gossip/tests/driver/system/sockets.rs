@@ -2,10 +2,12 @@
 
 use std::net::SocketAddr;
 
+use gossip::error::StartError;
+use gossip::testing::Network;
 use gossip::{Builder, Node};
 
 use super::start;
-use crate::common::{builder, joined, soon};
+use crate::common::{LEASE, builder, joined, soon};
 
 #[tokio::test]
 async fn the_last_handle_stops_the_node_and_frees_its_address() {
@@ -86,4 +88,21 @@ async fn bad_descriptions_are_refused_with_a_reason() {
     );
     assert!(refused(Node::builder("c", "")).await.starts_with("a name must have"));
     assert!(refused(node().advertise(any)).await.starts_with("cannot advertise 0.0.0.0:"));
+}
+
+/// A host of the test network has an address even if its node binds an unspecified one.
+#[tokio::test]
+async fn options_that_do_not_go_with_a_store_are_rejected() {
+    let pod = builder("one", &[]).lease(LEASE).store(Network::new(1).store());
+    for (builder, advice) in [
+        (pod.clone().data_dir("unused"), "data directory"),
+        (pod.clone().voters(["one"]), "initial voters"),
+        (pod.bind(([0, 0, 0, 0], 0).into()), "advertise"),
+    ] {
+        let error = builder.start().await.expect_err("rejected");
+        assert!(
+            matches!(error, StartError::Store { .. }) && error.to_string().contains(advice),
+            "{error}"
+        );
+    }
 }
