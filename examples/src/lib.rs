@@ -28,6 +28,9 @@ mod manual {
     #[doc = include_str!("../../docs/how-to/share-state.md")]
     struct ShareState;
 
+    #[doc = include_str!("../../docs/how-to/test.md")]
+    struct Test;
+
     #[doc = include_str!("../../docs/how-to/tune.md")]
     struct Tune;
 

@@ -364,3 +364,8 @@ fn pages_for_users_are_short() {
     }
     assert!(instructions <= 12_000, "the tutorial and the how-to pages have {instructions} words");
 }
+
+#[test]
+fn the_manual_shows_the_test_of_a_paused_leader_as_it_runs() {
+    assert!(page("how-to/test.md").contains(include_str!("paused_leader.rs")));
+}

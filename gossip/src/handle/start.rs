@@ -167,7 +167,6 @@ impl Builder {
         let id = NodeId::new(&self.name)?;
         if self.store.is_some() {
             let has_addr = !self.socket.bind.ip().is_unspecified()
-                || self.platform.is_virtual()
                 || self.advertise.is_some()
                 || !self.seeds.is_empty();
             check_store(&config, self.data_dir.is_some(), has_addr)?;

@@ -77,7 +77,7 @@ impl Host {
     }
 
     /// A builder for a node on this host. It has the host's name, the cluster `test`, and the
-    /// network's first three hosts as seeds.
+    /// first three of the network's present hosts as seeds.
     pub fn builder(&self) -> Builder {
         self.attach(Node::builder("test", self.name()).seeds(lock(&self.0.seeds).clone()))
     }
@@ -242,7 +242,8 @@ impl VirtualHost for Shared {
     }
 
     fn on_event(&self, event: &Event) {
-        if matches!(event, Event::Lease { .. }) {
+        if matches!(event, Event::Lease { .. } | Event::Started { .. } | Event::Unreachable { .. })
+        {
             self.note(event);
         }
     }

@@ -11,7 +11,7 @@ use super::host::Host;
 use super::store::MemoryStore;
 use super::world::World;
 use super::{PORT, lock};
-use crate::Node;
+use crate::{Builder, Node};
 
 /// How many of the first hosts are seeds.
 const SEEDS: usize = 3;
@@ -80,11 +80,24 @@ impl Network {
         &self,
         count: usize,
     ) -> Result<Vec<Node>, Box<dyn std::error::Error + Send + Sync>> {
+        self.start_cluster_with(count, |_, builder| builder).await
+    }
+
+    /// Like [`start_cluster`](Self::start_cluster), but lets you change each node's options.
+    ///
+    /// # Errors
+    ///
+    /// If a node does not start, or stops.
+    pub async fn start_cluster_with(
+        &self,
+        count: usize,
+        mut adjust: impl FnMut(&Host, Builder) -> Builder,
+    ) -> Result<Vec<Node>, Box<dyn std::error::Error + Send + Sync>> {
         let hosts = self.hosts(count);
         let mut nodes = Vec::new();
         for host in &hosts {
             let builder = host.builder().voters(hosts.iter().map(Host::name)).data_dir("data");
-            nodes.push(builder.start().await?);
+            nodes.push(adjust(host, builder).start().await?);
         }
         for node in &nodes {
             node.cluster_id().await?;

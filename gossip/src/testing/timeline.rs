@@ -34,7 +34,7 @@ pub struct Failure {
     pub seed: u64,
     /// The error, or the message of the panic.
     pub reason: String,
-    /// The last thirty faults, changes of leases and [notes](super::Host::note).
+    /// The last thirty faults, starts, changes of leases, unreachable members and [notes](super::Host::note).
     pub timeline: Vec<String>,
 }
 
