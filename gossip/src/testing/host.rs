@@ -178,12 +178,11 @@ impl Host {
 
     /// Steps the wall clock, to no earlier than 1970. The monotonic clocks are not affected.
     pub fn set_wall_clock(&self, time: SystemTime) {
-        match time.duration_since(self.wall_clock()) {
-            Ok(step) => self.note(format_args!("its wall clock jumps {step:.3?} forward")),
-            Err(step) => {
-                self.note(format_args!("its wall clock jumps {:.3?} back", step.duration()))
-            }
-        }
+        let (step, direction) = match time.duration_since(self.wall_clock()) {
+            Ok(step) => (step, "forward"),
+            Err(earlier) => (earlier.duration(), "back"),
+        };
+        self.note(format_args!("its wall clock jumps {step:.3?} {direction}"));
         self.0.clock.set_wall(time.duration_since(UNIX_EPOCH).unwrap_or_default());
     }
 

@@ -11,14 +11,11 @@ use tokio::time::sleep;
 use crate::common::{NAMES, event, network, until};
 
 async fn start_voters(network: &Network) -> Vec<Node> {
-    let mut nodes = Vec::new();
-    for host in network.hosts(NAMES.len()) {
-        let mut voter = host.builder().voters(NAMES).data_dir("data");
-        if host.name() == NAMES[2] {
-            voter = voter.on_wrong_clock(OnWrongClock::StepDown);
-        }
-        nodes.push(voter.start().await.expect("starts"));
-    }
+    let nodes = network.start_cluster_with(NAMES.len(), |host, voter| match host.name() {
+        "n3" => voter.on_wrong_clock(OnWrongClock::StepDown),
+        _ => voter,
+    });
+    let nodes = nodes.await.expect("they start");
     all_know_the_time(&nodes).await;
     nodes
 }

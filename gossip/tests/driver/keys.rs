@@ -20,14 +20,12 @@ pub(crate) fn entry(line: &str) -> Entry {
 
 /// Starts three voters, each with a key file of its name in `dir`.
 async fn start_voters(network: &Network, dir: &Path, line: &str) -> Vec<Node> {
-    let mut nodes = Vec::new();
-    for host in network.hosts(NAMES.len()) {
+    let nodes = network.start_cluster_with(NAMES.len(), |host, voter| {
         let file = dir.join(host.name());
         fs::write(&file, line).expect("writable");
-        let voter = host.builder().key_file(file).voters(NAMES).data_dir("data");
-        nodes.push(voter.start().await.expect("starts"));
-    }
-    nodes
+        voter.key_file(file)
+    });
+    nodes.await.expect("they start")
 }
 
 async fn reload(node: &Node, dir: &Path, lines: &[&str]) {
