@@ -62,7 +62,7 @@ pub(super) enum Cause {
     Rumoured(InstanceId),
     /// The member is unreachable or forgotten here, and it is its turn to be probed.
     Retry,
-    /// This node has just learnt of the member. Only a refusal of the probe has any effect.
+    /// This node has just learnt of the member. Only a refusal of a probe has any effect.
     New,
 }
 
@@ -86,7 +86,9 @@ impl Check {
             Cause::ReportedUnreachable | Cause::ReportedForgotten | Cause::Rumoured(_) => {
                 probes_needed.max(3)
             }
-            Cause::Retry | Cause::New => 1,
+            Cause::Retry => 1,
+            // A killed process may still have had its socket at the first probe.
+            Cause::New => 2,
         };
         self.rounds >= rounds
     }
@@ -97,7 +99,7 @@ impl Checks {
     /// lately, or there is no room.
     pub(super) fn start(&mut self, env: &mut Surroundings<'_>, target: Target) {
         if let Some(open) = self.open.get_mut(&target.key) {
-            // Any cause outranks a single probe, and an operator's request outranks any other.
+            // Any cause outranks these two, and an operator's request outranks any other.
             if matches!(open.target.cause, Cause::Retry | Cause::New)
                 || target.cause == Cause::ReportedForgotten
             {

@@ -92,7 +92,7 @@ impl ReachabilityTracker {
     pub(crate) fn advance_checks(&mut self, env: &mut Surroundings<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         for Target { key, instance, cause, .. } in self.checks.advance(env) {
-            // A member that was unreachable before simply stays so, and one probe proves nothing.
+            // A member that was unreachable before simply stays so, and two probes prove nothing.
             let counts = !matches!(cause, Cause::Rumoured(_) | Cause::Retry | Cause::New);
             if counts && env.known.members().by_instance(instance) == Some(key) {
                 failures.push(Failure { key, forget: cause == Cause::ReportedForgotten });

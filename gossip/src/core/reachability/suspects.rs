@@ -132,7 +132,7 @@ impl ReachabilityTracker {
         }
     }
 
-    /// Without voters, sends one probe to each of the first members that this node learns of. One
+    /// Without voters, probes each of the first members that this node learns of. One
     /// that has just been killed was suspected before this node could hear of it.
     pub(crate) fn probe_new_member(&mut self, env: &mut Surroundings<'_>, key: Key) {
         if self.new_members_probed < NEW_MEMBERS_PROBED_MAX
