@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::Duration;
 
+use super::file_system::is_remote;
 use super::format::{Contents, EXTENSION, Place};
 use crate::codec::limits::DATAGRAM_MAX;
 use crate::core::crypto::Sealer;
@@ -83,6 +84,13 @@ pub enum NotifyError {
         /// The OS error.
         source: io::Error,
     },
+    /// The file is on a network file system, whose locks can be lost while the process runs.
+    #[error("{} is on a network or FUSE file system, where a free lock proves no exit: give the \
+        node a local exit directory", path.display())]
+    Remote {
+        /// Its path.
+        path: PathBuf,
+    },
 }
 
 shown_as_messages!(NotifyError);
@@ -140,6 +148,9 @@ pub(super) fn prove(path: &Path) -> Result<Result<Proof, Outcome>, NotifyError> 
     let place = Place::of(&file).map_err(fail)?;
     if !is_private(&file).map_err(fail)? {
         return Err(foreign());
+    }
+    if is_remote(&file).map_err(fail)? {
+        return Err(NotifyError::Remote { path: path.to_owned() });
     }
     // The operating system releases the lock however the process ends, so getting it is the proof.
     match file.try_lock_shared() {

@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
+use super::file_system::is_remote;
 use super::format::{Contents, Place, file_name, is_exit_file};
 use super::notify::{self, NotifyError, Outcome, Proof, prove};
 use crate::Identity;
@@ -190,10 +191,15 @@ fn create(path: &Path, contents: &Contents) -> io::Result<(File, Place)> {
         fs::create_dir_all(dir)?;
     }
     let mut options = File::options();
+    // A quiet node does not write for weeks. The sticky bit keeps `systemd-tmpfiles` from removing
+    // the file as old.
     #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o1600);
     let file = options.write(true).create_new(true).open(&temporary)?;
     let placed = Place::of(&file).and_then(|place| {
+        if is_remote(&file)? {
+            return Err(io::Error::other("it is on a network or FUSE file system"));
+        }
         file.try_lock()?;
         overwrite(&file, &place, contents)?;
         fs::rename(&temporary, path).map(|()| place)
