@@ -111,22 +111,34 @@ pub(crate) enum Command {
     /// Tell the cluster that the process of a node on this host has ended, if its exit file proves
     /// that. For supervisors
     NotifyExit(command::exit::NotifyExit),
-    /// Run a program that links the gossip library, and tell the cluster when it ends. Exits with
-    /// the program's status
+    /// Run a program that links the gossip library, and tell the cluster when it ends. Ends as the
+    /// program does
     Wrap(command::exit::Wrap),
     /// Show the cluster version, and the members that keep it from rising
     Level {
         #[command(subcommand)]
         raise: Option<voters::Level>,
     },
+    /// Print the script with which a shell completes these commands
+    Completions(command::help_files::Completions),
+    /// Write a manual page for each command
+    Man(command::help_files::Man),
 }
 
 /// The command line, with a variable for each option of `run`, and the host's name as that of the
 /// member.
 pub(crate) fn command() -> clap::Command {
-    let host = rustix::system::uname().nodename().to_string_lossy().into_owned();
+    command_on(&rustix::system::uname().nodename().to_string_lossy())
+}
+
+/// For files that are installed on other hosts too.
+fn command_on_any_host() -> clap::Command {
+    command_on("HOSTNAME")
+}
+
+fn command_on(host: &str) -> clap::Command {
     let run = |command: clap::Command| {
-        let named = |name: Arg| name.required(false).default_value(host.clone());
+        let named = |name: Arg| name.required(false).default_value(host.to_owned());
         // A wrapper script can override an option by repeating it.
         command.args_override_self(true).mut_arg("name", named).mut_args(with_variable)
     };
@@ -187,6 +199,8 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::NotifyExit(notify) => return notify.run(&shell),
             Command::Wrap(wrap) => return wrap.run(),
             Command::Level { raise } => voters::level(raise, &shell).await?,
+            Command::Completions(completions) => completions.run(command_on_any_host())?,
+            Command::Man(man) => man.run(command_on_any_host())?,
         }
         Ok(ExitCode::SUCCESS)
     })

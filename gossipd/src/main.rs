@@ -53,6 +53,8 @@ mod print;
 mod run;
 #[cfg(unix)]
 mod settings;
+#[cfg(target_os = "linux")]
+mod signal_mask;
 #[cfg(unix)]
 mod signals;
 #[cfg(unix)]

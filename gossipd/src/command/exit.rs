@@ -3,10 +3,13 @@
 
 #[cfg(target_os = "linux")]
 mod child;
+#[cfg(target_os = "linux")]
+mod start;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+#[cfg(target_os = "linux")]
 use std::{env, fs};
 
 use gossip::exit::{self, DIR_VARIABLE, Outcome};
@@ -51,40 +54,39 @@ impl NotifyExit {
 }
 
 impl Wrap {
-    /// Returns the program's exit status.
+    /// Ends as the program does.
+    #[cfg(target_os = "linux")]
     pub(crate) fn run(&self) -> Result<ExitCode, Failure> {
-        require_linux()?;
+        if let Some(start) = start::Start::from_env()? {
+            return start.exec(&self.command);
+        }
         let given = env::var_os(DIR_VARIABLE).filter(|dir| !dir.is_empty()).map(PathBuf::from);
         let dir = given.clone().map_or_else(private_dir, Ok)?;
-        let status = self.run_in(&dir);
+        let end = child::run((DIR_VARIABLE, &dir)).inspect(|_| report_exit(&dir));
         if given.is_none() {
             _ = fs::remove_dir_all(&dir);
         }
-        status
-    }
-
-    #[cfg(target_os = "linux")]
-    fn run_in(&self, dir: &Path) -> Result<ExitCode, Failure> {
-        let status = match child::run(&self.command, (DIR_VARIABLE, dir))? {
-            Ok(status) => status,
-            Err(status) => return Ok(status.into()),
-        };
-        // Standard output is the program's, and its status is not this command's to change.
-        match notify_all(dir) {
-            Err(failure) => failure.tell(),
-            Ok(outcomes) => {
-                let failed = outcomes.iter().filter(|(_, outcome)| outcome.is_err());
-                failed
-                    .for_each(|(_, outcome)| Failure::Failed(describe(outcome.as_ref()).1).tell());
-            }
-        }
-        Ok(status.into())
+        Ok(end?.repeat())
     }
 
     #[cfg(not(target_os = "linux"))]
-    fn run_in(&self, _: &Path) -> Result<ExitCode, Failure> {
+    pub(crate) fn run(&self) -> Result<ExitCode, Failure> {
         _ = &self.command;
         require_linux().map(|()| ExitCode::FAILURE)
+    }
+}
+
+/// Standard output is the program's, and its status is not the wrapper's to change. So problems are
+/// only told.
+#[cfg(target_os = "linux")]
+fn report_exit(dir: &Path) {
+    match notify_all(dir) {
+        Err(failure) => failure.tell(),
+        Ok(outcomes) => {
+            for (_, outcome) in outcomes.iter().filter(|(_, outcome)| outcome.is_err()) {
+                Failure::Failed(describe(outcome.as_ref()).1).tell();
+            }
+        }
     }
 }
 
@@ -94,6 +96,7 @@ fn require_linux() -> Result<(), Failure> {
     cfg!(target_os = "linux").then_some(()).ok_or_else(needed)
 }
 
+#[cfg(target_os = "linux")]
 fn private_dir() -> Result<PathBuf, Failure> {
     use std::os::unix::fs::DirBuilderExt as _;
     let random =

@@ -3,6 +3,7 @@
 pub(crate) mod doctor;
 pub(crate) mod exit;
 pub(crate) mod handover;
+pub(crate) mod help_files;
 pub(crate) mod keys;
 pub(crate) mod lease;
 pub(crate) mod members;

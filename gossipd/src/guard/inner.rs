@@ -69,7 +69,7 @@ async fn acquire(
     log: &mut Log,
 ) -> Result<Result<Session, u8>, Failure> {
     let deadline = Deadline::after(task.wait);
-    let ignored = signals::ignored().map_err(cannot_guard())?;
+    let ignored = crate::signal_mask::ignored().map_err(cannot_guard())?;
     loop {
         let is_stopped = job.is_stopped;
         let interruption = async {

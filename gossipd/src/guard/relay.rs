@@ -9,9 +9,10 @@ use super::again::Losses;
 use super::args::Task;
 use super::log::Log;
 use super::process_tree::{self, ProcessTree};
-use super::signals::{self, Mask, Signals};
+use super::signals::{self, Signals};
 use super::start::{Context, Role, cannot_guard};
 use crate::failure::Failure;
+use crate::signal_mask::Mask;
 
 pub(super) async fn run(task: &Task) -> Result<ExitCode, Failure> {
     process_tree::check_proc().map_err(cannot_guard())?;

@@ -2,16 +2,16 @@
 //! names their sender and leaves their dispositions as they are: the command inherits what `nohup`
 //! has ignored.
 
-use std::fs;
 use std::io;
 
 use nix::sys::signal::{SigSet, Signal as Named, raise};
 use nix::sys::signalfd::{SfdFlags, SignalFd};
 use rustix::process::Signal;
-use serde::{Deserialize, Serialize};
 use tokio::io::Interest;
 use tokio::io::unix::AsyncFd;
 use tokio::signal::unix::{self, SignalKind};
+
+use crate::signal_mask::Mask;
 
 /// The sender of signals from the terminal, and from outside the PID namespace.
 pub(super) const KERNEL: u32 = 0;
@@ -78,35 +78,6 @@ fn read(signals: &SignalFd) -> io::Result<Option<Received>> {
         let signal = Signal::from_named_raw(info.ssi_signo.try_into().ok()?)?;
         Some(Received { signal, sender: info.ssi_pid, to_group: false })
     }))
-}
-
-/// A set of signals, with bit `n - 1` for signal `n`.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-pub(super) struct Mask(u64);
-
-impl Mask {
-    /// The signals that are blocked now.
-    pub(super) fn current() -> io::Result<Self> {
-        Ok(Self(SigSet::thread_get_mask()?.iter().map(|signal| 1 << (signal as i32 - 1)).sum()))
-    }
-
-    /// Blocks these signals, and no others.
-    pub(super) fn restore(self) -> io::Result<()> {
-        let blocked: SigSet =
-            Named::iterator().filter(|&signal| self.contains(signal as i32)).collect();
-        Ok(blocked.thread_set_mask()?)
-    }
-
-    fn contains(self, signal: i32) -> bool {
-        self.0 & 1 << (signal - 1) != 0
-    }
-}
-
-/// The signals that this process ignores, and that the command would ignore.
-pub(super) fn ignored() -> io::Result<Mask> {
-    let status = fs::read_to_string("/proc/self/status")?;
-    let set = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
-    Ok(Mask(set.and_then(|set| u64::from_str_radix(set.trim(), 16).ok()).unwrap_or_default()))
 }
 
 /// What a signal does to a process that has no handler for it.

@@ -16,10 +16,10 @@ use rustix::process::{
 use serde::{Deserialize, Serialize};
 
 use super::args::Task;
-use super::signals::Mask;
 use crate::answer::Held;
 use crate::failure::Failure;
 use crate::print;
+use crate::signal_mask::Mask;
 
 /// Holds the [`Context`]. The command does not get it.
 const VARIABLE: &str = "GOSSIPD_GUARD";

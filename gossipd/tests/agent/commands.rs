@@ -220,3 +220,29 @@ fn systemd_is_notified_when_the_socket_answers_and_while_the_node_runs() {
     while next() != "STOPPING=1" {}
     assert!(agent.wait().expect("it ends").success());
 }
+
+#[test]
+fn bash_completes_commands_and_options() {
+    let script = r#"source <("$0" completions bash); COMP_WORDS=(gossipd "$@"); COMP_CWORD=$#
+                    _gossipd gossipd "${@: -1}" "${COMP_WORDS[-2]}"; echo "${COMPREPLY[*]}""#;
+    for (typed, offered) in
+        [(&["doc"][..], "doctor"), (&["lease", "hold", "--watch"], "--watchdog")]
+    {
+        let mut bash = std::process::Command::new("bash");
+        let output = bash.args(["-c", script, env!("CARGO_BIN_EXE_gossipd")]).args(typed).output();
+        assert_eq!(String::from_utf8_lossy(&output.expect("it runs").stdout).trim(), offered);
+    }
+}
+
+#[test]
+fn manual_pages_name_variables_but_not_their_values() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let pages = dir.path().join("man1");
+    let status = gossipd().arg("man").arg(&pages).env("GOSSIP_CLUSTER", "a-secret").status();
+    assert!(status.expect("it runs").success());
+    assert!(pages.join("gossipd-lease-hold.1").is_file());
+    let page = std::fs::read_to_string(pages.join("gossipd-run.1")).expect("it was written");
+    assert!(
+        page.contains("GOSSIP_CLUSTER") && page.contains("HOSTNAME") && !page.contains("secret")
+    );
+}

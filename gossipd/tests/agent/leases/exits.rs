@@ -2,6 +2,7 @@
 //! test waits.
 
 use std::io::Write as _;
+use std::os::unix::process::ExitStatusExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
@@ -88,7 +89,7 @@ async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is
     signal(holder, Signal::STOP);
     assert_eq!(notify(&dir.path().join("holder")), ("running".to_owned(), 1));
     signal(holder, Signal::KILL);
-    assert_eq!(wrapper.end().await, Some(137));
+    assert_eq!(wrapper.end().await, None, "it ends by a signal too");
     is_granted(&voter).await;
     let dead = async || {
         let view = voter.view().await.expect("it runs")?;
@@ -108,10 +109,7 @@ async fn a_restart_frees_the_lease_of_the_previous_process() {
 
 #[test]
 fn the_wrapper_passes_on_signals_and_the_exit_status() {
-    // The program waits until the wrapper reads its signals. The mask does not show that, because
-    // `posix_spawn` blocks them for a moment.
-    let script = "trap 'exit 7' $0; until ls -l /proc/$PPID/fd | grep -q signalfd; do :; done; \
-                  kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
+    let script = "trap 'exit 7' $0; kill -$0 $PPID; for i in $(seq 1000); do sleep 0.01; done";
     // SIGTERM, and two real-time signals.
     for signal in ["15", "40", "64"] {
         let output = run(wrap().args(["sh", "-c", script, signal]));
@@ -125,8 +123,36 @@ fn the_wrapper_passes_on_signals_and_the_exit_status() {
     // A real-time signal ends the program, and the wrapper's parent ignores SIGCHLD.
     let mut ignoring = Command::new("env");
     ignoring.args(["--ignore-signal=CHLD", env!("CARGO_BIN_EXE_gossipd"), "wrap", "--"]);
-    assert_eq!(status(&run(ignoring.args(["sh", "-c", "sleep 0.05; kill -40 $$"]))), 168);
+    let output = run(ignoring.args(["sh", "-c", "sleep 0.05; kill -40 $$"]));
+    assert_eq!(output.status.signal(), Some(40));
     assert_eq!(status(&run(wrap().arg("/no/such/program"))), 127);
+}
+
+#[test]
+fn the_wrapper_ends_by_the_signal_that_has_ended_the_program() {
+    // Rust's runtime ignores SIGPIPE, and handles SIGSEGV.
+    for signal in [Signal::TERM, Signal::KILL, Signal::PIPE, Signal::SEGV].map(Signal::as_raw) {
+        let output = run(wrap().args(["sh", "-c", &format!("ulimit -c 0; kill -{signal} $$")]));
+        assert_eq!((output.status.signal(), output.status.core_dumped()), (Some(signal), false));
+    }
+}
+
+#[test]
+fn the_program_ends_when_its_wrapper_is_killed() {
+    let dir = tempfile::tempdir().expect("a directory");
+    // The output is complete only when the program has ended too.
+    let script = "kill -KILL $PPID; exec sleep 60";
+    let output = run(wrap().args(["sh", "-c", script]).env("TMPDIR", dir.path()));
+    assert_eq!(output.status.signal(), Some(Signal::KILL.as_raw()));
+}
+
+#[test]
+fn the_program_gets_the_watchdog_and_the_sockets_of_its_wrapper_and_no_others() {
+    let supervisor = r#"WATCHDOG_PID=$$ LISTEN_PID=1 exec "$0" wrap -- sh -c "$1""#;
+    let program = "echo $((WATCHDOG_PID == $$)) $LISTEN_PID $GOSSIPD_WRAP";
+    let mut command = Command::new("sh");
+    let output = run(command.args(["-c", supervisor, env!("CARGO_BIN_EXE_gossipd"), program]));
+    assert_eq!(text(&output.stdout).trim(), "1 1");
 }
 
 #[tokio::test]
