@@ -9,7 +9,9 @@ use gossip_page::{FILES, STREAM};
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
 use super::watch::Watcher;
-use super::{about, changes, events, health, key_values, leases, members, pool, status, store};
+use super::{
+    about, changes, events, health, key_values, leases, members, openapi, pool, status, store,
+};
 use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
@@ -60,6 +62,7 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/pause", post(changes::pause).delete(changes::resume)),
         ("v1/leave", post(changes::leave)),
         ("v1/handover", post(leases::hand_over)),
+        ("v1/openapi.json", get(openapi::document)),
         ("metrics", get(health::metrics)),
         ("livez", get(health::live)),
         ("readyz", get(health::ready)),

@@ -16,6 +16,7 @@ mod leases;
 mod limits;
 mod links;
 mod metadata;
+mod openapi;
 mod page;
 mod pool;
 mod proxies;
