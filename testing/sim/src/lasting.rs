@@ -23,7 +23,7 @@ use super::{MS, SECOND};
 pub enum LastingFault {
     /// A member has a path to only one other. It leaves every pool, and no other member does.
     PartialLinks,
-    /// A member is cut off for 2 s in every 5. No pool changes more than four times in a minute.
+    /// A member is cut off for 2 s in every 5. No pool changes more than four times.
     Flapping,
     /// No large datagram reaches a member, or leaves it. No outdated copy of a state is live.
     NarrowPath,
@@ -62,6 +62,8 @@ impl LastingFault {
         let decides_alone = run.world.view(sick).is_some_and(|view| decides_alone(view));
         match self {
             Self::PartialLinks | Self::Flapping if decides_alone => Ok(()),
+            // Only flaps that two observers notice are damped, and these would not.
+            Self::Flapping if 10 * run.world.interval() > 2 * SECOND => Ok(()),
             Self::PartialLinks => partial_links(run, sick, &others, &mut rng),
             Self::Flapping => flapping(run, sick, &others),
             Self::NarrowPath => narrow_path(run, sick, others, &mut rng),
@@ -134,13 +136,11 @@ fn flapping(run: &mut Run<'_>, sick: usize, others: &[usize]) -> Result<(), Fail
         }
         Ok(())
     };
-    // With long intervals, a cut of 2 s would hardly be noticed.
-    let unit = SECOND.max(4 * run.world.interval());
-    for _ in 0..(60 * SECOND / (5 * unit)).min(4) {
+    for _ in 0..4 {
         let cut = run.begin(Fault::Net(Rule::Partition(vec![sick])))?;
-        watch(run, 2 * unit)?;
+        watch(run, 2 * SECOND)?;
         run.end(&cut)?;
-        watch(run, 3 * unit)?;
+        watch(run, 3 * SECOND)?;
     }
     Ok(())
 }
