@@ -304,10 +304,11 @@ impl Node {
     }
 
     /// Moves an untrusted peer to its join request's address. That may be a replay, so only
-    /// heartbeats (ordered) move a trusted peer.
+    /// heartbeats (ordered) move a trusted peer, and an unreachable member has to answer a probe.
     fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
         if let Some(key) = self.membership.members.by_instance(instance) {
-            self.mark_reachable(key, from);
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.check_at(&mut env, key, from);
         }
         let Some(at) = self.detection.peers().position(instance) else { return };
         let peer = &self.detection.peers()[at];

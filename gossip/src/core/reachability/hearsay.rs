@@ -61,6 +61,16 @@ impl ReachabilityTracker {
         }
     }
 
+    /// Checks an unreachable member anew, at the address from which its join request or reply has
+    /// come.
+    pub(crate) fn check_at(&mut self, env: &mut Surroundings<'_>, key: Key, addr: SocketAddr) {
+        if let Some(mark) = env.known.members().unreachable().mark(key) {
+            self.checks.cancel(key);
+            self.checks
+                .start(env, Target { addr, ..Target::of(mark, Cause::Rumoured(mark.instance)) });
+        }
+    }
+
     /// Ends this node's own doubts about a member whose reports `source` has refuted.
     pub(crate) fn on_refuted(&mut self, env: &mut Surroundings<'_>, key: Key, source: InstanceId) {
         if env.known.members().of(key).is_none() {
