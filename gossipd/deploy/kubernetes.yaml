@@ -147,8 +147,8 @@ spec:
         - {name: socket, mountPath: /run/gossipd}
       containers:
       - name: leader
-        # Your image, with a copy of /usr/bin/gossipd in it.
-        image: localhost/gossipd:0.4.0
+        # Your image, with a copy of /usr/bin/gossipd in it. This one is built from Dockerfile.demo.
+        image: localhost/gossipd-demo:0.4.0
         imagePullPolicy: IfNotPresent
         # With --again it waits for the lease again after a loss. Kubernetes would restart it only
         # after up to five minutes.

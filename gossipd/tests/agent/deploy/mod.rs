@@ -36,6 +36,7 @@ const SIDECAR: &str = include_str!("../../../deploy/sidecar.yaml");
 const KUBERNETES: &str = include_str!("../../../deploy/kubernetes.yaml");
 const COMPOSE: &str = include_str!("../../../deploy/compose.yaml");
 const DOCKERFILE: &str = include_str!("../../../deploy/Dockerfile");
+const DEMO_DOCKERFILE: &str = include_str!("../../../deploy/Dockerfile.demo");
 const UNIT: &str = include_str!("../../../deploy/gossipd.service");
 const SETTINGS: &str = include_str!("../../../deploy/gossipd.env");
 
@@ -152,6 +153,9 @@ fn services_of_the_compose_file_form_a_cluster() {
 fn images_are_local_and_tagged_with_this_version() {
     let own = concat!("localhost/gossipd:", env!("CARGO_PKG_VERSION"));
     assert!(DOCKERFILE.contains(&format!("--tag {own} ")), "the Dockerfile does not name {own}");
+    let demo = concat!("localhost/gossipd-demo:", env!("CARGO_PKG_VERSION"));
+    assert!(DEMO_DOCKERFILE.contains(&format!("--tag {demo} ")) && KUBERNETES.contains(demo));
+    assert!(DEMO_DOCKERFILE.contains(&format!("COPY --from={own} ")));
     for file in [VOTERS, SIDECAR, KUBERNETES, COMPOSE] {
         let images: Vec<_> =
             file.lines().filter_map(|line| line.trim().strip_prefix("image: ")).collect();
