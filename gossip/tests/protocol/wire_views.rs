@@ -449,7 +449,7 @@ fn noise() -> impl FnMut() -> usize {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn noise_with_a_good_checksum_is_survived() {
     let good: Vec<Vec<u8>> = samples().map(|(_, head)| encode(&head, &[])).collect();
     let (config, mut next, mut accepted, mut items) = (config(), noise(), 0, Vec::new());
@@ -478,7 +478,7 @@ fn check_stored(bytes: &[u8], whole: &View) {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn damaged_views_are_survived() {
     let view = full_view();
     let (bytes, durable) = (pack(&view), pack(&full_durable()));

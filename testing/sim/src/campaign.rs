@@ -1,6 +1,7 @@
 //! Runs many random scenarios, and shrinks and explains those that fail.
 
 use super::fault::Scenario;
+#[cfg(feature = "lasting")]
 use super::lasting::LastingFault;
 use super::run::{Failure, Mutation, Run, run};
 use super::writes::{Crashed, choose, crash_at_writes};
@@ -32,6 +33,7 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
 }
 
 /// Plays the lasting fault of this seed, if it has one, after its schedule.
+#[cfg(feature = "lasting")]
 fn play_lasting_fault(mut run: Run<'_>, seed: u64) -> Result<(), String> {
     let Some(fault) = LastingFault::of_seed(seed) else { return Ok(()) };
     let began = run.world.now;
@@ -45,6 +47,11 @@ fn play_lasting_fault(mut run: Run<'_>, seed: u64) -> Result<(), String> {
             end_of(&log),
         )
     })
+}
+
+#[cfg(not(feature = "lasting"))]
+fn play_lasting_fault(_: Run<'_>, _: u64) -> Result<(), String> {
+    Ok(())
 }
 
 /// The last lines of a log. If `SIM_LOG` names a file, the whole log is written there.

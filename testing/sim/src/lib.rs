@@ -34,6 +34,7 @@ pub mod forgotten;
 pub mod frame;
 pub mod host;
 mod inbox;
+#[cfg(feature = "lasting")]
 pub mod lasting;
 pub mod mutant;
 pub mod mutant_clocks;
@@ -41,6 +42,7 @@ pub mod mutant_quorum;
 pub mod network;
 pub mod observed;
 pub mod pods;
+#[cfg(feature = "lasting")]
 pub mod pool_keeper;
 pub mod pools;
 pub mod record;

@@ -138,7 +138,7 @@ fn only_messages_to_this_incarnation_count() {
 /// No input makes a node panic, or passes as a member's datagram. Half of the inputs pass the first
 /// checks.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn nonsense_is_refused() {
     let mut rng = Rng::new(1);
     let mut b = sealer(2, &[KEYS[0], PLAIN]);

@@ -129,7 +129,7 @@ fn replace(net: &mut Net, rng: &mut Rng, old: &str, new: &str) {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn nothing_is_lost_while_keys_are_replaced_or_plain_text_ends() {
     for seed in 0..SEEDS {
         let mut rng = Rng::new(seed);

@@ -426,7 +426,7 @@ const SMALL: Bounds = Bounds {
 const BRIEF: Bounds = Bounds { writes: 2, timeouts: 0, ..SMALL };
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_voucher_outlasts_a_takeover() {
     let mut scopes =
         vec![SMALL, Bounds { deletes: true, ..BRIEF }, Bounds { retires: true, ..BRIEF }];
