@@ -3,6 +3,7 @@
 
 mod deadline;
 
+use std::error::Error;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -68,6 +69,8 @@ impl Client {
     pub(crate) async fn connect(socket: &Path) -> Result<Self, Failure> {
         let missing = |source: io::Error| match source.kind() {
             ErrorKind::PermissionDenied => Failure::NoAccess { socket: socket.to_owned(), source },
+            // The agent was listening, and ended before it accepted this connection.
+            ErrorKind::ConnectionReset => disconnected(socket)(source),
             _ => Failure::NoAgent { socket: socket.to_owned(), source },
         };
         // Neither step waits for the agent: a full backlog is an error, and HTTP/1 exchanges
@@ -211,8 +214,8 @@ async fn in_time<T>(
         .map_err(disconnected(socket))
 }
 
-fn disconnected(socket: &Path) -> impl FnOnce(hyper::Error) -> Failure {
-    |source| Failure::Disconnected { socket: socket.to_owned(), source }
+fn disconnected<E: Error + Send + Sync + 'static>(socket: &Path) -> impl FnOnce(E) -> Failure {
+    |source| Failure::Disconnected { socket: socket.to_owned(), source: Box::new(source) }
 }
 
 /// An answer that goes on, line by line.
@@ -246,5 +249,27 @@ impl Lines {
     pub(crate) async fn event(&mut self) -> Result<Option<EventRecord>, Failure> {
         let Some(line) = self.next().await? else { return Ok(None) };
         Answer(line.into()).parse().map(Some)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::net::UnixListener;
+    use std::pin::pin;
+    use std::task::{Context, Waker};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn an_agent_that_dies_before_it_accepts_was_there() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let socket = dir.path().join("api.sock");
+        let listener = UnixListener::bind(&socket).expect("a socket");
+        let mut connect = pin!(Client::connect(&socket));
+        assert!(connect.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+        drop(listener);
+        let failure =
+            async { connect.await?.get("/v1/leases").await }.await.expect_err("no answer");
+        assert!(matches!(failure, Failure::Disconnected { .. }), "{failure:?}");
     }
 }

@@ -37,7 +37,7 @@ pub(crate) enum Failure {
     NoAccess { socket: PathBuf, source: io::Error },
     /// The agent closed the connection before its answer was complete.
     #[error("the agent at {} closed the connection before it answered", socket.display())]
-    Disconnected { socket: PathBuf, source: hyper::Error },
+    Disconnected { socket: PathBuf, source: Box<dyn Error + Send + Sync> },
     /// The agent accepted the connection, and did not answer in time.
     #[error(
         "the agent at {} did not answer in time: it may be stopped or overloaded", socket.display()
