@@ -72,8 +72,8 @@ impl Session {
         match client.get("/v1/leases").await?.parse::<Leases>()?.length() {
             Some(length) => check_grace(task.grace, length)?,
             None => log.write_once(
-                "this cluster has no voters yet, so no lease can be granted: it needs 3 or 5 \
-                 members with --voters and --data, or a --store that answers",
+                "the agent knows no voters yet: waiting for them. If it is not just joining, the \
+                 cluster needs 3 or 5 members with --voters and --data, or a --store that answers",
             ),
         }
         let wait =
