@@ -127,6 +127,8 @@ spec:
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 6
+          # An agent that fails this probe would not act on SIGTERM either.
+          terminationGracePeriodSeconds: 5
         # It does not depend on the voters, so that their loss takes no pod out of your Service.
         readinessProbe:
           httpGet: {path: /readyz, port: gossip-http}
