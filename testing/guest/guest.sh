@@ -10,7 +10,7 @@ cache=$repo/target/guest
 GOSSIPD=$(realpath --canonicalize-missing "${GOSSIPD:-target/static/x86_64/gossipd}")
 export GOSSIPD PATH=$PATH:/usr/sbin
 packages=systemd-sysv,udev,dbus,linux-image-cloud-amd64,openssh-server,iproute2,iptables,procps
-packages+=,containerd,runc,containernetworking-plugins,busybox-static
+packages+=,containerd,runc,containernetworking-plugins,busybox-static,bindfs
 apt() { DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 --no-install-recommends "$@"; }
 
 # QEMU is unpacked, since installing it can remove another version of its tools.

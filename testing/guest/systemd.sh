@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # The checks of .ci/systemd. They run in its guest, and would change any other machine's set-up.
 #
-# The voter a is the shipped unit. The voters b and c stand in for two other hosts. Leases are long,
-# so a lease that passes on in less than half their length cannot have expired.
+# The voter a is the shipped unit. The voters b and c stand in for two other hosts, and run behind
+# `gossipd wrap`. Leases are long, so a lease that passes on in less than half their length cannot
+# have expired.
 set -euo pipefail
 # shellcheck source=testing/guest/check.sh
 . ./check.sh
@@ -87,7 +88,8 @@ for peer in b:2 c:3; do
     name=${peer%:*}
     systemd-run --quiet --unit "gossipd-$name" --uid gossip --property EnvironmentFile=/etc/gossipd.env \
         --property "RuntimeDirectory=gossipd-$name" --property "StateDirectory=gossipd-$name" \
-        gossipd run --name "$name" --bind "10.0.0.${peer#*:}:7001" --http 127.0.0.1:0 \
+        --property Type=notify --property NotifyAccess=all --property WatchdogSec=30 --property KillMode=mixed \
+        gossipd wrap -- gossipd run --name "$name" --bind "10.0.0.${peer#*:}:7001" --http 127.0.0.1:0 \
         --socket "/run/gossipd-$name/api.sock" --data "/var/lib/gossipd-$name"
 done
 await "the service runs" prints '^a ' holder
@@ -131,6 +133,14 @@ pass "restart: the job keeps its process and its token"
 expect "the agent still runs" is "$agent" show MainPID
 expect "the watchdog is on" is 30s show WatchdogUSec
 pass "watchdog: a healthy agent outlives it"
+expect "the wrapped agent still runs" is active show ActiveState gossipd-b
+pass "wrap: its program reports its start, and feeds the watchdog"
+
+# The copy of a running agent's exit file has no lock, as if the server had dropped it.
+install -D -m 600 -t /srv/exits /var/lib/gossipd-b/*.exit
+bindfs /srv/exits /mnt
+expect "notify-exit refuses" prints 'network file system' sh -c '! gossipd notify-exit /mnt 2>&1'
+pass "notify-exit: a free lock on a FUSE file system is no proof of an exit"
 
 replace_keys() { cp -p /etc/gossipd.keys /etc/gossipd.keys.new; cat > /etc/gossipd.keys.new; mv /etc/gossipd.keys{.new,}; }
 await_keys() { for member in gossipd b c; do await "$1" prints "$2" $member --json keys status; done; }
