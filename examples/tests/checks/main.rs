@@ -7,4 +7,6 @@ mod manual;
 mod nodes;
 mod paused_leader;
 mod rotation;
+#[expect(dead_code, reason = "only readers run its `main`")]
+mod tutorial;
 mod upgrade;

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use gossip::metrics::Counters;
 use gossip::{Config, ConfigBuilder};
@@ -281,6 +282,39 @@ fn every_counter_is_documented() {
 }
 
 #[test]
+fn every_metric_is_documented() {
+    let page = page("reference/metrics.md");
+    let source = ["gather.rs", "store.rs"]
+        .map(|file| fs::read_to_string(root().join("gossip/src/metrics").join(file)).unwrap())
+        .concat();
+    let names = source.split("\"gossip_").skip(1).filter_map(|rest| rest.split('"').next());
+    let exported: BTreeSet<_> = names.map(str::to_owned).collect();
+    let documented = column(&rows(&page, "Metrics\n"), 0);
+    let unknown: Vec<_> = documented.difference(&exported).collect();
+    assert!(unknown.is_empty(), "no node exports {unknown:?}");
+    // The last row stands for the counters that have no row of their own.
+    let counters = column(&rows(&page, "Counters"), 0);
+    for name in exported.difference(&documented) {
+        let counter = name.strip_suffix("_total");
+        assert!(counter.is_some_and(|counter| counters.contains(counter)), "{name} is missing");
+    }
+}
+
+#[test]
+fn every_setting_of_a_node_is_documented() {
+    let source = fs::read_to_string(root().join("gossip/src/handle/builder.rs")).unwrap();
+    let methods =
+        source.lines().filter_map(|line| line.strip_prefix("    pub fn ")?.split_once('('));
+    let mut settings: BTreeSet<_> = methods.map(|(name, _)| name.to_owned()).collect();
+    // These set protocol settings, or are for tests.
+    for other in ["configure", "voters", "lease", "faults"] {
+        assert!(settings.remove(other), "{other}");
+    }
+    let page = page("reference/node-settings.md");
+    assert_eq!(column(&rows(&page, "Address, disk and process"), 0), settings);
+}
+
+#[test]
 fn every_name_in_the_map_from_rule_to_test_exists() {
     let map = fs::read_to_string(root().join("testing/rules.md")).unwrap();
     let mut sources = Vec::new();
@@ -368,4 +402,23 @@ fn pages_for_users_are_short() {
 #[test]
 fn the_manual_shows_the_test_of_a_paused_leader_as_it_runs() {
     assert!(page("how-to/test.md").contains(include_str!("paused_leader.rs")));
+}
+
+#[test]
+fn the_blocks_of_the_tutorial_add_up_to_the_tested_program() {
+    let page = page("tutorial.md");
+    let blocks: Vec<_> =
+        page.split("```").filter_map(|block| block.strip_prefix("rust\n")).collect();
+    assert_eq!(blocks.join("\n"), include_str!("tutorial.rs"));
+}
+
+#[test]
+fn the_test_of_the_tutorial_fails_without_the_gate() {
+    let output = Command::new(std::env::current_exe().unwrap())
+        .args(["--exact", "tutorial::a_former_leader_cannot_write", "--nocapture"])
+        .env("NO_GATE", "1")
+        .output()
+        .unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert!(errors.contains("a former leader wrote"), "{errors}");
 }
