@@ -162,3 +162,27 @@ fn bad_input_is_one_line_and_a_failure() {
     assert_eq!(accuracy(&["--budget", "2"]).status.code(), Some(2));
     std::fs::remove_dir_all(directory).unwrap();
 }
+
+#[test]
+fn the_command_of_the_manual_advises_a_threshold_for_a_ping_log() {
+    let page = include_str!("../../../docs/how-to/choose-a-threshold.md");
+    let (_, command) = page.split_once("--bin accuracy -- ").unwrap();
+    let (arguments, _) = command.split_once("```").unwrap();
+    let directory = scratch("manual");
+    let reply = |seq: u32| {
+        let (arrival, rtt) = (1_798_000_000.0 + f64::from(seq) * 0.1, f64::from(10 + seq * 7 % 5));
+        let arrival = arrival + rtt / 1e3;
+        format!("[{arrival:.6}] 64 bytes from db-2: icmp_seq={seq} ttl=64 time={rtt} ms")
+    };
+    let log: Vec<_> = (1..=3_500).map(reply).collect();
+    std::fs::write(directory.join("db-2.log"), log.join("\n")).unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_accuracy"))
+        .args(arguments.split_whitespace().filter(|word| *word != "\\"))
+        .current_dir(&directory)
+        .output()
+        .unwrap();
+    let told = String::from_utf8_lossy(&output.stdout);
+    assert!(told.contains("`--interval 100ms --threshold 3"), "{output:?}");
+    assert!(directory.join("accuracy-report/summary.md").exists());
+    std::fs::remove_dir_all(directory).unwrap();
+}

@@ -20,6 +20,7 @@ mod openapi;
 mod page;
 mod pool;
 mod proxies;
+mod recipes;
 mod released;
 mod state;
 mod store;
