@@ -208,8 +208,82 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
+    use clap::{Arg, Args as _, Command};
+
+    use crate::args::StoreOptions;
+
     #[test]
     fn the_definitions_are_consistent() {
         super::command().debug_assert();
+    }
+
+    /// The code spans in the first column of a table of the reference.
+    fn first_column(page: &str, header: &str) -> Vec<String> {
+        let path = format!("{}/../docs/reference/{page}", env!("CARGO_MANIFEST_DIR"));
+        let page = std::fs::read_to_string(path).expect("the page exists");
+        let table = page.split("\n\n").find(|block| block.starts_with(header)).expect("a table");
+        let cells = table.lines().skip(2).filter_map(|row| row.split(" | ").next());
+        cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).map(str::to_owned).collect()
+    }
+
+    fn options(command: &Command) -> impl Iterator<Item = String> {
+        let shown = command.get_arguments().filter(|arg| !arg.is_hide_set());
+        shown.filter_map(Arg::get_long).map(|name| format!("--{name}"))
+    }
+
+    /// Adds each command below `path` as `lease hold`, and each option as `lease hold --wait`.
+    fn list(path: &str, parent: &Command, all: &mut BTreeSet<String>) {
+        for command in parent.get_subcommands().filter(|command| !command.is_hide_set()) {
+            let path = format!("{path} {}", command.get_name()).trim_start().to_owned();
+            // For these, the manual refers to `run --help`.
+            if !["run", "settings", "store init"].contains(&path.as_str()) {
+                all.extend(options(command).map(|option| format!("{path} {option}")));
+            }
+            list(&path, command, all);
+            all.insert(path);
+        }
+    }
+
+    #[test]
+    fn the_manual_has_exactly_the_commands_and_their_options() {
+        let mut defined = BTreeSet::new();
+        list("", &super::command(), &mut defined);
+
+        let mut documented = BTreeSet::new();
+        let usages =
+            ["commands.md", "lease-commands.md"].map(|page| first_column(page, "| command |"));
+        for usage in usages.concat() {
+            // `wait ready\|quorum` are two commands, and `--all\|--past` two options.
+            let usage =
+                usage.replace("FILTER", "--meta --zone --include-unready").replace('\\', "");
+            let words = usage.split([' ', '[', ']', '|', '=']).filter(|word| {
+                word.contains(char::is_lowercase) && !["true", "false"].contains(word)
+            });
+            let (options, names): (Vec<_>, Vec<_>) = words.partition(|word| word.starts_with("--"));
+            let (first, below) = names.split_first().expect("a command");
+            documented.insert((*first).to_owned());
+            documented.extend(below.iter().map(|name| format!("{first} {name}")));
+            let owner = if below.len() > 1 { (*first).to_owned() } else { names.join(" ") };
+            documented.extend(options.iter().map(|option| format!("{owner} {option}")));
+        }
+        let missing: Vec<_> = defined.difference(&documented).collect();
+        let unknown: Vec<_> = documented.difference(&defined).collect();
+        assert!(
+            missing.is_empty() && unknown.is_empty(),
+            "missing {missing:?}, unknown {unknown:?}"
+        );
+    }
+
+    #[test]
+    fn the_manual_has_the_options_of_stores() {
+        let usages = first_column("stores.md", "| option of `gossipd run` |");
+        let documented: BTreeSet<_> =
+            usages.iter().filter_map(|usage| usage.split(' ').next()).map(str::to_owned).collect();
+        let of_stores = options(&StoreOptions::augment_args(Command::new("run"))).collect();
+        let of_run = options(super::command().find_subcommand("run").expect("it exists")).collect();
+        assert!(documented.is_superset(&of_stores), "{documented:?} lacks some of {of_stores:?}");
+        assert!(documented.is_subset(&of_run), "`run` lacks some of {documented:?}");
     }
 }
