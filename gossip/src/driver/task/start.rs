@@ -147,5 +147,7 @@ pub(crate) fn start(
         publisher,
     };
     let span = tracing::info_span!("gossip", node = %task.core.identity().id);
-    Ok(task.run().instrument(span))
+    // The future has tens of kilobytes. A debug build would copy it in every function that passes
+    // it on, which can overflow the stack.
+    Ok(Box::pin(task.run().instrument(span)))
 }

@@ -7,6 +7,8 @@ mod disks;
 mod faults;
 #[cfg(target_os = "linux")]
 mod handover;
+#[cfg(unix)]
+mod hung_disks;
 #[cfg(target_os = "linux")]
 mod refusals;
 mod sockets;
@@ -14,7 +16,7 @@ mod sockets;
 use std::net::SocketAddr;
 
 use gossip::crypto::KeysError;
-use gossip::error::{KeyFileError, NodeError, StartError};
+use gossip::error::{KeyFileError, NodeError, StartError, StopReason};
 use gossip::store::{Store, StoreError, Version};
 use gossip::testing::{MemoryStore, Network};
 use gossip::{Event, Node};
@@ -51,6 +53,18 @@ fn a_runtime_on_which_no_node_can_run_is_refused() {
         let started = runtime.expect("a runtime").block_on(builder("one", &[]).start());
         assert!(matches!(started, Err(StartError::Runtime)), "without {without}: {started:?}");
     }
+}
+
+/// The main thread of a Windows program has 1 MiB, part of which the application needs. An overflow
+/// aborts all tests.
+#[test]
+fn a_debug_build_starts_a_node_on_a_stack_of_768_kib() {
+    let run = || {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+        runtime.expect("a runtime").block_on(async { start("one", &[]).await.shutdown().await })
+    };
+    let thread = std::thread::Builder::new().stack_size(768 << 10).spawn(run).expect("a thread");
+    assert!(matches!(thread.join(), Ok(StopReason::Shutdown)));
 }
 
 /// The reloads go through the thread that watches the key file.
