@@ -153,10 +153,11 @@ impl Disk for Files {
 
     fn sync_directory(&mut self) -> Result<(), GateError> {
         // Only Unix supports fsync on a directory. Other systems rely on the rename alone.
-        #[cfg(unix)]
+        if !cfg!(unix) {
+            return Ok(());
+        }
         File::open(&self.directory)
             .and_then(|directory| directory.sync_all())
-            .map_err(GateError::io("sync the directory", &self.directory))?;
-        Ok(())
+            .map_err(GateError::io("sync the directory", &self.directory))
     }
 }
