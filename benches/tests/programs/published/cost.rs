@@ -23,7 +23,8 @@ fn cost_against_speed() {
         line(cells)
     };
     let systems = ["gossip", "chitchat", "foca", "memberlist", "serf"];
-    publish("compare.md", "frontier", &table(&[""; 6], systems.map(row)));
+    let names = ["system", "fastest setting", "second", "third", "fourth", "cheapest setting"];
+    publish("compare.md", "frontier", &table(&names, systems.map(row)));
 }
 
 #[test]
