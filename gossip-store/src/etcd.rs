@@ -41,9 +41,9 @@ const ADVICE: [(&str, &str); 9] = [
     ("no leader", "this member of etcd has no contact with a majority"),
     (
         "connection",
-        "etcd's JSON gateway cannot reach etcd itself. With --client-cert-auth it presents the \
-         server's certificate, which then needs the extended key usage clientAuth besides \
-         serverAuth",
+        "etcd's JSON gateway cannot reach etcd itself, which may be starting or stopping. If this \
+         lasts and etcd has --client-cert-auth, the server's certificate needs the extended key \
+         usage clientAuth besides serverAuth",
     ),
     ("HTTPS", "the server expects TLS: give its CA certificate"),
 ];

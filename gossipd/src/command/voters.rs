@@ -41,7 +41,14 @@ impl Voters {
                         voter.condition.to_string().replace('_', " "),
                     ]);
                 }
-                format!("{table}\n\n{}", plain(&message))
+                let all_well = voters.iter().all(|voter| voter.condition == VoterCondition::Well);
+                // Otherwise the message says how many may fail.
+                let warning = if all_well && voters.len() < 3 {
+                    "\nnone may fail: it takes three voters to survive the loss of one"
+                } else {
+                    ""
+                };
+                format!("{table}\n\n{}{warning}", plain(&message))
             }
             _ => "the agent's answer is of another release".to_owned(),
         })

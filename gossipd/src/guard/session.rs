@@ -57,7 +57,7 @@ impl Session {
             if !failure.is_temporary() || !expects_agent || deadline.has_passed() {
                 return Err(failure);
             }
-            log.write_once("the agent is starting, restarting or busy: waiting for it");
+            log.write_once("the agent is starting, stopping or busy: waiting for it, or the next");
             deadline.pause_before_retry().await;
         }
     }

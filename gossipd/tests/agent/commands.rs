@@ -42,7 +42,7 @@ fn three_agents_are_asked_changed_and_left() {
     assert!(
         String::from_utf8_lossy(&n1.run(&["voters", "n1,n1"]).stderr).contains("is named twice")
     );
-    assert!(n1.ask(&["voters", "n1 n2"]).contains("all voters are well"));
+    assert!(n1.ask(&["voters", "n1 n2"]).contains("all voters are well\nnone may fail"));
     assert_eq!(n1.get("/v1/view")["voters"], serde_json::json!(["n1", "n2"]));
 
     assert!(!n2.run(&["pause", "2h"]).status.success());
