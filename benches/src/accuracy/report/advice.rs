@@ -89,7 +89,7 @@ fn pooled(study: &Study, adviser: &Outcome, fixed: Option<&Outcome>, text: &mut 
     };
     let Some(one) = find(adviser) else {
         text.push_str(
-            "There is no one setting for all recorded links. For each link by itself, see below.\n",
+            "No common setting was measured: the recordings are too short for this rate.\n",
         );
         return;
     };

@@ -31,9 +31,10 @@ pub(super) fn section(study: &Study, text: &mut String) {
         let _ = writeln!(text, "| {} | {set} | {recorded} | {needed} |", replay.name);
     }
     text.push_str(
-        "\nAs flags of the `node` program; in Rust, `.configure(|c| c.interval(…).threshold(…))`. \
-         Add 2 to `threshold` where processes are often kept from running. For another \
-         `interval`, record again. φ is the same for the detector alone: `deadline(threshold)`.\n",
+        "\nThese are options of `gossipd run`; in Rust, `.configure(|c| c.interval(…).threshold(…))`. \
+         The default threshold is 5. Add 2 to the advice where processes often stall. You may round \
+         the interval, but record again for a much shorter or longer one. φ is the same for the \
+         detector alone: `deadline(threshold)`.\n",
     );
 }
 
@@ -48,7 +49,11 @@ fn settings(ours: Option<&Outcome>, trace: usize, replay: &Replay, budget: f64) 
     let threshold = (measured.unwrap_or(promised).max(1.0) * 10.0).round() / 10.0;
     let interval = Duration::from_millis((replay.link.interval_ns / 1e6).round() as u64);
     let config = Config::builder("x").interval(interval).threshold(threshold);
-    let origin = if measured.is_some() { "" } else { ", by what φ promises" };
+    let origin = match (recorded, measured) {
+        (_, Some(_)) => "",
+        (Some(_), None) => ", calculated from the rate, as the link may become less regular",
+        (None, None) => ", calculated from the rate and not measured",
+    };
     match config.build() {
         Ok(_) => format!("`--interval {}ms --threshold {threshold}`{origin}", interval.as_millis()),
         Err(error) => format!("`threshold` {threshold}{origin}; not this interval: {error}"),
