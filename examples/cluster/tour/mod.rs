@@ -27,7 +27,11 @@ pub(crate) fn play(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<bool>
     let mut tour = Tour { nodes, model, checks: Checks::default(), chapter: 0 };
     tour.begin()?;
     tour.crash_and_restart(2)?;
-    tour.pause(1, Duration::from_secs(3))?;
+    if cfg!(unix) {
+        tour.pause(1, Duration::from_secs(3))?;
+    } else {
+        tour.chapter("pause: skipped, because only Unix can pause a process");
+    }
     tour.partition()?;
     tour.move_lease(0, 1)?;
     tour.loss(0.2, Duration::from_secs(5))?;
