@@ -139,7 +139,7 @@ pass "wrap: its program reports its start, and feeds the watchdog"
 # The copy of a running agent's exit file has no lock, as if the server had dropped it.
 install -D -m 600 -t /srv/exits /var/lib/gossipd-b/*.exit
 bindfs /srv/exits /mnt
-expect "notify-exit refuses" prints 'network file system' sh -c '! gossipd notify-exit /mnt 2>&1'
+expect "notify-exit refuses" prints 'network or FUSE file system' sh -c '! gossipd notify-exit /mnt 2>&1'
 pass "notify-exit: a free lock on a FUSE file system is no proof of an exit"
 
 replace_keys() { cp -p /etc/gossipd.keys /etc/gossipd.keys.new; cat > /etc/gossipd.keys.new; mv /etc/gossipd.keys{.new,}; }
