@@ -65,8 +65,8 @@ async fn change(shell: &Shell, mut voters: Vec<String>) -> Result<(), Failure> {
     let wanted = answer::Voters { voters: voters.clone() };
     shell.agent().await?.call(Method::PUT, "/v1/voters", Some(&wanted)).await?;
     eprintln!(
-        "waiting for a majority of the voters. The request stands for a minute, also if you end \
-         this command"
+        "waiting until the voters have decided the change. The request stands for a minute, also \
+         if you end this command"
     );
     outcome(events, &voters, same).await
 }

@@ -87,12 +87,8 @@ fn pooled(study: &Study, adviser: &Outcome, fixed: Option<&Outcome>, text: &mut 
         let mut all = outcome.one_for_all.iter();
         all.find(|one| one.nature == Nature::Recorded && one.budget == budget).copied()
     };
-    let Some(one) = find(adviser) else {
-        text.push_str(
-            "No common setting was measured: the recordings are too short for this rate.\n",
-        );
-        return;
-    };
+    // Short recordings get advice only link by link.
+    let Some(one) = find(adviser) else { return };
     let label = adviser.spec.label;
     let Some(knob) = one.knob else {
         let _ = writeln!(
