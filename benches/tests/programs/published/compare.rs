@@ -128,11 +128,11 @@ fn bold(cells: Vec<String>) -> Vec<String> {
     cells.into_iter().map(mark).collect()
 }
 
-/// A row for each test in which there was something to notice.
-fn noticed_table(systems: &[&str]) -> String {
+/// A row for each test in which there was something to notice, but for those that are `left_out`.
+fn noticed_table(systems: &[&str], left_out: &[&str]) -> String {
     let runs = runs();
     let mut table = head(&[&["last noticed"], systems].concat());
-    for (scenario, label) in tests(&runs) {
+    for (scenario, label) in tests(&runs).filter(|(scenario, _)| !left_out.contains(scenario)) {
         let cells: Vec<_> =
             systems.iter().map(|system| run(&runs, scenario, system).map(noticed)).collect();
         if cells.iter().flatten().any(|cell| !cell.is_empty()) {
@@ -206,12 +206,13 @@ fn idle() -> String {
 
 #[test]
 fn last_noticed() {
-    publish("compare.md", "noticed", &noticed_table(&TUNED));
+    // The table of kills has these two.
+    publish("compare.md", "noticed", &noticed_table(&TUNED, &["crash", "dark"]));
 }
 
 #[test]
 fn last_noticed_with_defaults() {
-    publish("compare.md", "noticed-by-default", &noticed_table(&DEFAULTS));
+    publish("compare.md", "noticed-by-default", &noticed_table(&DEFAULTS, &[]));
 }
 
 #[test]
