@@ -59,7 +59,7 @@
 //! # Members that flap
 //!
 //! A member that is removed on suspicion twice in two minutes stays out until 30 s have passed
-//! without a new suspicion, unless that would keep out half of the pool. Only what two observers or
+//! without a new failure, unless that would keep out half of the pool. Only what two observers or
 //! the voters hold against it counts. A silent crash counts too, but not a process that is known to
 //! have ended.
 //!

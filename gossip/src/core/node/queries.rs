@@ -141,6 +141,10 @@ impl Node {
         known.members().ended(|observer| known.is_credible(observer))
     }
 
+    pub(crate) fn is_unreachable(&self, key: Key) -> bool {
+        self.membership.members.unreachable().slot(key).is_some()
+    }
+
     /// The number of [`members`](Self::members).
     #[cfg(feature = "tokio")]
     pub(crate) fn listed_count(&self) -> usize {

@@ -1,13 +1,12 @@
 //! A pool as a state machine: members and time flow in, snapshots flow out.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::flaps::Flaps;
+use super::flaps::{Evidence, Flaps};
 use super::hold::Hold;
 use super::{Filter, Peer, Snapshot};
 use crate::core::Node;
-use crate::core::types::identity::Key;
 use crate::{Member, NodeId, Status, Verdict};
 
 /// After the local node has lost most of its neighbours, removals do not count as flapping for this
@@ -51,6 +50,14 @@ enum SuspectedBy {
     Nobody,
     ThisNode,
     Others,
+}
+
+/// What a node knows of a member's failure beyond the [`Member`].
+#[derive(Debug, Clone, Copy, Default)]
+struct Failure {
+    /// Whether its process is known to have ended.
+    has_ended: bool,
+    is_unreachable: bool,
 }
 
 impl Entry {
@@ -104,13 +111,23 @@ impl Tracker {
             self.own_fault_until = now.saturating_add(OWN_FAULT_LASTS);
         }
         let counts_flaps = now >= self.own_fault_until;
-        self.apply(now, node.members(), &node.ended_members(), counts_flaps)
+        let ended = node.ended_members();
+        let members = node.members().map(|member| {
+            // A member that takes work has not failed, which saves hashing its name.
+            if member.takes_work() {
+                return (member, Failure::default());
+            }
+            let key = member.record.identity.id.key();
+            let is_unreachable = node.is_unreachable(key);
+            (member, Failure { has_ended: ended.contains(&key), is_unreachable })
+        });
+        self.apply(now, members, counts_flaps)
     }
 
     /// Like [`update_from`](Self::update_from), with nothing but a list of all members. That does
     /// not say why they are suspected, so the hold time always applies, and no flap is counted.
     pub fn update(&mut self, now: Duration, members: impl IntoIterator<Item = Member>) -> bool {
-        self.apply(now, members, &BTreeSet::new(), false)
+        self.apply(now, members.into_iter().map(|member| (member, Failure::default())), false)
     }
 
     /// Notes that the local node has begun a new incarnation, which starts without members.
@@ -128,20 +145,17 @@ impl Tracker {
         self.find_deadline();
     }
 
-    /// `ended` are the members whose processes are known to have ended.
     fn apply(
         &mut self,
         now: Duration,
-        members: impl IntoIterator<Item = Member>,
-        ended: &BTreeSet<Key>,
+        members: impl Iterator<Item = (Member, Failure)>,
         counts_flaps: bool,
     ) -> bool {
         self.flaps.expire(now);
         let mut changed = false;
         let mut kept_out = Vec::new();
-        for member in members {
-            let has_ended = !ended.is_empty() && ended.contains(&member.record.identity.id.key());
-            changed |= self.on_member(now, member, has_ended, &mut kept_out);
+        for (member, failure) in members {
+            changed |= self.on_member(now, member, failure, &mut kept_out);
         }
         let before = self.entries.len();
         self.entries.retain(|id, entry| {
@@ -181,7 +195,7 @@ impl Tracker {
         &mut self,
         now: Duration,
         member: Member,
-        has_ended: bool,
+        Failure { has_ended, is_unreachable }: Failure,
         kept_out: &mut Vec<Peer>,
     ) -> bool {
         let is_wanted =
@@ -192,7 +206,8 @@ impl Tracker {
         let peer = Peer::from(member.record);
 
         let Some(entry) = self.entries.get_mut(peer.id()) else {
-            self.flaps.observe(peer.id(), is_suspected, now);
+            let is_unreachable = is_unreachable && !has_ended;
+            self.flaps.observe(peer.id(), Evidence { is_suspected, is_unreachable }, now);
             // The hold time only keeps members in. A suspected one is not added.
             if !is_wanted || !works {
                 return false;

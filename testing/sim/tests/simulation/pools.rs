@@ -187,6 +187,9 @@ fn partially_connected_members_stay_if_they_are_half_or_more() {
 fn a_flapping_member_stays_out_until_it_has_settled() {
     for_each_cluster(|mut cluster| {
         let last = cluster.last();
+        // Nodes drop void opinions every 5 s. After this delay they do so between the cuts, so the
+        // suspicions last from one flap to the next.
+        cluster.run_for(2 * SECOND);
         for _ in 0..12 {
             cluster.set_rules([Rule::Partition(vec![last])]);
             cluster.run_for(2 * SECOND);
@@ -199,7 +202,10 @@ fn a_flapping_member_stays_out_until_it_has_settled() {
         // The member itself has lost all others each time, and holds it against none of them.
         assert!(cluster.pools[last].names().len() >= last, "{}", cluster.name);
 
-        cluster.run_for(30 * SECOND);
+        // Its observers have not trusted it between the later flaps, which count all the same.
+        cluster.run_for(20 * SECOND);
+        assert_eq!(cluster.pools_with_last(), 0, "{}", cluster.name);
+        cluster.run_for(10 * SECOND);
         assert_eq!(cluster.pools_with_last(), last, "{}", cluster.name);
     });
 }
