@@ -39,6 +39,16 @@ jobs:
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: .ci/run
 
+  slow:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v5
+      with:
+        persist-credentials: false
+    - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+    - run: .ci/slow
+
   # The two commands of the README.
   other-systems:
     strategy:

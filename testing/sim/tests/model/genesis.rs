@@ -311,7 +311,7 @@ fn has_given_up(host: &Host) -> bool {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn genesis() {
     let scope = Scope { wipes: 0, restarts: true, shown: false, by_majority: false };
     holds("genesis, restarts", Genesis(scope.clone()), None);

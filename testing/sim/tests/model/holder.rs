@@ -356,7 +356,7 @@ const S5: &str = "S5: no two hold a lease at once";
 const T3: &str = "T3: no holder uses the resource after a later holder";
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn holders() {
     let short = |mutant| Holders { epochs: 3, asks: 1, mutant };
     holds("holders, three views", short(None), None);

@@ -11,7 +11,7 @@ use gossip_sim::run::Run;
 ///
 /// `BURST_SEEDS=n` runs the first n seeds instead.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_dead_because_links_lose_in_long_bursts() {
     let many = std::env::var("BURST_SEEDS").ok().and_then(|n| n.parse().ok());
     let seeds = many.map_or(21..=30, |many| 1..=many);

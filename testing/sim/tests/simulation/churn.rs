@@ -102,7 +102,7 @@ fn idle_traffic(world: &mut World) -> u64 {
 const OFFERED_MAX: Nanos = 1_500 * MS;
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn crashed_members_leave_every_pool_in_time_and_stay_out() {
     let mut longest = 0;
     for seed in 0..env("SIM_CHURN_SEEDS", 1) {
@@ -212,7 +212,7 @@ fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn many_crashed_names_cost_neither_speed_nor_traffic_nor_memory() {
     let names = env("SIM_CHURN", 600) as usize;
     let members_max = if names > 16_384 { 16_384 } else { names / 2 };

@@ -56,7 +56,7 @@ fn check(scenario: &Scenario, mutation: Mutation<'_>) -> Result<TruthInside, Str
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn the_truth_is_inside_every_bound_after_every_step() {
     let (first, seeds) = (env("SIM_FIRST", 1), env("SIM_SEEDS", 40));
     let (mut neighbours, mut times, mut width) = (0, 0, 0);

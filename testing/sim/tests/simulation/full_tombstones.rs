@@ -49,7 +49,7 @@ fn a_node_that_is_evicted_together_with_others_does_not_go_on_as_before() {
 
 /// L2: a node that has just started knows few names, which must not make its neighbours stop.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
     let (hosts, restarted) = (200, 10);
     let mut scenario = calm(1, hosts).with(50, 51, Fault::Kill(20));

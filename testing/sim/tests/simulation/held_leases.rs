@@ -124,7 +124,7 @@ fn a_voter_that_is_left_alone_declares_the_others_dead_and_takes_their_lease() {
 /// are *unsure*, and its vouchers expired long ago. If one lost probe counted, a majority of voters
 /// that each lose one would evict it.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
     let (owner, voters) = (20, Vec::from_iter(0..5));
     let name = gossip::NodeId::new("n20").expect("a name");

@@ -262,7 +262,7 @@ fn decisive(seed: u64) -> Scenario {
 /// At every write of a short run, the power fails once before the disk has the write, and once
 /// right after.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn the_power_may_fail_at_every_write() {
     for seed in 1..4 {
         let scenario = decisive(seed);
@@ -284,7 +284,7 @@ fn the_power_may_fail_at_every_write() {
 /// The same in random schedules with few hosts. With `SIM_WRITES=all`, `seeds` does it in any
 /// number of schedules, of any size.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn the_power_may_fail_at_every_write_of_random_schedules() {
     let threads = env("SIM_THREADS", 2);
     let count = env("SIM_WRITE_SEEDS", 10);
@@ -447,7 +447,7 @@ fn longest_suspicion_ms(
 /// so the test looks at ten minutes. When the voter did not answer, it was 4.5 to 14.4 s, 7.8 on
 /// average.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_voter_that_hears_little_of_its_guests_is_not_silent_to_them() {
     let (voters, hosts) = (5, 24);
     let longest_ms = |seed| {

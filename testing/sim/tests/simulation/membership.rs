@@ -417,7 +417,7 @@ fn metadata_reaches_all_nodes_and_its_limits_are_clear() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn halves_find_each_other_after_a_long_partition() {
     for (seed, full_mesh_max) in [(1, 32), (2, 8)] {
         let scenario = Scenario { full_mesh_max, ..Scenario::calm(seed, 16, 100) };

@@ -19,7 +19,7 @@ fn dead(scenario: &Scenario, until: u64) -> (usize, bool) {
 /// A node that neither votes nor holds a lease gets vouchers only from voters that happen to
 /// observe it. So its eviction depends on its observers' opinions.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_dead_after_a_pause_shorter_than_a_lease_length() {
     let mut suspensions = 0;
     for seed in 1..=10 {
@@ -42,7 +42,7 @@ fn no_node_is_dead_after_a_pause_shorter_than_a_lease_length() {
 /// Observers that were cut off say that they do not hear a node until its next heartbeat arrives,
 /// although all others hear it.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_dead_because_its_observers_were_cut_off_for_a_moment() {
     let mut suspensions = 0;
     for seed in 1..=10 {

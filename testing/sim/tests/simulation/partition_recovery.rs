@@ -51,7 +51,7 @@ fn no_node_is_dead_because_three_parts_meet_again() {
 /// which takes longer than ten intervals. But it is heard, so no voter counts it as silent
 /// meanwhile (D4).
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
     for seed in 1..=apart_seeds() {
         let often = (0..8).fold(Scenario::calm(seed, 20, 100).voters(5), |scenario, time| {
@@ -76,7 +76,7 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
 /// their voters restarted during the partition. It counts as reconnected, although its current
 /// incarnation was never suspected.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_dead_because_one_that_meets_the_others_is_new() {
     for seed in 1..=apart_seeds() {
         for restarts in [false, true] {

@@ -37,7 +37,7 @@ fn incarnations(seed: u64, large: bool, waits: bool) -> (u64, bool) {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_node_that_few_others_hear_rejoins_with_backoff() {
     for (seed, large) in [(1, false), (2, false), (3, false), (1, true), (2, true)] {
         let (waiting, recovered) = incarnations(seed, large, true);
@@ -51,7 +51,7 @@ fn a_node_that_few_others_hear_rejoins_with_backoff() {
 
 /// The same node without backoff.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_node_that_comes_back_at_once_is_caught() {
     for (seed, large) in [(1, false), (2, true)] {
         let (hasty, _) = incarnations(seed, large, false);

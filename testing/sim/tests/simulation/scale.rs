@@ -15,7 +15,7 @@ use gossip_sim::scale::size::Size;
 use gossip_sim::world::{World, config};
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn cost_a_node_does_not_grow_up_to_a_thousand_nodes() {
     let sizes = [100, 300, 1000]
         .map(|nodes| Size::measure(nodes, 1, &mut |_, _| ()).expect("all are told"));
@@ -26,7 +26,7 @@ fn cost_a_node_does_not_grow_up_to_a_thousand_nodes() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn halves_of_two_hundred_that_each_changed_meet_again() {
     let halves = Parted::halves(200, 1, &mut |_, _| ()).expect("they meet");
     println!("{halves:?}");
@@ -34,7 +34,7 @@ fn halves_of_two_hundred_that_each_changed_meet_again() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_rack_that_was_cut_off_finds_back() {
     let rack = Parted::rack(240, 1, &mut |_, _| ()).expect("it finds back");
     println!("{rack:?}");
@@ -43,7 +43,7 @@ fn a_rack_that_was_cut_off_finds_back() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn strangers_that_start_together_find_each_other() {
     for nodes in [100, 300] {
         let strangers = Bootstrap::measure(nodes, 5, &mut |_, _| ()).expect("they meet");

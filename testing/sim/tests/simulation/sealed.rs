@@ -15,7 +15,7 @@ use gossip_sim::world::World;
 /// Random schedules keep all invariants on encrypted links, while a fifth of all datagrams is
 /// followed by a replay.
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn replayed_datagrams_break_nothing() {
     let (first, seeds) = (env("SIM_FIRST", 1), env("SIM_SEEDS", 20));
     let mut repeated = 0;

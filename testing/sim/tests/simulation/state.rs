@@ -48,7 +48,7 @@ fn is_about_state(world: &World, datagram: &[u8]) -> bool {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn state_converges_on_encrypted_links_with_replays() {
     let first = env("SIM_FIRST", 1);
     for scenario in (first..first + env("SIM_SEEDS", 4)).map(Scenario::random) {

@@ -105,7 +105,7 @@ fn a_killed_node_is_suspected_by_all_survivors_within_a_second() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn loss_delays_detection_but_does_not_prevent_it() {
     for loss in [0.01, 0.1, 0.3] {
         let (times, missed) = detection(60, Some(&Rule::Loss(loss)));

@@ -65,7 +65,7 @@ fn lease_plain() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn lease_restarts() {
     let restarts = Scope { restarts: ANY, slow_disks: true, ..two() };
     check("lease, two voters, restarts", restarts.clone());
@@ -95,7 +95,7 @@ fn together(voters: &[u8]) -> Scope {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn lease_together() {
     let two = together(&[1, 2]);
     check("lease, all together, two voters", two.clone());
@@ -181,7 +181,7 @@ fn lease_clocks() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn voters_change() {
     check("change, one voter for another", apart(THERE));
     check("change, one voter for another, suspended before", apart(THERE_SUSPENDED));

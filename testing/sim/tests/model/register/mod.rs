@@ -45,7 +45,7 @@ fn register_one_epoch() {
 }
 
 #[test]
-#[ignore = "slow: .ci/run runs it"]
+#[ignore = "slow: .ci/slow runs it"]
 fn register_crashes() {
     let crashes = Scope { crashes: 1, rounds: 1, ..Scope::default() };
     let one = Scope { asked: vec![0], slow_disks: true, wipes: true, ..crashes };
