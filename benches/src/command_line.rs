@@ -16,9 +16,10 @@ pub fn exit_status(outcome: anyhow::Result<bool>) -> ExitCode {
     }
 }
 
-/// The command line as it can be typed again, without directories of this machine.
+/// The command line as it can be typed again, without directories of this machine. `program` is the
+/// options of `cargo run` that select it.
 pub fn command_line(program: &str, arguments: impl Iterator<Item = String>) -> String {
-    let mut text = format!("cargo run --release -p benches --bin {program}");
+    let mut text = format!("cargo run --release {program}");
     for (place, argument) in arguments.enumerate() {
         text.push_str(if place == 0 { " -- " } else { " " });
         let path = Path::new(&argument);
@@ -39,7 +40,7 @@ mod tests {
     #[test]
     fn the_command_line_is_shown_without_machine_paths() {
         let arguments = ["--trace", "/home/me/a.csv", "--seed", "2"].map(String::from);
-        let shown = command_line("accuracy", arguments.into_iter());
+        let shown = command_line("-p benches --bin accuracy", arguments.into_iter());
         assert_eq!(
             shown,
             "cargo run --release -p benches --bin accuracy -- --trace …/a.csv --seed 2"

@@ -1,24 +1,10 @@
-//! Programs that measure this project: a folder for each thing that is measured, and beside them
-//! what they share.
+//! Compares the [`accuracy`] of failure detectors: how often they are wrong, and how soon they
+//! notice a crash, on recorded heartbeats.
 //!
-//! - [`accuracy`]: how often failure detectors are wrong, and how soon they notice a crash, on
-//!   recorded heartbeats.
-//! - `adversity`: what real processes report about each other while they and their network are
-//!   being broken (Linux only, as it reads `/proc`).
-//! - [`scale`]: what a node costs, and how fast updates spread, in simulated clusters of many
-//!   nodes.
-//! - [`cost`]: the CPU time and the throughput of real nodes, compared with a bare loop.
-//!
-//! The programs stand in the same folders: `main.rs`, and in `cost` two files with the programs'
-//! names.
+//! The other modules format numbers, tables and charts. The programs in `lab` use them too.
 
 pub mod accuracy;
-#[cfg(target_os = "linux")]
-pub mod adversity;
 pub mod command_line;
-pub mod cost;
-mod number;
-mod out;
-mod plot;
-pub mod scale;
-mod table;
+pub mod number;
+pub mod plot;
+pub mod table;

@@ -1,7 +1,7 @@
 //! Formats numbers for people.
 
 /// Separates thousands: 10,000.
-pub(crate) fn grouped(number: usize) -> String {
+pub fn grouped(number: usize) -> String {
     let digits = number.to_string();
     let groups =
         digits.as_bytes().rchunks(3).rev().filter_map(|group| std::str::from_utf8(group).ok());
@@ -9,7 +9,7 @@ pub(crate) fn grouped(number: usize) -> String {
 }
 
 /// Formats a number with three significant digits.
-pub(crate) fn short(value: f64) -> String {
+pub fn short(value: f64) -> String {
     if value == 0.0 || !value.is_finite() {
         return format!("{value}");
     }
@@ -22,7 +22,7 @@ pub(crate) fn short(value: f64) -> String {
 }
 
 /// Formats a rate, such as 1e-3 or 4.2e-4.
-pub(crate) fn rate(value: f64) -> String {
+pub fn rate(value: f64) -> String {
     if value == 0.0 {
         return "0".into();
     }
@@ -31,7 +31,7 @@ pub(crate) fn rate(value: f64) -> String {
 }
 
 /// Formats a length of time in a suitable unit.
-pub(crate) fn seconds(value: f64) -> String {
+pub fn seconds(value: f64) -> String {
     match value {
         v if v < 1.0 => format!("{} ms", short(v * 1e3)),
         v if v < 300.0 => format!("{} s", short(v)),

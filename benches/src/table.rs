@@ -5,7 +5,7 @@
     clippy::expect_used,
     reason = "memory takes whatever is written, and all rows are of one length"
 )]
-pub(crate) fn table<const N: usize>(
+pub fn table<const N: usize>(
     names: [&str; N],
     rows: impl IntoIterator<Item = [String; N]>,
 ) -> Vec<u8> {

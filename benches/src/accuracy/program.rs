@@ -109,7 +109,7 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
     let study = Study::run(&specs, replays, effort, &|| bar.inc(1));
     bar.finish_and_clear();
     let context = report::Context {
-        command: command_line("accuracy", std::env::args().skip(1)),
+        command: command_line("-p benches --bin accuracy", std::env::args().skip(1)),
         seed: arguments.seed,
         quick_rows: arguments.quick.then_some(QUICK_ROWS),
         for_gossip: !(arguments.trace.is_empty() && arguments.traces.is_empty()),
@@ -151,7 +151,7 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
         "# Asking when a heartbeat is late\n\n`{}`\n\nTimes are from crash to suspicion, in \
          intervals of the recording; datagrams and mistakes are counted for one such interval. \
          Each threshold is the one that keeps the mistakes on its link.\n",
-        command_line("accuracy", std::env::args().skip(1))
+        command_line("-p benches --bin accuracy", std::env::args().skip(1))
     );
     if short > 0 {
         text +=

@@ -8,24 +8,24 @@ use crate::number::grouped;
 
 /// A logarithmic axis. Both ends of its range are positive.
 #[derive(Debug, Clone)]
-pub(crate) struct Decades {
+pub struct Decades {
     range: Range<f64>,
     text: fn(i32) -> String,
 }
 
 impl Decades {
     /// Ticks as plain numbers: 0.1, 1, 10, 100.
-    pub(crate) fn plain(range: Range<f64>) -> Self {
+    pub fn plain(range: Range<f64>) -> Self {
         Self { range, text: |exponent| format!("{}", 10f64.powi(exponent)) }
     }
 
     /// Ticks as counts: 100, 1,000, 10,000.
-    pub(crate) fn counts(range: Range<f64>) -> Self {
+    pub fn counts(range: Range<f64>) -> Self {
         Self { range, text: |exponent| grouped(10f64.powi(exponent) as usize) }
     }
 
     /// Ticks as powers: 10⁻³.
-    pub(crate) fn powers(range: Range<f64>) -> Self {
+    pub fn powers(range: Range<f64>) -> Self {
         Self { range, text: power }
     }
 }
@@ -35,7 +35,7 @@ const AIR: f64 = 1.25;
 
 /// The range of the values with some margin, within `limits`. All of `limits` if there are no
 /// values.
-pub(crate) fn spanning(values: impl Iterator<Item = f64>, limits: Range<f64>) -> Range<f64> {
+pub fn spanning(values: impl Iterator<Item = f64>, limits: Range<f64>) -> Range<f64> {
     let (low, high) = ends(values);
     if low > high {
         return limits;
@@ -45,7 +45,7 @@ pub(crate) fn spanning(values: impl Iterator<Item = f64>, limits: Range<f64>) ->
 
 /// The whole decades that the values span, with some margin. There must be at least one value, and
 /// all must be positive.
-pub(crate) fn decades(values: impl Iterator<Item = f64>) -> Range<f64> {
+pub fn decades(values: impl Iterator<Item = f64>) -> Range<f64> {
     let (low, high) = ends(values);
     let (low, high) = ((low.log10() + 1e-9).floor(), (high.log10() - 1e-9).ceil());
     10f64.powf(low) / AIR..10f64.powf(high) * AIR

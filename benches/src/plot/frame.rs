@@ -8,14 +8,15 @@ use plotters::prelude::*;
 use super::style::Style;
 use super::{Area, Drawn};
 
-pub(crate) const FONT: &str = "sans-serif";
+/// The font of all text.
+pub const FONT: &str = "sans-serif";
 /// The height of a sheet's title, above its body.
-pub(crate) const TITLE_HEIGHT: u32 = 58;
+pub const TITLE_HEIGHT: u32 = 58;
 const LEGEND_ROW: usize = 21;
 const MARKERS_PER_LINE: usize = 5;
 
 /// Draws a title and a line that explains the chart, and returns the area below.
-pub(crate) fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Area<'a>> {
+pub fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Area<'a>> {
     area.fill(&WHITE)?;
     area.draw(&Text::new(
         title.to_owned(),
@@ -32,7 +33,7 @@ pub(crate) fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Ar
 
 /// The grid and the axes of a chart, with labels of this size. The caller names the axes and draws
 /// them.
-pub(crate) fn mesh<'a, 'b, 'svg, X, Y>(
+pub fn mesh<'a, 'b, 'svg, X, Y>(
     chart: &'b mut ChartContext<'a, SVGBackend<'svg>, Cartesian2d<X, Y>>,
     font_size: u32,
 ) -> MeshStyle<'a, 'b, X, Y, SVGBackend<'svg>>
@@ -49,7 +50,7 @@ where
 }
 
 /// Draws one legend entry for each line of the chart, from the top left of `area` downwards.
-pub(crate) fn legend<'a>(
+pub fn legend<'a>(
     area: &Area<'_>,
     columns: usize,
     entries: impl Iterator<Item = (Style, &'a str)>,
@@ -66,7 +67,7 @@ pub(crate) fn legend<'a>(
 }
 
 /// The height a legend needs.
-pub(crate) fn legend_height(entries: usize, columns: usize) -> u32 {
+pub fn legend_height(entries: usize, columns: usize) -> u32 {
     (entries.div_ceil(columns) * LEGEND_ROW) as u32 + 14
 }
 
@@ -76,7 +77,7 @@ fn pixels(length: usize) -> i32 {
 }
 
 /// Selects points of a line for its markers, evenly spaced and including both ends.
-pub(crate) fn marked<T: Copy>(line: &[T]) -> Vec<T> {
+pub fn marked<T: Copy>(line: &[T]) -> Vec<T> {
     let last = line.len().saturating_sub(1);
     if last < MARKERS_PER_LINE {
         return line.to_vec();

@@ -4,11 +4,13 @@
 //! The colours are those of Okabe and Ito (2008), which people with colour blindness can
 //! distinguish. Every line also has a marker.
 
-pub(crate) mod axis;
-pub(crate) mod frame;
-pub(crate) mod style;
+pub mod axis;
+pub mod frame;
+pub mod style;
 
 use plotters::prelude::*;
 
-pub(crate) type Area<'a> = DrawingArea<SVGBackend<'a>, plotters::coord::Shift>;
-pub(crate) type Drawn<T = ()> = Result<T, DrawingAreaErrorKind<std::io::Error>>;
+/// A part of a picture.
+pub type Area<'a> = DrawingArea<SVGBackend<'a>, plotters::coord::Shift>;
+/// The result of drawing.
+pub type Drawn<T = ()> = Result<T, DrawingAreaErrorKind<std::io::Error>>;

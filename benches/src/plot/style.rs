@@ -41,7 +41,7 @@ const SHAPES: [Outline; 5] = [
 
 /// How a line is drawn.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Style {
+pub struct Style {
     colour: RGBColor,
     outline: Outline,
     filled: bool,
@@ -50,10 +50,10 @@ pub(crate) struct Style {
 
 impl Style {
     /// The style of our own detector.
-    pub(crate) const OWN: Self = Self { colour: BLACK, outline: SHAPES[2], filled: true, width: 4 };
+    pub const OWN: Self = Self { colour: BLACK, outline: SHAPES[2], filled: true, width: 4 };
 
     /// The style of another line, by its index.
-    pub(crate) fn nth(index: usize) -> Self {
+    pub fn nth(index: usize) -> Self {
         Self {
             colour: COLOURS[index % COLOURS.len()],
             outline: SHAPES[index % SHAPES.len()],
@@ -63,20 +63,22 @@ impl Style {
     }
 
     /// The same style with a thicker line.
-    pub(crate) fn bold(self) -> Self {
+    pub fn bold(self) -> Self {
         Self { width: 3, ..self }
     }
 
-    pub(crate) fn line(&self) -> ShapeStyle {
+    /// The stroke of the line.
+    pub fn line(&self) -> ShapeStyle {
         self.colour.stroke_width(self.width)
     }
 
-    pub(crate) fn thin(&self) -> ShapeStyle {
+    /// A thin and pale stroke in the same colour.
+    pub fn thin(&self) -> ShapeStyle {
         self.colour.mix(0.35).stroke_width(1)
     }
 
     /// A marker at a point of any coordinate system.
-    pub(crate) fn marker<C, DB: DrawingBackend>(&self, at: C) -> Marker<C, DB> {
+    pub fn marker<C, DB: DrawingBackend>(&self, at: C) -> Marker<C, DB> {
         let closed: Vec<(i32, i32)> =
             self.outline.iter().chain(self.outline.first()).copied().collect();
         let inside = if self.filled { self.colour } else { WHITE };

@@ -1,8 +1,6 @@
-//! The measuring programs as a user runs them, and the figures that the manual takes from them.
+//! `accuracy` and `record` as a user runs them, and the detectors' allocations.
 #![allow(clippy::expect_used, clippy::unwrap_used, reason = "helpers of tests are tests")]
 
 mod accuracy;
-mod adversity;
 mod allocations;
-mod published;
 mod record;

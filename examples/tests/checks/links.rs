@@ -92,7 +92,7 @@ fn what_documents_point_to_is_there() {
     documents(&root, &mut files);
     assert!(files.contains(&root.join("README.md")), "{files:?}");
 
-    let folders = [".ci", "benches", "docs", "examples", "gossip", "phi-detector"];
+    let folders = [".ci", "benches", "docs", "examples", "gossip", "lab", "phi-detector"];
     let (mut wrong, mut count) = (Vec::new(), 0);
     for file in files {
         let prose = prose(&fs::read_to_string(&file).unwrap());

@@ -8,7 +8,7 @@
 //! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only
 //! the public interface of `gossip`, so that it tests what users get.
 //!
-//! The tests in `tests/simulation` run it, and the `scale` program of `benches` uses it for
+//! The tests in `tests/simulation` run it, and the `scale` program of `lab` uses it for
 //! measurements.
 #![allow(
     missing_docs,

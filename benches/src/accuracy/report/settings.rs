@@ -4,8 +4,6 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use gossip::Config;
-
 use super::advice::tuned;
 use crate::accuracy::replay::{Replay, WARM_UP};
 use crate::accuracy::study::{Outcome, Study};
@@ -14,6 +12,10 @@ use crate::number::{grouped, rate, seconds};
 /// The number of mistakes at the target rate from which a measured threshold is statistically
 /// meaningful.
 const MISTAKES_ENOUGH: f64 = 10.0;
+
+/// The intervals that `gossip` accepts.
+const GOSSIP_INTERVALS: std::ops::RangeInclusive<Duration> =
+    Duration::from_millis(10)..=Duration::from_secs(60);
 
 /// Writes the section of the summary.
 pub(super) fn section(study: &Study, text: &mut String) {
@@ -48,15 +50,15 @@ fn settings(ours: Option<&Outcome>, trace: usize, replay: &Replay, budget: f64) 
     let measured = measured.filter(|threshold| *threshold > promised - 0.05);
     let threshold = (measured.unwrap_or(promised).max(1.0) * 10.0).round() / 10.0;
     let interval = Duration::from_millis((replay.link.interval_ns / 1e6).round() as u64);
-    let config = Config::builder("x").interval(interval).threshold(threshold);
     let origin = match (recorded, measured) {
         (_, Some(_)) => "",
         (Some(_), None) => ", calculated from the rate, as the link may become less regular",
         (None, None) => ", calculated from the rate and not measured",
     };
-    match config.build() {
-        Ok(_) => format!("`--interval {}ms --threshold {threshold}`{origin}", interval.as_millis()),
-        Err(error) => format!("`threshold` {threshold}{origin}; not this interval: {error}"),
+    if GOSSIP_INTERVALS.contains(&interval) {
+        format!("`--interval {}ms --threshold {threshold}`{origin}", interval.as_millis())
+    } else {
+        format!("`threshold` {threshold}{origin}; `gossip` does not allow this interval")
     }
 }
 

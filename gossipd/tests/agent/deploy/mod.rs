@@ -9,7 +9,7 @@
 //!
 //! What only a real engine shows is not tested: images, the order of containers in a pod, volumes
 //! that arrive late. `.ci/manifests` applies the files to a Kubernetes control plane, and
-//! `benches/pods` runs the pods of kubernetes.yaml.
+//! `lab/pods` runs the pods of kubernetes.yaml.
 
 mod manifest;
 mod net;

@@ -1,0 +1,16 @@
+//! Programs that measure the gossip layer: a folder for each thing that is measured.
+//!
+//! - `adversity`: what real processes report about each other while they and their network are
+//!   being broken (Linux only, as it reads `/proc`).
+//! - [`scale`]: what a node costs, and how fast updates spread, in simulated clusters of many
+//!   nodes.
+//! - [`cost`]: the CPU time and the throughput of real nodes, compared with a bare loop.
+//!
+//! The programs stand in the same folders: `main.rs`, and in `cost` two files with the programs'
+//! names.
+
+#[cfg(target_os = "linux")]
+pub mod adversity;
+pub mod cost;
+mod out;
+pub mod scale;
