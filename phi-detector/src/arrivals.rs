@@ -7,14 +7,23 @@ use core::time::Duration;
 /// The newest heartbeat, and how often time went backwards.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Arrivals {
-    newest: Option<Newest>,
-    backwards: u64,
+    state: State,
+    /// The highest number so far.
+    seq: u64,
+    /// When the present silence began.
+    newest_ns: u64,
+    backwards: u32,
 }
 
-#[derive(Debug, Clone, Copy)]
-struct Newest {
-    seq: u64,
-    at_ns: u64,
+/// What has arrived so far, and hence which fields of [`Arrivals`] have a value. The values are not
+/// in the variants, because the padding would make every detector 8 bytes larger.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum State {
+    /// Nothing: neither `seq` nor `newest_ns` has a value.
+    #[default]
+    Idle,
+    /// A heartbeat with a number: both have a value.
+    Numbered,
 }
 
 /// How a heartbeat relates to the earlier ones.
@@ -35,16 +44,16 @@ impl Arrivals {
     /// following silence is measured from `now`.
     pub(crate) fn record(&mut self, seq: u64, now: Duration) -> Step {
         let now_ns = to_ns(now);
-        let Some(newest) = &mut self.newest else {
-            self.newest = Some(Newest { seq, at_ns: now_ns });
+        if self.state == State::Idle {
+            (self.state, self.seq, self.newest_ns) = (State::Numbered, seq, now_ns);
             return Step::First;
-        };
-        if seq <= newest.seq {
+        }
+        if seq <= self.seq {
             return Step::Stale;
         }
-        let steps = seq - newest.seq;
-        let before_ns = newest.at_ns;
-        *newest = Newest { seq, at_ns: now_ns };
+        let steps = seq - self.seq;
+        let before_ns = self.newest_ns;
+        (self.seq, self.newest_ns) = (seq, now_ns);
         let Some(elapsed_ns) = now_ns.checked_sub(before_ns) else {
             self.backwards = self.backwards.saturating_add(1);
             return Step::After { elapsed_ns: 0, steps };
@@ -54,16 +63,16 @@ impl Arrivals {
 
     /// When the newest heartbeat arrived.
     pub(crate) fn newest_ns(&self) -> Option<u64> {
-        self.newest.map(|newest| newest.at_ns)
+        (self.state != State::Idle).then_some(self.newest_ns)
     }
 
     /// Nanoseconds of silence at `now`, zero if `now` is before the newest heartbeat.
     pub(crate) fn silence_ns(&self, now: Duration) -> Option<u64> {
-        self.newest.map(|newest| to_ns(now).saturating_sub(newest.at_ns))
+        self.newest_ns().map(|newest_ns| to_ns(now).saturating_sub(newest_ns))
     }
 
     /// How many fresh heartbeats had an earlier arrival time than the previous heartbeat.
     pub(crate) const fn backwards(&self) -> u64 {
-        self.backwards
+        self.backwards as u64
     }
 }

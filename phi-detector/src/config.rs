@@ -1,5 +1,6 @@
 //! The settings of a [`PhiDetector`](crate::PhiDetector).
 
+use crate::bounds::Bounds;
 use crate::calibrated::estimator::Memories;
 use crate::error::ConfigError;
 use crate::interval::{INTERVAL_MAX, INTERVAL_MIN};
@@ -8,8 +9,9 @@ use core::time::Duration;
 /// The settings of a [`PhiDetector`](crate::PhiDetector). They are validated when you create the
 /// detector.
 ///
-/// Most users need only the interval. The threshold is not a setting: the caller gives it with each
-/// call.
+/// Most users need only the interval, [`timeout_min`](Self::timeout_min) and
+/// [`timeout_max`](Self::timeout_max). The threshold is not a setting: the caller gives it with
+/// each call.
 ///
 /// ```
 /// use core::time::Duration;
@@ -25,6 +27,8 @@ use core::time::Duration;
 pub struct Config {
     pub(crate) interval: Option<Duration>,
     pub(crate) first_interval: Option<Duration>,
+    timeout_min: Option<Duration>,
+    timeout_max: Option<Duration>,
     fast_memory: u32,
     slow_memory: u32,
 }
@@ -38,6 +42,9 @@ const SLOW_MEMORY: u32 = 100_000;
 /// The longest first interval, in intervals. The grace period, three times as long, still fits on
 /// the lateness scale.
 pub(crate) const FIRST_INTERVALS_MAX: u32 = 170;
+
+/// The highest value of either bound on the timeout: ten of the longest intervals.
+const TIMEOUT_LIMIT: Duration = INTERVAL_MAX.saturating_mul(10);
 
 impl Config {
     /// Settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
@@ -82,6 +89,8 @@ impl Config {
         Self {
             interval: None,
             first_interval: None,
+            timeout_min: None,
+            timeout_max: None,
             fast_memory: FAST_MEMORY,
             slow_memory: SLOW_MEMORY,
         }
@@ -97,6 +106,57 @@ impl Config {
     #[must_use]
     pub const fn first_interval(mut self, first_interval: Duration) -> Self {
         self.first_interval = Some(first_interval);
+        self
+    }
+
+    /// Sets the shortest timeout: the level is zero until the peer has been silent this long.
+    /// Default: none. Range: zero to [`timeout_max`](Self::timeout_max), or to 3,650 days.
+    ///
+    /// On a link that has been calm for long, the timeout shrinks to little more than one interval,
+    /// so that a single lost heartbeat raises a suspicion. To tolerate n lost heartbeats in a row,
+    /// set this to n + 1.5 intervals.
+    ///
+    /// While this bound decides the timeout, false suspicions are rarer than the threshold
+    /// predicts. It does not change what the detector learns, or its
+    /// [`calibration`](crate::PhiDetector::calibration) counts.
+    #[must_use]
+    pub const fn timeout_min(mut self, timeout: Duration) -> Self {
+        self.timeout_min = Some(timeout);
+        self
+    }
+
+    /// Sets the longest timeout: once the peer has been silent this long, the level is
+    /// [`f64::MAX`], which reaches every finite threshold. Default: none. Range: above the
+    /// interval, and at most 3,650 days.
+    ///
+    /// Without it, a high threshold can take hundreds of intervals to reach while the detector has
+    /// little data, or after it has seen long outages. Set it to the longest time for which a crash
+    /// may go unnoticed. If the interval is learnt, allow for the longest that the peer may use.
+    ///
+    /// Every longer silence of a live peer is a false suspicion, so these can be more frequent than
+    /// the threshold predicts. The bound does not change what the detector learns, or its
+    /// [`calibration`](crate::PhiDetector::calibration) counts. A
+    /// [local pause](crate::PhiDetector::stalled) counts towards neither bound.
+    ///
+    /// ```
+    /// use core::time::Duration;
+    /// use phi_detector::{Config, PhiDetector};
+    ///
+    /// let second = Duration::from_secs(1);
+    /// let config = Config::new(second).timeout_min(second * 5 / 2).timeout_max(second * 30);
+    /// let mut detector = PhiDetector::new(config)?;
+    /// detector.heartbeat(0, Duration::ZERO);
+    /// assert_eq!(detector.deadline(5.0), second * 30);
+    ///
+    /// for seq in 1..=10_000 {
+    ///     detector.heartbeat(u64::from(seq), second * seq);
+    /// }
+    /// assert_eq!(detector.deadline(3.0), second * 10_000 + second * 5 / 2);
+    /// # Ok::<(), phi_detector::ConfigError>(())
+    /// ```
+    #[must_use]
+    pub const fn timeout_max(mut self, timeout: Duration) -> Self {
+        self.timeout_max = Some(timeout);
         self
     }
 
@@ -131,6 +191,10 @@ impl Config {
         first_interval.unwrap_or(interval).saturating_mul(3)
     }
 
+    pub(crate) fn bounds(&self) -> Bounds {
+        Bounds::new(self.timeout_min, self.timeout_max)
+    }
+
     pub(crate) const fn memories(&self) -> Memories {
         Memories { fast: self.fast_memory, slow: self.slow_memory }
     }
@@ -145,6 +209,15 @@ impl Config {
         if let (Some(interval), Some(first)) = (self.interval, self.first_interval) {
             let max = interval.saturating_mul(FIRST_INTERVALS_MAX).min(INTERVAL_MAX);
             ConfigError::check_duration("first_interval", first, INTERVAL_MIN, max)?;
+        }
+        if let Some(timeout) = self.timeout_max {
+            // With a timeout of one interval, even a punctual peer would be suspected.
+            let min = self.interval.unwrap_or(INTERVAL_MIN) + Duration::from_nanos(1);
+            ConfigError::check_duration("timeout_max", timeout, min, TIMEOUT_LIMIT)?;
+        }
+        if let Some(timeout) = self.timeout_min {
+            let max = self.timeout_max.unwrap_or(TIMEOUT_LIMIT);
+            ConfigError::check_duration("timeout_min", timeout, Duration::ZERO, max)?;
         }
         let (fast, slow) = (f64::from(self.fast_memory), f64::from(self.slow_memory));
         ConfigError::check_number("slow_memory", slow, 1e4, 1e6)?;

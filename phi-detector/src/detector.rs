@@ -1,6 +1,7 @@
 //! The main detector, which turns arrival times of heartbeats into a calibrated suspicion level.
 
 use crate::arrivals::{Arrivals, Step};
+use crate::bounds::Bounds;
 use crate::calibrated::correction::Correction;
 use crate::calibrated::estimator::Estimator;
 use crate::calibrated::lateness::Scale;
@@ -60,6 +61,7 @@ use core::time::Duration;
 pub struct PhiDetector {
     arrivals: Arrivals,
     scale: Scale,
+    bounds: Bounds,
     /// The length of the observer's local pauses since the newest heartbeat.
     stalled_ns: u64,
     estimator: Estimator,
@@ -181,6 +183,7 @@ impl PhiDetector {
         Ok(Self {
             arrivals: Arrivals::default(),
             scale,
+            bounds: config.bounds(),
             stalled_ns: 0,
             estimator: Estimator::new(
                 config.memories(),
@@ -294,7 +297,8 @@ impl PhiDetector {
     /// long.
     ///
     /// It is finite, non-negative, and never decreases between heartbeats. It is 0.0 before the
-    /// first, and for one interval after each.
+    /// first, and for one interval after each. It is also 0.0 until [`Config::timeout_min`], and is
+    /// [`f64::MAX`] from [`Config::timeout_max`] on.
     #[inline]
     pub fn phi(&self, now: Duration) -> f64 {
         self.arrivals.silence_ns(now).map_or(0.0, |silence_ns| self.phi_after(silence_ns))
@@ -302,7 +306,14 @@ impl PhiDetector {
 
     /// The level after a silence of this length, from which local pauses are subtracted.
     #[inline]
-    pub(crate) fn phi_after(&self, silence_ns: u64) -> f64 {
+    fn phi_after(&self, silence_ns: u64) -> f64 {
+        let observed_ns = silence_ns.saturating_sub(self.stalled_ns);
+        self.bounds.phi(observed_ns, || self.unbounded_phi_after(silence_ns))
+    }
+
+    /// The same without the bounds on the timeout.
+    #[inline]
+    pub(crate) fn unbounded_phi_after(&self, silence_ns: u64) -> f64 {
         self.estimator.phi(self.scale.position(silence_ns.saturating_sub(self.stalled_ns)))
     }
 
@@ -317,16 +328,27 @@ impl PhiDetector {
     /// suspicions ten times rarer, but beyond the detector's data it makes detection several times
     /// slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
     /// and 100 is never reached (`docs/design/detector.md` has a table).
+    ///
+    /// [`Config::timeout_min`] and [`Config::timeout_max`] bound the deadline of every positive,
+    /// finite threshold.
     pub fn deadline(&self, threshold: f64) -> Duration {
-        let guess_ns = if threshold > 0.0 { self.silence_at(threshold) } else { 0.0 };
+        let guess_ns = if threshold > 0.0 {
+            self.bounds.clamp_ns(self.silence_at(threshold), self.stalled_ns)
+        } else {
+            0.0
+        };
         search::deadline(&self.arrivals, guess_ns, |silence_ns| {
             self.phi_after(silence_ns) >= threshold
         })
     }
 
-    /// The silence at which the level reaches `phi`, to within rounding.
+    /// The silence at which the level reaches `phi` without the bounds, to within rounding.
     pub(crate) fn silence_at(&self, phi: f64) -> f64 {
         self.scale.silence_ns(self.estimator.position(phi)) + self.stalled_ns as f64
+    }
+
+    pub(crate) const fn bounds(&self) -> Bounds {
+        self.bounds
     }
 
     /// When the newest heartbeat arrived.
@@ -371,6 +393,8 @@ impl PhiDetector {
     }
 
     /// How often heartbeats arrived above each level, and how often the level predicts.
+    ///
+    /// The counts are of the level without [`Config::timeout_min`] and [`Config::timeout_max`].
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }

@@ -45,6 +45,7 @@ extern crate std;
 
 mod accrual;
 mod arrivals;
+mod bounds;
 mod calibrated;
 mod calibration;
 mod config;

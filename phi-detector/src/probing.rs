@@ -1,6 +1,7 @@
 //! A detector that combines the lateness of heartbeats with the time for which a probe has gone
 //! unanswered.
 
+use crate::bounds::Bounds;
 use crate::calibrated::correction::Correction;
 use crate::calibration::Calibration;
 use crate::config::Config;
@@ -32,10 +33,13 @@ use core::time::Duration;
 /// Heartbeats can be several times less frequent for the same detection time, and only a late
 /// heartbeat costs a probe.
 ///
-/// Call [`asked`](Self::asked) when you send a probe, ideally at the [`deadline`](Self::deadline)
-/// for a level of about 1, so that at most one heartbeat in ten causes a probe. Retry every few
-/// round trips, over other paths if you can. Call [`answered`](Self::answered) for the first reply
-/// to each probe.
+/// Call [`asked`](Self::asked) when you send a probe, ideally at the
+/// [`probe_deadline`](Self::probe_deadline) for a level of about 1, so that at most one heartbeat
+/// in ten causes a probe. Retry every few round trips, over other paths if you can. Call
+/// [`answered`](Self::answered) for the first reply to each probe.
+///
+/// [`Config::timeout_min`] and [`Config::timeout_max`] bound the silence since the newest heartbeat
+/// or reply, whether or not a probe was sent.
 ///
 /// It takes 1.3 kB, and never allocates. Times are as for [`PhiDetector`].
 ///
@@ -50,7 +54,7 @@ use core::time::Duration;
 ///     now = second * seq;
 ///     if seq % 50 == 7 {
 ///         // This heartbeat is lost. The observer probes the peer, which replies.
-///         let late = detector.deadline(1.0);
+///         let late = detector.probe_deadline(1.0);
 ///         detector.asked(late);
 ///         detector.answered(late + 2 * ms);
 ///     } else {
@@ -59,7 +63,7 @@ use core::time::Duration;
 /// }
 ///
 /// // The peer crashes. Without a probe, the same level takes two missing heartbeats.
-/// let late = detector.deadline(1.0);
+/// let late = detector.probe_deadline(1.0);
 /// assert!(detector.deadline(4.0) > now + 2 * second);
 /// detector.asked(late);
 /// assert!(detector.deadline(4.0) < now + second * 3 / 2);
@@ -277,12 +281,17 @@ impl ProbingDetector {
         self.reply.map_or(0, |reply| reply.stalled_ns)
     }
 
+    /// The length of the observer's local pauses since the newest heartbeat or reply.
+    fn stalled_since_ns(&self) -> u64 {
+        self.heartbeats.stalled_ns().saturating_sub(self.stalled_before_ns())
+    }
+
     /// The level of this much silence since the newest heartbeat or reply, ignoring probes.
     ///
     /// This is conservative after a reply, because the next heartbeat is then due in less than an
     /// interval.
     fn passive_level(&self, silence_ns: u64) -> f64 {
-        self.heartbeats.phi_after(silence_ns.saturating_add(self.stalled_before_ns()))
+        self.heartbeats.unbounded_phi_after(silence_ns.saturating_add(self.stalled_before_ns()))
     }
 
     /// The uncorrected level after this much silence since the newest heartbeat or reply.
@@ -297,16 +306,36 @@ impl ProbingDetector {
     }
 
     /// The suspicion level at `now`. It is finite, never negative, and does not decrease until a
-    /// heartbeat or reply arrives.
+    /// heartbeat or reply arrives. It is 0.0 until [`Config::timeout_min`], and [`f64::MAX`] from
+    /// [`Config::timeout_max`] on.
     pub fn phi(&self, now: Duration) -> f64 {
         let silence_ns = |newest_ns| to_ns(now).saturating_sub(newest_ns);
-        self.newest_ns()
-            .map_or(0.0, |newest_ns| self.correction.apply(self.level(silence_ns(newest_ns))))
+        let bounds = self.heartbeats.bounds();
+        self.newest_ns().map_or(0.0, |newest_ns| self.phi_after(silence_ns(newest_ns), bounds))
+    }
+
+    /// The level to report after this much silence since the newest heartbeat or reply.
+    fn phi_after(&self, silence_ns: u64, bounds: Bounds) -> f64 {
+        let observed_ns = silence_ns.saturating_sub(self.stalled_since_ns());
+        bounds.phi(observed_ns, || self.correction.apply(self.level(silence_ns)))
     }
 
     /// The earliest time at which the level is at least `threshold`, unless something arrives or a
     /// first probe is sent before then. Exact to the nanosecond, like [`PhiDetector::deadline`].
     pub fn deadline(&self, threshold: f64) -> Duration {
+        self.deadline_within(threshold, self.heartbeats.bounds())
+    }
+
+    /// When to send a probe: the [`deadline`](Self::deadline) for `level`, but without
+    /// [`Config::timeout_min`].
+    ///
+    /// That bound delays every level alike. A probe that waited for it could be due at the same
+    /// instant as the suspicion, and the peer would have no time to reply.
+    pub fn probe_deadline(&self, level: f64) -> Duration {
+        self.deadline_within(level, self.heartbeats.bounds().without_min())
+    }
+
+    fn deadline_within(&self, threshold: f64, bounds: Bounds) -> Duration {
         let Some(newest_ns) = self.newest_ns() else { return Duration::MAX };
         let level = self.correction.invert(threshold);
         let late_ns = self.heartbeats.silence_at(level) - self.stalled_before_ns() as f64;
@@ -314,8 +343,12 @@ impl ProbingDetector {
             let waited_ns = self.answers.wait_at(level - probe.level) + probe.stalled_ns as f64;
             (probe.at_ns - newest_ns) as f64 + waited_ns
         });
-        let guess_ns = if threshold > 0.0 { late_ns.min(unanswered_ns) } else { 0.0 };
-        let reached = |silence_ns| self.correction.apply(self.level(silence_ns)) >= threshold;
+        let guess_ns = if threshold > 0.0 {
+            bounds.clamp_ns(late_ns.min(unanswered_ns), self.stalled_since_ns())
+        } else {
+            0.0
+        };
+        let reached = |silence_ns| self.phi_after(silence_ns, bounds) >= threshold;
         let first = first_reached(u64::MAX - newest_ns, guess_ns as u64, reached);
         first.map_or(Duration::MAX, |silence_ns| from_ns(newest_ns + silence_ns))
     }
@@ -329,7 +362,7 @@ impl ProbingDetector {
     }
 
     /// How often heartbeats and replies arrived above each level, and how often the level predicts
-    /// for that many heartbeats.
+    /// for that many heartbeats. The counts are of the level without the bounds on the timeout.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }

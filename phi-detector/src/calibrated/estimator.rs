@@ -10,13 +10,13 @@ use super::lateness::Position;
 use super::life_table::LifeTable;
 
 /// Heartbeats between two updates of the curve from the fast table.
-const FAST_EVERY: u32 = 16;
+const FAST_EVERY: u8 = 16;
 
 /// Heartbeats between two updates of the slow table's shares.
-const SLOW_EVERY: u32 = 256;
+const SLOW_EVERY: u16 = 256;
 
 /// After this many heartbeats, a few hundred more barely change the slow table's shares.
-const SLOW_STEADY: u32 = 1_024;
+const SLOW_STEADY: u16 = 1_024;
 
 /// A heartbeat above the first uncorrected φ updates the curve at once. Above the second, it
 /// updates the slow shares too.
@@ -41,8 +41,8 @@ pub(crate) struct Estimator {
     cold_bin: u8,
     /// Heartbeats since the start (kept below `SLOW_STEADY + SLOW_EVERY`), and since the last
     /// update of the curve.
-    heartbeats: u32,
-    since_update: u32,
+    heartbeats: u16,
+    since_update: u8,
     fast: LifeTable,
     slow: LifeTable,
     slow_shares: SlowShares,
@@ -104,8 +104,8 @@ impl Estimator {
             // The slow table changes quickly at first, so it is always due. Later it is due for
             // `FAST_EVERY` heartbeats in a row, and at least one update falls among those, however
             // outliers have shifted the schedule.
-            let slow_due =
-                self.heartbeats % SLOW_EVERY < FAST_EVERY || self.heartbeats < SLOW_STEADY;
+            let slow_due = self.heartbeats % SLOW_EVERY < u16::from(FAST_EVERY)
+                || self.heartbeats < SLOW_STEADY;
             self.update(slow_due || uncorrected > UPDATE_SLOW_PHI);
         }
         phi
@@ -114,7 +114,7 @@ impl Estimator {
     /// Applies the decay for the heartbeats since the last update, and recomputes the curve.
     #[cold]
     fn update(&mut self, slow_too: bool) {
-        let due = self.since_update as f32;
+        let due = f32::from(self.since_update);
         self.since_update = 0;
         self.correction.decay(due);
         self.fast.fade(1.0 - due / self.memories.fast as f32);

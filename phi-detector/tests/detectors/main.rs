@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "helpers of tests are tests")]
 
 mod accrual;
+mod bounds;
 mod classic;
 mod contract;
 mod detector;
