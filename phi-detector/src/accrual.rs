@@ -21,12 +21,16 @@ pub trait AccrualDetector {
     /// changes nothing, and the result is [`Arrival::Stale`]. If `now` is earlier than the previous
     /// arrival, the clock was set back or has wrapped: the detector then counts the gap as zero,
     /// and measures the following silence from `now`.
+    ///
+    /// Numbers that wrap around need a [`SeqExtender`](crate::SeqExtender).
     fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival;
 
     /// The suspicion level at `now`, in decades of probability:
     /// `-log10 P(silent this long | alive)`.
     ///
-    /// It is `0.0` until the first heartbeat has arrived.
+    /// It is `0.0` until the first heartbeat has arrived, unless the detector was told to
+    /// [start watching](crate::PhiDetector::start_watching), which then takes its place here and in
+    /// [`deadline`](Self::deadline).
     fn phi(&self, now: Duration) -> f64;
 
     /// The earliest instant at which [`phi`](Self::phi) is at least `threshold`, unless a heartbeat
@@ -73,5 +77,10 @@ pub enum Arrival {
     /// The newest heartbeat of this peer so far.
     Fresh,
     /// A duplicate, or a heartbeat that arrived after a newer one. The detector ignored it.
+    ///
+    /// Every heartbeat is stale after the sender's counter has wrapped around or restarted, so that
+    /// a live peer stays suspected. For a counter that wraps, use
+    /// [`SeqExtender`](crate::SeqExtender). After a restart, use a new detector
+    /// ([`PhiDetector::restore`](crate::PhiDetector::restore)).
     Stale,
 }

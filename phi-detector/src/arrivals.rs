@@ -22,6 +22,10 @@ enum State {
     /// Nothing: neither `seq` nor `newest_ns` has a value.
     #[default]
     Idle,
+    /// Nothing, but the silence is measured from `newest_ns`.
+    Watching,
+    /// Only heartbeats without numbers: `newest_ns` has a value.
+    Unnumbered,
     /// A heartbeat with a number: both have a value.
     Numbered,
 }
@@ -42,18 +46,42 @@ impl Arrivals {
     /// Records the heartbeat `seq` at `now`. If `now` is before the newest heartbeat, the caller's
     /// clock has wrapped or was set back. The gap is then unknown and counts as zero, and the
     /// following silence is measured from `now`.
+    #[inline]
     pub(crate) fn record(&mut self, seq: u64, now: Duration) -> Step {
-        let now_ns = to_ns(now);
-        if self.state == State::Idle {
-            (self.state, self.seq, self.newest_ns) = (State::Numbered, seq, now_ns);
-            return Step::First;
+        if self.state != State::Numbered {
+            let step = self.record_unnumbered(now);
+            (self.state, self.seq) = (State::Numbered, seq);
+            return step;
         }
         if seq <= self.seq {
             return Step::Stale;
         }
         let steps = seq - self.seq;
-        let before_ns = self.newest_ns;
-        (self.seq, self.newest_ns) = (seq, now_ns);
+        self.seq = seq;
+        self.advance(now, steps)
+    }
+
+    /// Records a heartbeat that has no number. It is never stale, and makes no other stale.
+    pub(crate) fn record_unnumbered(&mut self, now: Duration) -> Step {
+        if self.has_heartbeat() {
+            return self.advance(now, 1);
+        }
+        (self.state, self.newest_ns) = (State::Unnumbered, to_ns(now));
+        Step::First
+    }
+
+    /// Measures the silence before the first heartbeat from `now`. The caller has checked that no
+    /// silence is being measured yet.
+    pub(crate) fn start_watching(&mut self, now: Duration) {
+        debug_assert_eq!(self.state, State::Idle);
+        (self.state, self.newest_ns) = (State::Watching, to_ns(now));
+    }
+
+    /// Ends the gap after a heartbeat at `now`.
+    #[inline]
+    fn advance(&mut self, now: Duration, steps: u64) -> Step {
+        let (before_ns, now_ns) = (self.newest_ns, to_ns(now));
+        self.newest_ns = now_ns;
         let Some(elapsed_ns) = now_ns.checked_sub(before_ns) else {
             self.backwards = self.backwards.saturating_add(1);
             return Step::After { elapsed_ns: 0, steps };
@@ -61,12 +89,17 @@ impl Arrivals {
         Step::After { elapsed_ns, steps }
     }
 
-    /// When the newest heartbeat arrived.
+    pub(crate) const fn has_heartbeat(&self) -> bool {
+        matches!(self.state, State::Unnumbered | State::Numbered)
+    }
+
+    /// When the newest heartbeat arrived or, before the first, when watching started.
     pub(crate) fn newest_ns(&self) -> Option<u64> {
         (self.state != State::Idle).then_some(self.newest_ns)
     }
 
     /// Nanoseconds of silence at `now`, zero if `now` is before the newest heartbeat.
+    #[inline]
     pub(crate) fn silence_ns(&self, now: Duration) -> Option<u64> {
         self.newest_ns().map(|newest_ns| to_ns(now).saturating_sub(newest_ns))
     }

@@ -21,6 +21,9 @@
 //! # Ok::<(), phi_detector::ConfigError>(())
 //! ```
 //!
+//! - [`Config::timeout_min`] and [`Config::timeout_max`] bound the time to a suspicion.
+//! - [`SeqExtender`] is for sequence numbers that wrap around, and
+//!   [`PhiDetector::heartbeat_unnumbered`] for heartbeats that have none.
 //! - [`Monitor`] watches many peers with a single timer.
 //! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner,
 //!   with fewer heartbeats.
@@ -33,7 +36,7 @@
 //! - `std` (default): [`InstantClock`], which turns `Instant`s into the `Duration`s used here.
 //!   Implies `alloc`.
 //! - `alloc`: [`Monitor`], and detectors in a `Box`.
-//! - `serde`: [`Learnt`] can be serialised.
+//! - `serde`: [`Config`], [`Learnt`] and [`LearntAnswers`] can be serialised.
 //!
 //! Without these features, the crate needs neither an allocator nor an operating system.
 #![no_std]
@@ -64,6 +67,7 @@ mod normal;
 mod probing;
 mod response_times;
 mod search;
+mod seq_extender;
 mod time;
 mod window;
 
@@ -81,6 +85,7 @@ pub use learnt_answers::LearntAnswers;
 pub use monitor::{Heard, Monitor, Status, Suspicion};
 pub use normal::{Normal, NormalConfig};
 pub use probing::ProbingDetector;
+pub use seq_extender::SeqExtender;
 
 // The name in earlier releases.
 #[doc(hidden)]

@@ -178,6 +178,20 @@ impl ProbingDetector {
         self.arrive(now, |heartbeats| heartbeats.heartbeat_sent(seq, sent, now))
     }
 
+    /// Records a heartbeat without a number. See [`PhiDetector::heartbeat_unnumbered`].
+    pub fn heartbeat_unnumbered(&mut self, now: Duration) -> Arrival {
+        self.arrive(now, |heartbeats| heartbeats.heartbeat_unnumbered(now))
+    }
+
+    /// Starts to measure the silence of a peer that has not been heard yet. See
+    /// [`PhiDetector::start_watching`].
+    ///
+    /// Probes and replies count from then on, but the detector learns from them only after the
+    /// first heartbeat.
+    pub fn start_watching(&mut self, now: Duration) {
+        self.heartbeats.start_watching(now);
+    }
+
     fn arrive(
         &mut self,
         now: Duration,
@@ -209,7 +223,7 @@ impl ProbingDetector {
     /// Records that a probe was sent to the peer at `now`.
     ///
     /// Only the first probe of a silence counts, and the level continues from its value then.
-    /// Probes before any heartbeat are ignored.
+    /// Probes before any heartbeat or [`start_watching`](Self::start_watching) are ignored.
     pub fn asked(&mut self, now: Duration) {
         if let Some(newest_ns) = self.newest_ns()
             && self.probe.is_none()
@@ -265,8 +279,11 @@ impl ProbingDetector {
     }
 
     /// The uncorrected level at which a heartbeat or reply arrives at `now`. `None` if there is
-    /// nothing to learn from it, because it is the first arrival or the observer was paused.
+    /// nothing to learn from it, because no heartbeat came before it or the observer was paused.
     fn level_at_arrival(&self, now: Duration) -> Option<f64> {
+        if !self.heartbeats.has_heartbeat() {
+            return None;
+        }
         let newest_ns = self.newest_ns()?;
         let never_paused = self.heartbeats.stalled_ns() == self.stalled_before_ns();
         never_paused.then(|| self.level(to_ns(now).saturating_sub(newest_ns)))

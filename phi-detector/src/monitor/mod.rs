@@ -21,9 +21,9 @@ use peers::Peers;
 /// [`poll`](Self::poll) reports each suspicion once, and the [`heartbeat`](Self::heartbeat) that
 /// ends the suspicion reports that too.
 ///
-/// A peer that has never sent a heartbeat stays trusted. To give it a timeout, record the moment at
-/// which it joined as a heartbeat, with a number below those that it will send. If the detector is
-/// to learn the interval, also set [`Config::first_interval`](crate::Config::first_interval).
+/// A peer that has never sent a heartbeat stays trusted. To give it a timeout, call
+/// [`PhiDetector::start_watching`] through [`adjust`](Self::adjust). Pass heartbeats without numbers
+/// to [`PhiDetector::heartbeat_unnumbered`] through [`arrive`](Self::arrive).
 ///
 /// **Poll until `None`:** after time has passed, call `poll` until it returns `None`, then sleep
 /// until [`next_deadline`](Self::next_deadline). A heartbeat that you pass in before polling can
@@ -111,7 +111,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// this when a peer has restarted and numbers its heartbeats from the beginning, and use
     /// [`PhiDetector::restore`] to keep what was learnt. If the peer is suspected and `detector`
     /// has no heartbeat yet, it stays suspected until its next heartbeat, which reports the
-    /// recovery.
+    /// recovery. A detector that has [started watching](PhiDetector::start_watching) counts as
+    /// having one, so to keep the suspicion, start it afterwards through [`adjust`](Self::adjust).
     ///
     /// ```
     /// # use core::time::Duration;
@@ -397,6 +398,11 @@ pub enum Heard {
     /// The newest heartbeat of a trusted peer.
     Fresh,
     /// A duplicate, or a heartbeat that arrived after a newer one. The monitor ignored it.
+    ///
+    /// Every heartbeat is stale after the sender's counter has wrapped around or restarted, so that
+    /// a live peer stays suspected. For a counter that wraps, use
+    /// [`SeqExtender`](crate::SeqExtender). After a restart, use a new detector
+    /// ([`PhiDetector::restore`]).
     Stale,
     /// The newest heartbeat of a peer that was suspected, and is now trusted again.
     TrustedAgain {

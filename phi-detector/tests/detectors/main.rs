@@ -9,4 +9,8 @@ mod detector;
 mod forgiving;
 mod golden;
 mod monitor;
+mod numbers;
 mod probing;
+#[cfg(feature = "serde")]
+mod settings;
+mod watching;

@@ -1,5 +1,8 @@
 //! The settings of a [`PhiDetector`](crate::PhiDetector).
 
+#[cfg(feature = "serde")]
+mod written;
+
 use crate::bounds::Bounds;
 use crate::calibrated::estimator::Memories;
 use crate::error::ConfigError;
@@ -23,7 +26,26 @@ use core::time::Duration;
 /// let refused = PhiDetector::new(Config::new(Duration::ZERO)).unwrap_err();
 /// assert!(matches!(refused, ConfigError::Duration { field: "interval", .. }));
 /// ```
+///
+/// # Settings in a file
+///
+/// With the feature `serde`, the settings can be read and written. In TOML:
+///
+/// ```toml
+/// interval_ms = 100
+/// first_interval_ms = 500
+/// timeout_min_ms = 250
+/// timeout_max_ms = 5000
+/// fast_memory = 400
+/// slow_memory = 100000
+/// ```
+///
+/// Every field is optional. Without `interval_ms`, the interval is [learnt](Self::learning).
+/// Milliseconds may have a fraction, which is exact to the nanosecond for up to a week. Reading
+/// fails if a field is unknown or out of its range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(into = "written::Written", try_from = "written::Written"))]
 pub struct Config {
     pub(crate) interval: Option<Duration>,
     pub(crate) first_interval: Option<Duration>,
@@ -71,7 +93,8 @@ impl Config {
     /// the rate at which the queue drained for the sender's rate, until sixteen more heartbeats
     /// have arrived.
     ///
-    /// Heartbeats must be numbered consecutively.
+    /// Heartbeats must be numbered consecutively. If they have
+    /// [no numbers](crate::PhiDetector::heartbeat_unnumbered), lost ones lengthen the estimate.
     ///
     /// ```
     /// use core::time::Duration;

@@ -1,5 +1,7 @@
 //! The main detector, which turns arrival times of heartbeats into a calibrated suspicion level.
 
+mod learning;
+
 use crate::arrivals::{Arrivals, Step};
 use crate::bounds::Bounds;
 use crate::calibrated::correction::Correction;
@@ -7,7 +9,7 @@ use crate::calibrated::estimator::Estimator;
 use crate::calibrated::lateness::Scale;
 use crate::calibrated::life_table::LifeTable;
 use crate::calibration::Calibration;
-use crate::config::{Config, FIRST_INTERVALS_MAX};
+use crate::config::Config;
 use crate::error::ConfigError;
 use crate::interval::IntervalLearner;
 use crate::learnt::Learnt;
@@ -71,10 +73,6 @@ pub struct PhiDetector {
     /// estimator.
     first_interval_ns: u64,
 }
-
-/// The shortest provisional interval if `first_interval` is not set, since the first heartbeats may
-/// arrive in a burst from a queue.
-const PROVISIONAL_MIN: Duration = Duration::from_secs(1);
 
 impl PhiDetector {
     /// Creates a detector that has received no heartbeat yet.
@@ -203,12 +201,27 @@ impl PhiDetector {
     /// A heartbeat whose number is not above the highest so far is a duplicate or was reordered. It
     /// changes nothing, and the result is [`Arrival::Stale`]. A peer that has restarted and numbers
     /// its heartbeats from the beginning needs a new detector: [`restore`](Self::restore) it from
-    /// what the old one has learnt.
+    /// what the old one has learnt. Numbers that wrap around, like those of a 16-bit counter, need
+    /// a [`SeqExtender`](crate::SeqExtender), or all later heartbeats are stale.
     ///
     /// Numbers must be consecutive, because a detector that learns the interval counts missing
-    /// numbers as lost heartbeats. If your heartbeats have no numbers, count the arrivals.
+    /// numbers as lost heartbeats. If your heartbeats have no numbers, use
+    /// [`heartbeat_unnumbered`](Self::heartbeat_unnumbered).
     pub fn heartbeat(&mut self, seq: u64, now: Duration) -> Arrival {
-        self.arrive(seq, None, now)
+        let step = self.arrivals.record(seq, now);
+        self.arrive(step, None)
+    }
+
+    /// Records that a heartbeat without a number arrived at `now`. The result is always
+    /// [`Arrival::Fresh`], and is there for `Monitor::arrive`.
+    ///
+    /// The detector cannot recognise a duplicate or a reordered heartbeat, so either ends a
+    /// silence. If it learns the interval, it takes the mean time between arrivals, which includes
+    /// lost heartbeats. The call does not affect which numbers [`heartbeat`](Self::heartbeat)
+    /// accepts.
+    pub fn heartbeat_unnumbered(&mut self, now: Duration) -> Arrival {
+        let step = self.arrivals.record_unnumbered(now);
+        self.arrive(step, None)
     }
 
     /// Records that the heartbeat numbered `seq` was sent at `sent`, on the sender's clock, and
@@ -222,12 +235,43 @@ impl PhiDetector {
     /// detector uses arrival times while that clock stands still or runs backwards, and always once
     /// the interval has been confirmed.
     pub fn heartbeat_sent(&mut self, seq: u64, sent: Duration, now: Duration) -> Arrival {
-        self.arrive(seq, Some(to_ns(sent)), now)
+        let step = self.arrivals.record(seq, now);
+        self.arrive(step, Some(to_ns(sent)))
     }
 
-    #[inline]
-    fn arrive(&mut self, seq: u64, sent_ns: Option<u64>, now: Duration) -> Arrival {
-        let (elapsed_ns, steps) = match self.arrivals.record(seq, now) {
+    /// Starts to measure the silence of a peer that has not been heard yet, so that it is suspected
+    /// even if it never sends a heartbeat.
+    ///
+    /// The level rises as if a heartbeat had arrived at `now`. But the peer's first heartbeat is
+    /// fresh whatever its number, and the detector does not learn from the wait for it. Once a
+    /// heartbeat has arrived or watching has started, the call does nothing.
+    ///
+    /// If the interval is to be learnt, the level stays at zero unless [`Config::first_interval`]
+    /// or [`Config::timeout_max`] is set.
+    ///
+    /// ```
+    /// use core::time::Duration;
+    /// use phi_detector::{Arrival, Config, PhiDetector};
+    ///
+    /// let second = Duration::from_secs(1);
+    /// let mut detector = PhiDetector::new(Config::new(second).timeout_max(second * 30))?;
+    /// detector.start_watching(second * 100);
+    /// assert_eq!(detector.deadline(5.0), second * 130);
+    /// assert_eq!(detector.heartbeat(0, second * 110), Arrival::Fresh);
+    /// # Ok::<(), phi_detector::ConfigError>(())
+    /// ```
+    pub fn start_watching(&mut self, now: Duration) {
+        if self.arrivals.newest_ns().is_none() {
+            self.arrivals.start_watching(now);
+            // Earlier local pauses are not part of this silence.
+            self.stalled_ns = 0;
+        }
+    }
+
+    // As a call of its own, this makes a heartbeat several per cent more expensive.
+    #[inline(always)]
+    fn arrive(&mut self, step: Step, sent_ns: Option<u64>) -> Arrival {
+        let (elapsed_ns, steps) = match step {
             Step::Stale => return Arrival::Stale,
             Step::First => (None, 1),
             Step::After { elapsed_ns, steps } => (Some(elapsed_ns), steps),
@@ -245,60 +289,13 @@ impl PhiDetector {
         Arrival::Fresh
     }
 
-    /// Learns the interval from a gap of `steps` heartbeat numbers. Returns whether the interval
-    /// was known already.
-    #[cold]
-    fn learn_interval(
-        &mut self,
-        sent_ns: Option<u64>,
-        observed_ns: Option<u64>,
-        steps: u64,
-    ) -> bool {
-        let Some(learner) = &mut self.learner else {
-            return true;
-        };
-        let was_settled = learner.is_settled();
-        let Some(elapsed_ns) = learner.gap_ns(sent_ns, observed_ns) else {
-            return was_settled;
-        };
-        let first_interval = from_ns(self.first_interval_ns);
-        if let Some(interval) = learner.record(elapsed_ns, steps) {
-            let interval = interval.max(first_interval / FIRST_INTERVALS_MAX);
-            // A sender that is too fast for `first_interval` may change its speed without changing
-            // the scale.
-            if !was_settled || Scale::new(interval) != self.scale {
-                self.restart(interval, was_settled);
-                return false;
-            }
-        }
-        if !was_settled {
-            let least = if first_interval.is_zero() { PROVISIONAL_MIN } else { first_interval };
-            let provisional = learner.provisional().max(least);
-            self.restart(provisional, false);
-        }
-        was_settled
-    }
-
-    /// Resets the estimator for a new interval, to which lateness measured with the old one does
-    /// not apply. `forget` also clears the slow table and the calibration counts. Without it, the
-    /// slow table is kept, since it holds only a prior that suits any interval.
-    fn restart(&mut self, interval: Duration, forget: bool) {
-        self.scale = Scale::new(interval);
-        let first_interval = (self.first_interval_ns > 0).then(|| from_ns(self.first_interval_ns));
-        let cold_bin = self.scale.bin_beyond(Config::grace_of(first_interval, interval));
-        let slow = if forget { LifeTable::new() } else { *self.estimator.slow() };
-        if forget {
-            self.calibration = Calibration::default();
-        }
-        self.estimator = self.estimator.reset(cold_bin, slow);
-    }
-
     /// The suspicion level at `now`: -log10 of the probability that a live peer is silent this
     /// long.
     ///
     /// It is finite, non-negative, and never decreases between heartbeats. It is 0.0 before the
-    /// first, and for one interval after each. It is also 0.0 until [`Config::timeout_min`], and is
-    /// [`f64::MAX`] from [`Config::timeout_max`] on.
+    /// first (but see [`start_watching`](Self::start_watching)), and for one interval after each.
+    /// It is also 0.0 until [`Config::timeout_min`], and [`f64::MAX`] from [`Config::timeout_max`]
+    /// on.
     #[inline]
     pub fn phi(&self, now: Duration) -> f64 {
         self.arrivals.silence_ns(now).map_or(0.0, |silence_ns| self.phi_after(silence_ns))
@@ -323,7 +320,8 @@ impl PhiDetector {
     /// The deadline is exact: at the deadline, `phi` is at least `threshold`; one nanosecond
     /// earlier, it is not. For a threshold of zero or less, the deadline is the newest arrival.
     ///
-    /// It is [`Duration::MAX`] if nothing has arrived yet, if `threshold` is NaN, or if it would
+    /// It is [`Duration::MAX`] before the first heartbeat or
+    /// [`start_watching`](Self::start_watching), if `threshold` is NaN, or if it would
     /// lie beyond the 584 years of 64-bit nanoseconds. Raising the threshold by one makes false
     /// suspicions ten times rarer, but beyond the detector's data it makes detection several times
     /// slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
@@ -351,7 +349,11 @@ impl PhiDetector {
         self.bounds
     }
 
-    /// When the newest heartbeat arrived.
+    pub(crate) const fn has_heartbeat(&self) -> bool {
+        self.arrivals.has_heartbeat()
+    }
+
+    /// When the newest heartbeat arrived or, before the first, when watching started.
     pub(crate) fn newest_ns(&self) -> Option<u64> {
         self.arrivals.newest_ns()
     }

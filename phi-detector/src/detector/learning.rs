@@ -1,0 +1,63 @@
+//! How a detector without a configured interval follows the estimate of it.
+
+use super::PhiDetector;
+use crate::calibrated::lateness::Scale;
+use crate::calibrated::life_table::LifeTable;
+use crate::calibration::Calibration;
+use crate::config::{Config, FIRST_INTERVALS_MAX};
+use crate::time::from_ns;
+use core::time::Duration;
+
+/// The shortest provisional interval if `first_interval` is not set, since the first heartbeats may
+/// arrive in a burst from a queue.
+const PROVISIONAL_MIN: Duration = Duration::from_secs(1);
+
+impl PhiDetector {
+    /// Learns the interval from a gap of `steps` heartbeat numbers. Returns whether the interval
+    /// was known already.
+    #[cold]
+    pub(super) fn learn_interval(
+        &mut self,
+        sent_ns: Option<u64>,
+        observed_ns: Option<u64>,
+        steps: u64,
+    ) -> bool {
+        let Some(learner) = &mut self.learner else {
+            return true;
+        };
+        let was_settled = learner.is_settled();
+        let Some(elapsed_ns) = learner.gap_ns(sent_ns, observed_ns) else {
+            return was_settled;
+        };
+        let first_interval = from_ns(self.first_interval_ns);
+        if let Some(interval) = learner.record(elapsed_ns, steps) {
+            let interval = interval.max(first_interval / FIRST_INTERVALS_MAX);
+            // A sender that is too fast for `first_interval` may change its speed without changing
+            // the scale.
+            if !was_settled || Scale::new(interval) != self.scale {
+                self.restart(interval, was_settled);
+                return false;
+            }
+        }
+        if !was_settled {
+            let least = if first_interval.is_zero() { PROVISIONAL_MIN } else { first_interval };
+            let provisional = learner.provisional().max(least);
+            self.restart(provisional, false);
+        }
+        was_settled
+    }
+
+    /// Resets the estimator for a new interval, to which lateness measured with the old one does
+    /// not apply. `forget` also clears the slow table and the calibration counts. Without it, the
+    /// slow table is kept, since it holds only a prior that suits any interval.
+    fn restart(&mut self, interval: Duration, forget: bool) {
+        self.scale = Scale::new(interval);
+        let first_interval = (self.first_interval_ns > 0).then(|| from_ns(self.first_interval_ns));
+        let cold_bin = self.scale.bin_beyond(Config::grace_of(first_interval, interval));
+        let slow = if forget { LifeTable::new() } else { *self.estimator.slow() };
+        if forget {
+            self.calibration = Calibration::default();
+        }
+        self.estimator = self.estimator.reset(cold_bin, slow);
+    }
+}
