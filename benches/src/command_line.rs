@@ -1,6 +1,7 @@
 //! Shared by programs that write a report: the command line, to show in the report, and the exit
 //! status.
 
+use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -10,7 +11,8 @@ pub fn exit_status(outcome: anyhow::Result<bool>) -> ExitCode {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
         Err(error) => {
-            eprintln!("error: {error:#}");
+            // With standard error closed, the status alone has to tell.
+            let _ = writeln!(io::stderr(), "error: {error:#}");
             ExitCode::FAILURE
         }
     }
@@ -30,7 +32,7 @@ pub fn command_line(program: &str, arguments: impl Iterator<Item = String>) -> S
             _ => text.push_str(&argument),
         }
     }
-    text
+    text.replace(|character: char| character.is_control() || character == '`', "\u{fffd}")
 }
 
 #[cfg(test)]

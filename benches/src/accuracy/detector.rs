@@ -3,6 +3,8 @@
 //! Times are nanoseconds on the receiver's clock as `f64`, which is exact up to 2^53 ns. Traces end
 //! before that.
 
+use std::ops::RangeInclusive;
+
 /// A heartbeat as a detector sees it when it arrives.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Heartbeat {
@@ -57,6 +59,11 @@ pub struct Knob {
 }
 
 impl Knob {
+    /// A knob whose value is passed to [`Detector::deadline`] as it is. The range must be positive.
+    pub const fn new(unit: &'static str, range: RangeInclusive<f64>, default: f64) -> Self {
+        Self { unit, min: *range.start(), max: *range.end(), default, level: |value| value }
+    }
+
     /// Returns `points` values over the whole range, evenly spaced on a logarithmic scale.
     pub fn grid(&self, points: usize) -> Vec<f64> {
         let (low, high) = (self.min.ln(), self.max.ln());
@@ -97,6 +104,28 @@ pub struct Spec {
     pub ours: bool,
     /// Builds a new instance. The knob's value matters only with `feedback`.
     pub build: fn(&Link, f64) -> Box<dyn Detector>,
+}
+
+impl Spec {
+    /// An entry for a detector of your own, whose knob is no probability and does not influence what
+    /// it learns. Otherwise, also set [`claim`](Self::claim) or [`feedback`](Self::feedback).
+    pub const fn new(
+        name: &'static str,
+        knob: Knob,
+        build: fn(&Link, f64) -> Box<dyn Detector>,
+    ) -> Self {
+        let source = "added by the program that wrote this report";
+        Self {
+            name,
+            label: name,
+            source,
+            knob,
+            claim: Claim::None,
+            feedback: false,
+            ours: false,
+            build,
+        }
+    }
 }
 
 #[cfg(test)]

@@ -1,11 +1,5 @@
 //! Compares the accuracy of failure detectors; see `benches::accuracy`.
 
-use std::process::ExitCode;
-
-use benches::accuracy::{Arguments, run};
-use benches::command_line::exit_status;
-use clap::Parser as _;
-
-fn main() -> ExitCode {
-    exit_status(run(&Arguments::parse()).map(|()| true))
+fn main() -> std::process::ExitCode {
+    benches::accuracy::main_with(&[])
 }

@@ -5,9 +5,35 @@
 
 use std::time::Duration;
 
-use phi_detector::AccrualDetector;
+use phi_detector::{AccrualDetector, Config, PhiDetector};
 
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
+
+/// The default threshold of `gossip`.
+pub const THRESHOLD: f64 = 5.0;
+
+/// Registry entry of `PhiDetector` with its default settings.
+pub const SPEC: Spec =
+    spec("ours", "phi-detector (ours)", "this repository: docs/design/detector.md", |link, _| {
+        bounded(link, None)
+    });
+
+/// A `PhiDetector` for the link, without a longest timeout or with one above the interval.
+pub(super) fn bounded(link: &Link, timeout_max: Option<Duration>) -> Box<dyn Detector> {
+    let interval = Duration::from_nanos(link.interval_ns as u64).max(Duration::from_micros(1));
+    let config = Config::new(interval);
+    calibrated(timeout_max.map_or(config, |max| config.timeout_max(max.min(TIMEOUT_LIMIT))))
+}
+
+/// The greatest `timeout_max` that the detector accepts.
+const TIMEOUT_LIMIT: Duration = Duration::from_secs(3_650 * 86_400);
+
+pub(super) fn calibrated(config: Config) -> Box<dyn Detector> {
+    // A trace lasts at most 104 days, so its interval is within the allowed range.
+    #[allow(clippy::expect_used, reason = "the callers' settings are valid")]
+    let detector = PhiDetector::new(config).expect("the settings are valid");
+    Box::new(Accrual(detector))
+}
 
 /// A registry entry for one of our detectors. The knob is φ. Charts emphasise the detector named
 /// `ours`, and the report's advice is for it.
@@ -17,7 +43,7 @@ pub const fn spec(
     source: &'static str,
     build: fn(&Link, f64) -> Box<dyn Detector>,
 ) -> Spec {
-    let knob = Knob { unit: "φ", min: 0.3, max: 12.0, default: 5.0, level: |phi| phi };
+    let knob = Knob { unit: "φ", min: 0.3, max: 12.0, default: THRESHOLD, level: |phi| phi };
     let claim = Claim::Phi { phi_max: f64::INFINITY };
     Spec { name, label, source, knob, claim, feedback: false, ours: true, build }
 }

@@ -1,12 +1,16 @@
 //! The command line, and the steps of a run.
 
+use std::io::{self, Write as _};
 use std::path::PathBuf;
-use std::time::Duration;
+use std::process::ExitCode;
+use std::time::{Duration, SystemTime};
 
 use anyhow::{Context as _, bail};
 use clap::Parser;
 use indicatif::{ProgressBar, ProgressStyle};
+use rayon::prelude::*;
 
+use super::answer::{Answer, Question};
 use super::asking;
 use super::bootstrap::Draws;
 use super::detector::Spec;
@@ -15,8 +19,8 @@ use super::replay::Replay;
 use super::report;
 use super::study::{Effort, Study};
 use super::synthetic;
-use super::trace::{self, Hints, Trace, Unit};
-use crate::command_line::command_line;
+use super::trace::{self, Hints, Nature, Trace, Unit};
+use crate::command_line::{command_line, exit_status};
 
 /// Heartbeats of each trace in a quick run.
 const QUICK_ROWS: usize = 20_000;
@@ -30,7 +34,7 @@ const QUICK: (usize, usize) = (24, 2_000);
 /// Without --traces or --trace, uses nine recorded traces that are built in. Adds synthetic ones
 /// unless --trace is given.
 ///
-/// Writes summary.md, four charts (SVG) and every figure (CSV) into --out.
+/// Writes report.html, summary.md, four charts (SVG) and every figure (CSV) into --out.
 #[derive(Debug, Parser)]
 #[command(name = "accuracy", version)]
 pub struct Arguments {
@@ -53,7 +57,7 @@ pub struct Arguments {
     #[arg(long, value_name = "UNIT")]
     unit: Option<Unit>,
 
-    /// Run only these detectors, by name, separated by commas. An unknown name prints the list
+    /// Compare only these detectors, by name, separated by commas. An unknown name prints the list
     /// [default: all]
     #[arg(long, value_name = "LIST", value_delimiter = ',')]
     detectors: Vec<String>,
@@ -66,6 +70,11 @@ pub struct Arguments {
     /// recommends a threshold for it
     #[arg(long, value_name = "RATE", default_value = "1e-3", value_parser = budget)]
     budget: f64,
+
+    /// The longest timeout with which φ is also shown, such as 30s [default: 50 intervals, but at
+    /// least 5s]
+    #[arg(long, value_name = "TIME", value_parser = timeout)]
+    timeout_max: Option<Duration>,
 
     /// Seed for all random draws: scenarios, crash moments, confidence intervals. The same seed
     /// gives the same report
@@ -84,50 +93,99 @@ pub struct Arguments {
 
     /// Instead, compare monitoring strategies: fewer heartbeats, and a probe when one is late.
     /// Writes asking.md
-    #[arg(long, conflicts_with_all = ["ablations", "budget"])]
+    #[arg(long, conflicts_with_all = ["ablations", "budget", "timeout_max"])]
     asking: bool,
 }
 
-/// Runs the chosen detectors on the chosen traces, writes the report, and prints its headline.
+/// The whole program `accuracy`, with more detectors beside those of the registry. It takes its
+/// options from the command line.
+pub fn main_with(added: &[Spec]) -> ExitCode {
+    exit_status(run_with(&Arguments::parse(), added).map(|()| true))
+}
+
+/// Runs the chosen detectors on the chosen traces, writes the report, and prints its answers.
 ///
 /// # Errors
 ///
 /// A trace cannot be used, a detector is not known, or the report cannot be written.
 pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
-    let specs = choose(&arguments.detectors, arguments.ablations)?;
+    run_with(arguments, &[])
+}
+
+fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
+    let specs = choose(&arguments.detectors, arguments.ablations, added)?;
     let (grid_points, crashes) = if arguments.quick { QUICK } else { FULL };
     if arguments.asking {
         return compare_asking(arguments, &specs, crashes);
     }
-    let replays = traces(arguments)?
-        .iter()
-        .map(|trace| Replay::new(trace, crashes, arguments.seed))
-        .collect::<Result<Vec<_>, _>>()?;
-    let effort =
-        Effort { budget: arguments.budget, grid_points, draws: Draws::new(arguments.seed) };
+    let mut replays = Vec::new();
+    for Source { trace, named, time_zero } in sources(arguments)? {
+        let prepare = if named { Replay::of_recording } else { Replay::new };
+        let mut replay = prepare(&trace, crashes, arguments.seed)?;
+        replay.time_zero = time_zero;
+        let interval = Duration::from_nanos(trace.interval_ns()).max(Duration::from_micros(1));
+        if let Some(max) = arguments.timeout_max.filter(|max| *max <= interval) {
+            bail!(
+                "--timeout-max {max:?}: {} has a heartbeat only every {interval:?}; give a longer time",
+                replay.name
+            );
+        }
+        replays.push(replay);
+    }
+    let context = report::Context {
+        command: command(added),
+        seed: arguments.seed,
+        quick_rows: arguments.quick.then_some(QUICK_ROWS),
+        budget: arguments.budget,
+        added: added.iter().map(|spec| spec.name).collect(),
+    };
+
+    // The answers are printed first, because the comparison of all detectors takes longer.
+    let draws = Draws::new(arguments.seed);
+    let question = Question { budget: arguments.budget, timeout_max: arguments.timeout_max };
+    let recorded = replays.par_iter().enumerate().filter(|(_, r)| r.nature == Nature::Recorded);
+    let answers: Vec<(usize, Answer)> =
+        recorded.map(|(trace, replay)| (trace, Answer::new(replay, &question, &draws))).collect();
+    print(&report::answers(&replays, &answers, &context, !arguments.trace.is_empty()))?;
+
+    let effort = Effort { budget: arguments.budget, grid_points, draws };
     let bar = progress_bar(Study::steps(specs.len(), replays.len()));
     let study = Study::run(&specs, replays, effort, &|| bar.inc(1));
     bar.finish_and_clear();
-    let context = report::Context {
-        command: command_line("-p benches --bin accuracy", std::env::args().skip(1)),
-        seed: arguments.seed,
-        quick_rows: arguments.quick.then_some(QUICK_ROWS),
-        for_gossip: !(arguments.trace.is_empty() && arguments.traces.is_empty()),
-    };
-    let files = report::write(&study, &context, &arguments.out)?;
-    let summary = arguments.out.join("summary.md");
-    let text =
-        std::fs::read_to_string(&summary).with_context(|| format!("{}", summary.display()))?;
-    // Print only the headline and the advice. The rest is in the file.
-    let end = text.find("\n## Calibration").unwrap_or(text.len());
-    println!("{}\nWritten to {}: {}", &text[..end], arguments.out.display(), files.join(", "));
-    Ok(())
+    report::write(&study, &answers, &context, &arguments.out)?;
+    // The answer for a single recording stays on the screen, unless other detectors are the point.
+    if answers.len() > 1 || !added.is_empty() || !arguments.detectors.is_empty() {
+        print(&report::comparison(&study))?;
+    }
+    print(&format!(
+        "\nOpen {} to try other settings and detectors.\nBeside it are summary.md, the charts and \
+         every figure as CSV.\n",
+        arguments.out.join("report.html").display()
+    ))
+}
+
+/// Writes to standard output. Its reader may have gone, as `head` does; the files are still wanted.
+fn print(text: &str) -> anyhow::Result<()> {
+    match io::stdout().write_all(text.as_bytes()) {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(error).context("cannot write to standard output")
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The command that repeats this run. A program with added detectors is in a package of its own.
+fn command(added: &[Spec]) -> String {
+    let program = if added.is_empty() { "-p benches --bin accuracy" } else { "-p PACKAGE" };
+    let arguments = std::env::args_os().skip(1);
+    command_line(program, arguments.map(|argument| argument.to_string_lossy().into_owned()))
 }
 
 /// Compares monitoring strategies at equal traffic and mistake rates, and writes and prints the
 /// tables.
 fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyhow::Result<()> {
-    let mut traces = traces(arguments)?;
+    let mut traces: Vec<Trace> =
+        sources(arguments)?.into_iter().map(|source| source.trace).collect();
     let all = traces.len();
     traces.retain(|trace| trace.rows.len() >= asking::ROWS_MIN);
     let short = all - traces.len();
@@ -144,14 +202,14 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
     let of = |nature| (0..own).filter(|link| traces[*link].nature == nature).collect::<Vec<_>>();
     let groups = [
         ("Local networks that lose 0.1, 1 and 5 %", (own..traces.len()).collect()),
-        ("Recorded links", of(trace::Nature::Recorded)),
-        ("Synthetic scenarios", of(trace::Nature::Synthetic)),
+        ("Recorded links", of(Nature::Recorded)),
+        ("Synthetic scenarios", of(Nature::Synthetic)),
     ];
     let mut text = format!(
         "# Asking when a heartbeat is late\n\n`{}`\n\nTimes are from crash to suspicion, in \
          intervals of the recording; datagrams and mistakes are counted for one such interval. \
          Each threshold is the one that keeps the mistakes on its link.\n",
-        command_line("-p benches --bin accuracy", std::env::args().skip(1))
+        command(&[])
     );
     if short > 0 {
         text +=
@@ -166,54 +224,81 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
     std::fs::create_dir_all(&arguments.out)
         .with_context(|| format!("{}", arguments.out.display()))?;
     std::fs::write(&file, &text).with_context(|| format!("{}", file.display()))?;
-    println!("{text}\nWritten to {}", file.display());
-    Ok(())
+    print(&format!("{text}\nWritten to {}\n", file.display()))
 }
 
-fn traces(arguments: &Arguments) -> anyhow::Result<Vec<Trace>> {
-    let mut traces = Vec::new();
+/// A trace, and where it is from.
+struct Source {
+    trace: Trace,
+    /// Whether the user has named its file with `--trace`.
+    named: bool,
+    time_zero: Option<SystemTime>,
+}
+
+fn sources(arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
+    let unnamed = |trace| Source { trace, named: false, time_zero: None };
+    let mut sources = Vec::new();
     for directory in &arguments.traces {
-        traces.extend(trace::directory(directory)?);
+        sources.extend(trace::directory(directory)?.into_iter().map(unnamed));
     }
     let hints = Hints { interval: arguments.interval, unit: arguments.unit };
     for file in &arguments.trace {
         let (trace, how) = trace::read(file, &hints)?;
-        eprintln!("{}: {how}; {}", file.display(), trace.outline());
-        traces.push(trace);
+        let time_zero = None;
+        let file = file.to_string_lossy().replace(char::is_control, "\u{fffd}");
+        // The report does not depend on anybody reading this.
+        let _ = writeln!(io::stderr(), "{file}: {how}; {}", trace.outline());
+        sources.push(Source { trace, named: true, time_zero });
     }
-    if traces.is_empty() {
-        traces.extend(trace::own());
+    if sources.is_empty() {
+        sources.extend(trace::own().into_iter().map(unnamed));
     }
     // If the user names files, leave out the synthetic scenarios.
     if arguments.trace.is_empty() {
-        traces.extend(synthetic::scenarios(arguments.seed));
+        sources.extend(synthetic::scenarios(arguments.seed).into_iter().map(unnamed));
     }
     if arguments.quick {
-        for trace in &mut traces {
-            trace.truncate(QUICK_ROWS);
+        for source in &mut sources {
+            source.trace.truncate(QUICK_ROWS);
         }
     }
-    Ok(traces)
+    Ok(sources)
 }
 
-fn choose(names: &[String], ablations: bool) -> anyhow::Result<Vec<Spec>> {
-    let all = || DETECTORS.iter().chain(ABLATIONS);
-    if names.is_empty() {
-        let extra = if ablations { ABLATIONS } else { &[] };
-        return Ok(DETECTORS.iter().chain(extra).copied().collect());
+/// The detectors to compare. Those in `added` always are.
+fn choose(names: &[String], ablations: bool, added: &[Spec]) -> anyhow::Result<Vec<Spec>> {
+    let all = || DETECTORS.iter().chain(ABLATIONS).chain(added);
+    for Spec { name, knob, .. } in added {
+        if all().filter(|spec| spec.name == *name).count() > 1 {
+            bail!("two detectors are named `{name}`; give yours another name");
+        }
+        if !(knob.min > 0.0 && knob.min < knob.max && knob.max.is_finite()) {
+            bail!(
+                "the knob of `{name}` ranges from {} to {}; give a rising range of positive numbers",
+                knob.min,
+                knob.max
+            );
+        }
     }
-    let mut chosen: Vec<Spec> = Vec::new();
+    let mut wanted: Vec<&Spec> = Vec::new();
     for name in names.iter().map(|name| name.trim()) {
         let Some(spec) = all().find(|spec| spec.name == name) else {
             let known: Vec<&str> = all().map(|spec| spec.name).collect();
             bail!("--detectors: no detector is named `{name}`; choose from {}", known.join(","));
         };
-        if !chosen.iter().any(|other| other.name == name) {
-            chosen.push(*spec);
-        }
+        wanted.push(spec);
+    }
+    if names.is_empty() {
+        wanted.extend(DETECTORS);
     }
     if ablations {
-        chosen.extend(ABLATIONS);
+        wanted.extend(ABLATIONS);
+    }
+    let mut chosen: Vec<Spec> = Vec::new();
+    for spec in wanted.into_iter().chain(added) {
+        if !chosen.iter().any(|other| other.name == spec.name) {
+            chosen.push(*spec);
+        }
     }
     Ok(chosen)
 }
@@ -231,6 +316,10 @@ fn interval(text: &str) -> Result<Duration, String> {
         Ok(interval) if (Duration::from_micros(1)..=year).contains(&interval) => Ok(interval),
         _ => Err("give the time between two heartbeats, 1us to 365days, such as 100ms".into()),
     }
+}
+
+fn timeout(text: &str) -> Result<Duration, String> {
+    interval(text).map_err(|_| "give a time from 1us to 365days, such as 30s".into())
 }
 
 /// A progress bar on standard error. Invisible if that is not a terminal.
@@ -257,13 +346,26 @@ mod tests {
 
     #[test]
     fn the_error_for_an_unknown_detector_lists_the_known_ones() {
-        let error = choose(&["phi".into()], false).unwrap_err().to_string();
+        let error = choose(&["phi".into()], false, &[]).unwrap_err().to_string();
         assert!(
             error.starts_with("--detectors: no detector is named `phi`; choose from fixed,chen,"),
             "{error}"
         );
-        let chosen = choose(&["normal".into(), " fixed".into(), "normal".into()], false).unwrap();
+        let chosen =
+            choose(&["normal".into(), " fixed".into(), "normal".into()], false, &[]).unwrap();
         assert_eq!(chosen.iter().map(|spec| spec.name).collect::<Vec<_>>(), ["normal", "fixed"]);
+    }
+
+    #[test]
+    fn an_added_detector_always_runs_and_is_checked() {
+        let fixed = DETECTORS[0];
+        let mine = Spec { name: "mine", ..fixed };
+        let chosen = choose(&["ours".into()], false, &[mine]).unwrap();
+        assert_eq!(chosen.iter().map(|spec| spec.name).collect::<Vec<_>>(), ["ours", "mine"]);
+        let refusal = |spec| choose(&[], false, &[spec]).unwrap_err().to_string();
+        assert!(refusal(fixed).contains("two detectors are named `fixed`"));
+        let knob = crate::accuracy::detector::Knob::new("s", 0.0..=1.0, 1.0);
+        assert!(refusal(Spec { knob, ..mine }).contains("ranges from 0 to 1"));
     }
 
     #[test]

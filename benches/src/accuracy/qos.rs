@@ -6,6 +6,7 @@
 
 use crate::accuracy::bootstrap::{Draws, Interval};
 use crate::accuracy::replay::{BLOCKS_PER_HALF, Replay};
+use crate::accuracy::timeline::Marks;
 
 /// Crashes that are not detected within this many intervals count as never detected.
 pub const NEVER_INTERVALS: f64 = 100.0;
@@ -87,6 +88,8 @@ pub struct Qos {
     pub timeout: f64,
     /// T_D: the detection time.
     pub detection: Detection,
+    /// Where on the timeline the mistakes begin, in all segments.
+    pub marks: Marks,
 }
 
 /// The sums that a sweep collects for one setting of the knob on one trace.
@@ -96,6 +99,7 @@ pub struct Tally {
     mistakes_per_block: Vec<u32>,
     /// Detection times in intervals, in the order of the replay's crashes.
     detections: Vec<f32>,
+    marks: Marks,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -123,6 +127,7 @@ impl Tally {
             halves: [Half::default(); 2],
             mistakes_per_block: vec![0; 2 * BLOCKS_PER_HALF],
             detections: Vec::with_capacity(crashes),
+            marks: Marks::default(),
         }
     }
 
@@ -136,6 +141,11 @@ impl Tally {
             half.suspected_ns += gap.to_ns - from;
             self.mistakes_per_block[gap.block] += 1;
         }
+    }
+
+    /// Notes the bin of the timeline in which a mistake begins.
+    pub fn mark(&mut self, bin: usize) {
+        self.marks.insert(bin);
     }
 
     /// Adds the next crash's detection time, in intervals.
@@ -188,6 +198,7 @@ impl Tally {
             query_accuracy: 1.0 - half.suspected_ns / time_ns,
             timeout: half.timeout_ns / gaps as f64 / replay.link.interval_ns,
             detection: Detection::of(detections),
+            marks: self.marks,
         }
     }
 

@@ -2,11 +2,9 @@
 //!
 //! To add one, write its `SPEC` in a file of its own and list it here.
 
-use std::time::Duration;
+use phi_detector::Config;
 
-use phi_detector::{Config, PhiDetector};
-
-use crate::accuracy::detector::{Detector, Link, Spec};
+use crate::accuracy::detector::Spec;
 use crate::accuracy::{ablation, baselines as b, ours};
 
 /// The detectors that run by default.
@@ -21,16 +19,12 @@ pub const DETECTORS: &[Spec] = &[
     b::akka::IN_LOGARITHMS,
     b::cassandra::SPEC,
     b::chitchat::SPEC,
+    b::weibull::SPEC,
     b::empirical::SPEC,
     b::cantelli::SPEC,
     b::published_phi_accrual::SPEC,
     b::published_phi_detector::SPEC,
-    ours::spec(
-        "ours",
-        "phi-detector (ours)",
-        "this repository: docs/design/detector.md",
-        |link, _| calibrated(Config::new(interval(link))),
-    ),
+    ours::SPEC,
 ];
 
 /// The detectors that `--ablations` adds: the estimator with one part changed in each, and the
@@ -39,22 +33,10 @@ pub const ABLATIONS: &[Spec] = &{
     let [a, b, c, d, e, f, g, h, i] = ablation::SPECS;
     let learning =
         ours::spec("ours-learning", "ours, interval learnt", "Config::learning()", |_, _| {
-            calibrated(Config::learning())
+            ours::calibrated(Config::learning())
         });
     [a, b, c, d, e, f, g, h, i, learning]
 };
-
-fn interval(link: &Link) -> Duration {
-    Duration::from_nanos(link.interval_ns as u64).max(Duration::from_micros(1))
-}
-
-fn calibrated(config: Config) -> Box<dyn Detector> {
-    // The settings are the defaults, and a trace's interval, at most hours long, is within the
-    // allowed range.
-    #[allow(clippy::expect_used, reason = "the settings just above are valid")]
-    let detector = PhiDetector::new(config).expect("defaults are valid");
-    Box::new(ours::Accrual(detector))
-}
 
 #[cfg(test)]
 mod tests {

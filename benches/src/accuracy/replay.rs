@@ -4,6 +4,9 @@
 //! overtaken is stale and left out. What remains are *gaps*, each from one fresh arrival to the
 //! next, and a sample of moments at which the peer might have crashed.
 
+use std::ops::Range;
+use std::time::{Duration, SystemTime};
+
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
@@ -12,8 +15,12 @@ use crate::accuracy::trace::{Nature, Trace};
 
 /// How many fresh heartbeats every detector learns from before it is judged.
 pub const WARM_UP: usize = 2_000;
-/// The least number of received heartbeats in a trace. Shorter traces are refused.
+/// The least number of fresh arrivals with that warm-up.
 pub const RECEIVED_MIN: usize = WARM_UP + 100;
+/// The warm-up takes at most one in this many arrivals of a user's recording, which is often short.
+const WARM_UP_ONE_IN: usize = 5;
+/// The least number of fresh arrivals in a user's recording.
+pub const RECORDING_MIN: usize = 50;
 /// The least number of heartbeats for the tables. Shorter traces are judged for calibration only.
 pub const ROWS_FOR_TABLE_MIN: usize = 5_000;
 /// Bootstrap blocks in each half of a trace.
@@ -31,7 +38,7 @@ pub struct Crash {
 /// A trace ready to be shown to detectors.
 #[derive(Debug, Clone)]
 pub struct Replay {
-    /// The trace's name.
+    /// The trace's name, without control characters.
     pub name: String,
     /// Recorded or synthetic.
     pub nature: Nature,
@@ -41,6 +48,10 @@ pub struct Replay {
     pub rows: usize,
     /// Heartbeats that never arrived.
     pub lost: usize,
+    /// From the first send to the last send or arrival.
+    pub span_ns: Range<u64>,
+    /// The date of the trace's time zero, if the file had dates.
+    pub time_zero: Option<SystemTime>,
     /// Fresh arrivals in order.
     pub arrivals: Vec<Heartbeat>,
     /// Crash moments, evenly spread over the judged time, in order of `last_arrival`.
@@ -56,14 +67,16 @@ pub struct Replay {
 /// Too few heartbeats of the trace are fresh on arrival.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "{name}: only {fresh} of its heartbeats are fresh on arrival, {RECEIVED_MIN} are needed \
-     ({WARM_UP} of warm-up): record for longer, or check that seq counts up in send order"
+    "{name}: only {fresh} of its heartbeats are fresh on arrival, {needed} are needed: \
+     record for longer, or check that seq counts up in send order"
 )]
 pub struct TooFewFresh {
     /// The trace's name.
     pub name: String,
     /// Fresh arrivals found.
     pub fresh: usize,
+    /// Fresh arrivals needed.
+    pub needed: usize,
 }
 
 impl Replay {
@@ -74,6 +87,16 @@ impl Replay {
     /// [`TooFewFresh`] if fewer than [`RECEIVED_MIN`] arrivals are fresh.
     pub fn new(trace: &Trace, crashes: usize, seed: u64) -> Result<Self, TooFewFresh> {
         Self::with_warm_up(trace, WARM_UP, RECEIVED_MIN, crashes, seed)
+    }
+
+    /// Like [`new`](Self::new), but the warm-up takes at most a fifth of the arrivals.
+    ///
+    /// # Errors
+    ///
+    /// [`TooFewFresh`] if fewer than [`RECORDING_MIN`] arrivals are fresh.
+    pub fn of_recording(trace: &Trace, crashes: usize, seed: u64) -> Result<Self, TooFewFresh> {
+        let warm_up = WARM_UP.min(fresh_arrivals(trace).len() / WARM_UP_ONE_IN);
+        Self::with_warm_up(trace, warm_up, RECORDING_MIN, crashes, seed)
     }
 
     /// Like [`new`](Self::new) with another length of the warm-up, for traces made by hand.
@@ -90,15 +113,22 @@ impl Replay {
         seed: u64,
     ) -> Result<Self, TooFewFresh> {
         let arrivals = fresh_arrivals(trace);
-        if arrivals.len() < fresh_min.max(warm_up + 2) {
-            return Err(TooFewFresh { name: trace.name.clone(), fresh: arrivals.len() });
+        let name = trace.name.replace(char::is_control, "\u{fffd}");
+        let needed = fresh_min.max(warm_up + 2);
+        if arrivals.len() < needed {
+            return Err(TooFewFresh { name, fresh: arrivals.len(), needed });
         }
+        // There are arrivals, so there are rows.
+        let last_sent_ns = trace.rows[trace.rows.len() - 1].sent_ns;
+        let end_ns = last_sent_ns.max(arrivals[arrivals.len() - 1].received_ns);
         let first_gap = warm_up.saturating_sub(1);
         let middle_gap = first_gap.midpoint(arrivals.len() - 1);
         let blocks = blocks(&arrivals, first_gap, middle_gap);
         let crashes = draw_crashes(trace, &arrivals, first_gap, crashes, seed);
         Ok(Self {
-            name: trace.name.clone(),
+            name,
+            span_ns: trace.rows[0].sent_ns..end_ns,
+            time_zero: None,
             nature: trace.nature,
             link: Link { interval_ns: trace.interval_ns() as f64 },
             rows: trace.rows.len(),
@@ -113,8 +143,36 @@ impl Replay {
     }
 
     /// Indices of the judged gaps; gap `i` is from arrival `i` to arrival `i + 1`.
-    pub fn gaps(&self) -> std::ops::Range<usize> {
+    pub fn gaps(&self) -> Range<usize> {
         self.first_gap..self.arrivals.len() - 1
+    }
+
+    /// The heartbeat interval in seconds.
+    pub fn interval(&self) -> f64 {
+        self.link.interval_ns / 1e9
+    }
+
+    /// The interval as one would configure it: to two significant digits, and at least 1 µs.
+    pub fn nominal_interval(&self) -> Duration {
+        let unit_ns = 10f64.powf(self.link.interval_ns.log10().floor() - 1.0).max(1e3);
+        Duration::from_nanos(((self.link.interval_ns / unit_ns).round().max(1.0) * unit_ns) as u64)
+    }
+
+    /// How long the trace lasts, in seconds.
+    pub fn length(&self) -> f64 {
+        (self.span_ns.end - self.span_ns.start) as f64 / 1e9
+    }
+
+    /// How long the judged gaps last together, in seconds. At least a nanosecond.
+    pub fn judged_length(&self) -> f64 {
+        let gaps = self.gaps();
+        let [from, to] = [gaps.start, gaps.end].map(|arrival| self.arrivals[arrival].received_ns);
+        (to - from).max(1) as f64 / 1e9
+    }
+
+    /// Converts a number of events in the judged time to a rate per hour.
+    pub fn per_hour(&self, events: u64) -> f64 {
+        events as f64 * 3_600.0 / self.judged_length()
     }
 
     /// The bootstrap block of a judged gap.

@@ -128,7 +128,7 @@ impl Study {
         2 * detectors as u64 * traces as u64
     }
 
-    /// The traces of one nature that are long enough for the tables.
+    /// The traces of one nature that are long enough for the tables, or all if none is.
     pub fn long(&self, nature: Nature) -> impl Iterator<Item = usize> {
         long(&self.replays, nature)
     }
@@ -224,7 +224,8 @@ fn shared_knobs(
 }
 
 fn long(replays: &[Replay], nature: Nature) -> impl Iterator<Item = usize> {
-    let wanted = move |replay: &Replay| replay.is_long() && replay.nature == nature;
+    let any_long = replays.iter().any(|replay| replay.is_long() && replay.nature == nature);
+    let wanted = move |replay: &Replay| replay.nature == nature && (replay.is_long() || !any_long);
     replays.iter().enumerate().filter(move |(_, replay)| wanted(replay)).map(|(index, _)| index)
 }
 

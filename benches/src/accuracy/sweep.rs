@@ -5,15 +5,17 @@ use rayon::prelude::*;
 use crate::accuracy::detector::{Detector, Spec};
 use crate::accuracy::qos::{Gap, Tally};
 use crate::accuracy::replay::Replay;
+use crate::accuracy::timeline;
 
 /// Returns the results at each of the `knobs`.
 pub fn run(spec: &Spec, replay: &Replay, knobs: &[f64]) -> Vec<Tally> {
+    let levels: Vec<f64> = knobs.iter().map(|knob| (spec.knob.level)(*knob)).collect();
+    let build = |knob: f64| (spec.build)(&replay.link, knob);
     if !spec.feedback {
-        return settings(&mut *(spec.build)(&replay.link, spec.knob.default), spec, replay, knobs);
+        return at_levels(&mut *build(spec.knob.default), replay, &levels);
     }
-    let one =
-        |knob: &f64| settings(&mut *(spec.build)(&replay.link, *knob), spec, replay, &[*knob]);
-    knobs.par_iter().flat_map_iter(one).collect()
+    let one = |(knob, level): (&f64, f64)| at_levels(&mut *build(*knob), replay, &[level]);
+    knobs.par_iter().zip(levels).flat_map_iter(one).collect()
 }
 
 /// The score at each judged arrival, for a detector built with `knob`.
@@ -67,16 +69,12 @@ impl Setting {
     }
 }
 
-fn settings(
-    detector: &mut dyn Detector,
-    spec: &Spec,
-    replay: &Replay,
-    knobs: &[f64],
-) -> Vec<Tally> {
-    let mut settings: Vec<Setting> = knobs
+/// Replays the trace once to a new detector, and returns the results at each of the `levels`.
+pub fn at_levels(detector: &mut dyn Detector, replay: &Replay, levels: &[f64]) -> Vec<Tally> {
+    let mut settings: Vec<Setting> = levels
         .iter()
-        .map(|knob| Setting {
-            level: (spec.knob.level)(*knob),
+        .map(|level| Setting {
+            level: *level,
             tally: Tally::new(replay.crashes.len()),
             suspected_from_ns: 0.0,
             suspecting: false,
@@ -101,6 +99,10 @@ fn settings(
             setting.arrived(from_ns, deadline);
             setting.tally.gap(gap, deadline);
             setting.suspecting = deadline < gap.to_ns;
+            if setting.suspecting {
+                let from_ns = deadline.max(from_ns) as u64;
+                setting.tally.mark(timeline::bin(&replay.span_ns, from_ns));
+            }
         }
         while let Some(crash) = crashes.next_if(|crash| crash.last_arrival == index) {
             for setting in &mut settings {

@@ -24,6 +24,11 @@ impl Decades {
         Self { range, text: |exponent| grouped(10f64.powi(exponent) as usize) }
     }
 
+    /// Ticks as rates: 1 in 100.
+    pub fn one_in(range: Range<f64>) -> Self {
+        Self { range, text: |exponent| format!("1 in {}", grouped(10f64.powi(-exponent) as usize)) }
+    }
+
     /// Ticks as powers: 10⁻³.
     pub fn powers(range: Range<f64>) -> Self {
         Self { range, text: power }

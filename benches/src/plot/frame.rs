@@ -21,12 +21,12 @@ pub fn sheet<'a>(area: &Area<'a>, title: &str, reading: &str) -> Drawn<Area<'a>>
     area.draw(&Text::new(
         title.to_owned(),
         (18, 12),
-        (FONT, 21).into_font().style(FontStyle::Bold),
+        (FONT, 24).into_font().style(FontStyle::Bold),
     ))?;
     area.draw(&Text::new(
         reading.to_owned(),
-        (18, 37),
-        (FONT, 13).into_font().color(&BLACK.mix(0.7)),
+        (18, 38),
+        (FONT, 16).into_font().color(&BLACK.mix(0.7)),
     ))?;
     Ok(area.split_vertically(TITLE_HEIGHT).1)
 }

@@ -6,6 +6,7 @@
 
 pub mod axis;
 pub mod frame;
+pub mod labels;
 pub mod style;
 
 use plotters::prelude::*;

@@ -72,6 +72,12 @@ impl Style {
         self.colour.stroke_width(self.width)
     }
 
+    /// The colour of the line, dark enough for text on white.
+    pub fn text_colour(&self) -> RGBColor {
+        let darker = |channel: u8| (f64::from(channel) * 0.7) as u8;
+        RGBColor(darker(self.colour.0), darker(self.colour.1), darker(self.colour.2))
+    }
+
     /// A thin and pale stroke in the same colour.
     pub fn thin(&self) -> ShapeStyle {
         self.colour.mix(0.35).stroke_width(1)

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-fn accuracy(arguments: &[&str]) -> Output {
+pub(crate) fn accuracy(arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_accuracy")).args(arguments).output().unwrap()
 }
 
@@ -15,7 +15,7 @@ fn scratch(name: &str) -> PathBuf {
 }
 
 /// 6,000 heartbeats, 100 ms apart, each a little and every fiftieth much later.
-fn write_trace(path: &Path) {
+pub(crate) fn write_trace(path: &Path) {
     let mut text = String::from("seq,send_ns,recv_ns\n");
     for seq in 0..6_000u64 {
         let sent = seq * 100_000_000;
@@ -49,10 +49,10 @@ fn a_users_trace_becomes_a_report() {
                   heartbeats, one every 100 ms";
     assert!(said.contains(wanted) && said.lines().count() == 1, "how it was read: {said}");
     assert!(told.contains("`--interval 100ms --threshold 2`"), "gossip's own settings: {told}");
-    assert!(
-        told.contains("at least 2,100 (210 s); better 3,000 (5.00 min)"),
-        "how long to record: {told}"
-    );
+    let answer = told.split("\n## mine\n\n").nth(1).unwrap();
+    assert!(answer.starts_with("**At the default threshold of 5, "), "the answer is first: {told}");
+    let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("6,000 heartbeats in 10.0 min"), "{told}");
 
     let summary = read("summary.md");
     assert!(summary.contains("Quick run") && summary.contains("| mine |"), "{summary}");
@@ -81,11 +81,27 @@ fn a_users_trace_becomes_a_report() {
     for name in ["1-per-link.svg", "2-one-threshold.svg", "3-halves.svg", "4-calibration.svg"] {
         let svg = read(name);
         assert!(
-            svg.starts_with("<svg") && svg.contains("φ normal") && !svg.contains("NaN"),
+            svg.starts_with("<svg") && svg.contains("phi-detector (ours)") && !svg.contains("NaN"),
             "{name}"
         );
     }
     std::fs::remove_dir_all(directory).unwrap();
+}
+
+#[test]
+fn the_report_is_written_when_nobody_reads_the_output() {
+    let directory = tempfile::tempdir().unwrap();
+    write_trace(&directory.path().join("mine.csv"));
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let status = Command::new(env!("CARGO_BIN_EXE_accuracy"))
+        .args(["--quick", "--trace", "mine.csv", "--detectors", "fixed"])
+        .current_dir(&directory)
+        .stdout(writer.try_clone().unwrap())
+        .stderr(writer)
+        .status()
+        .unwrap();
+    assert!(status.success() && directory.path().join("accuracy-report/report.html").exists());
 }
 
 #[test]

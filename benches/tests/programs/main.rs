@@ -3,4 +3,5 @@
 
 mod accuracy;
 mod allocations;
+mod page;
 mod record;

@@ -17,6 +17,7 @@ pub mod normal;
 pub mod published_phi_accrual;
 pub mod published_phi_detector;
 pub mod two_window;
+pub mod weibull;
 
 mod expectation;
 mod search;

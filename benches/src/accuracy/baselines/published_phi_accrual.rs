@@ -27,7 +27,7 @@ const FIRST_ESTIMATE: f64 = 1.0;
 /// Registry entry. The knob is φ.
 pub const SPEC: Spec = Spec {
     name: "crate-phi-accrual",
-    label: "phi-accrual-failure-detector 0.1 (crate)",
+    label: "crate phi-accrual-failure-detector",
     source: "crates.io phi-accrual-failure-detector 0.1.0 under a replayed clock; defaults scaled \
              to the interval",
     knob: Knob { unit: "φ", min: 0.3, max: 320.0, default: 8.0, level: |phi| phi },

@@ -18,7 +18,7 @@ const END_MS: u64 = 86_400_000;
 /// Registry entry. The knob is φ.
 pub const SPEC: Spec = Spec {
     name: "crate-phi-detector",
-    label: "phi-detector 0.4 (crate)",
+    label: "unrelated crate with our name",
     source: "crates.io phi-detector 0.4.0, driven with the trace's inter-arrival times",
     knob: Knob { unit: "φ", min: 0.3, max: 320.0, default: 12.0, level: |phi| phi },
     claim: Claim::Phi { phi_max: f64::INFINITY },

@@ -2,16 +2,24 @@
 
 use std::fmt::Write as _;
 
-use super::{Context, advice, aggregate, settings};
+use super::text::escaped;
+use super::{Context, aggregate, recording};
+use crate::accuracy::answer::Answer;
 use crate::accuracy::calibration::Level;
-use crate::accuracy::replay::{ROWS_FOR_TABLE_MIN, WARM_UP};
+use crate::accuracy::replay::{ROWS_FOR_TABLE_MIN, Replay, WARM_UP};
 use crate::accuracy::study::{OneForAll, Outcome, Study};
 use crate::accuracy::trace::Nature;
 use crate::number::{rate, seconds, short};
 
-pub(super) fn summary(study: &Study, context: &Context) -> String {
-    let mut text = String::from("# Accuracy of failure detectors against timeout length\n\n");
-    let _ = writeln!(text, "Run: `{}`, seed {}.", context.command, context.seed);
+/// The start of the summary: a table of the recordings if there are several, and the section on
+/// each if there is one or `in_full` is set.
+pub fn answers(
+    replays: &[Replay],
+    answers: &[(usize, Answer)],
+    context: &Context,
+    in_full: bool,
+) -> String {
+    let mut text = String::from("# Accuracy of failure detectors against timeout length\n");
     if let Some(rows) = context.quick_rows {
         let _ = writeln!(
             text,
@@ -19,32 +27,58 @@ pub(super) fn summary(study: &Study, context: &Context) -> String {
              mistakes are beyond it, and the numbers differ from those of a full run."
         );
     }
+    let answers: Vec<_> =
+        answers.iter().map(|(trace, answer)| (&replays[*trace], answer)).collect();
+    if answers.len() > 1 {
+        text += &recording::overview(&answers);
+    }
+    if in_full || answers.len() == 1 {
+        for (replay, answer) in answers {
+            text += &recording::section(replay, answer, context.budget);
+        }
+    }
+    text
+}
+
+/// The table of all detectors on the recorded links.
+pub fn comparison(study: &Study) -> String {
+    let mut text = String::new();
+    headline(study, Nature::Recorded, &mut text);
+    text
+}
+
+pub(super) fn summary(study: &Study, all: &[(usize, Answer)], context: &Context) -> String {
+    let mut text = answers(&study.replays, all, context, false);
     for nature in [Nature::Recorded, Nature::Synthetic] {
         if study.long(nature).next().is_some() {
             headline(study, nature, &mut text);
         }
     }
-    advice::section(study, &mut text);
-    if context.for_gossip {
-        settings::section(study, &mut text);
+    if all.len() > 1 {
+        for (trace, answer) in all {
+            text += &recording::section(&study.replays[*trace], answer, context.budget);
+        }
     }
     calibration(study, &mut text);
     halves(study, &mut text);
     caveats(study, &mut text);
     traces(study, &mut text);
     detectors(study, &mut text);
+    let _ = writeln!(text, "\nRun: `{}`, seed {}.", context.command, context.seed);
     text
 }
 
 fn headline(study: &Study, nature: Nature, text: &mut String) {
-    let count = study.long(nature).count();
+    let title = match study.long(nature).count() {
+        1 => "All detectors".to_owned(),
+        count => format!("One setting for all {count} {} links", nature.word()),
+    };
     let _ = writeln!(
         text,
-        "\n## One setting for all {count} {} links\n\nFor each budget of mistakes per heartbeat \
+        "\n## {title}\n\nFor each budget of mistakes per heartbeat \
          gap, the one knob at which the *worst* link stays within it. In each cell: **mean \
          timeout** / mean detection time, in heartbeat intervals, geometric mean over links; then \
-         the knob. Smaller is better; the best of each column is bold.\n",
-        nature.word()
+         the knob. Smaller is better; the best of each column is bold.\n"
     );
     let budgets = study.budgets();
     text.push_str("| detector |");
@@ -66,10 +100,10 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
         .iter()
         .filter_map(|budget| {
             let gaps = |trace: &usize| study.replays[*trace].gaps().len() as f64;
-            let out: Vec<&str> = study
+            let out: Vec<String> = study
                 .long(nature)
                 .filter(|trace| gaps(trace) * budget < 1.0)
-                .map(|trace| study.replays[trace].name.as_str())
+                .map(|trace| escaped(&study.replays[trace].name))
                 .collect();
             (!out.is_empty()).then(|| format!("at {}: {}", rate(*budget), out.join(", ")))
         })
@@ -117,8 +151,9 @@ fn calibration(study: &Study, text: &mut String) {
             .enumerate()
             .filter(|(trace, _)| study.replays[*trace].nature == Nature::Recorded)
             .flat_map(|(trace, levels)| levels.iter().map(move |level| (trace, level)));
-        let link = worst(recorded)
-            .map(|(trace, level)| format!("{}, {}", ratio(level), study.replays[trace].name));
+        let link = worst(recorded).map(|(trace, level)| {
+            format!("{}, {}", ratio(level), escaped(&study.replays[trace].name))
+        });
         let _ = writeln!(
             text,
             "| {} | {} | {} |",
@@ -180,24 +215,23 @@ fn caveats(study: &Study, text: &mut String) {
         text,
         "- Recorded means read from a file. Some such files hold recorded pauses, or a recorded \
          link, under a modelled sender: the README beside the traces says which.\n- The first \
-         {WARM_UP} heartbeats of each trace teach the detectors and are not judged.\n- Synthetic \
+         {WARM_UP} heartbeats of each trace teach the detectors and are not judged; with `--trace`, \
+         at most a fifth of them.\n- Synthetic \
          links are drawn from a random generator. They show one property each and prove nothing \
          about networks; they are never mixed with recorded ones in a number.\n- On one \
          stationary link a fixed timeout tuned with the recording at hand ties with everything; \
-         picture 1 shows it. The differences are in picture 2, where one setting serves all \
-         links, and in picture 3.\n- Lengths of time in the detectors' published defaults are \
+         chart 1 shows it. The differences are in chart 2, where one setting serves all \
+         links, and in chart 3.\n- Lengths of time in the detectors' published defaults are \
          scaled to each link's interval, so that fast links can be compared at all.\n- A detector \
          that presumes a strict sending schedule (Chen, Bertier, 2W-FD) is at a disadvantage on \
          senders that wait for answers or pause. That is what it presumes, not an error.\n- \
          Normal tail and Cantelli bound set the same deadlines at different knobs, so their lines \
          coincide; they differ in what their φ promises."
     );
-    let short: Vec<&str> = study
-        .replays
-        .iter()
-        .filter(|replay| !replay.is_long())
-        .map(|replay| replay.name.as_str())
-        .collect();
+    let in_tables =
+        |trace: usize| study.long(study.replays[trace].nature).any(|long| long == trace);
+    let short = (0..study.replays.len()).filter(|trace| !in_tables(*trace));
+    let short: Vec<String> = short.map(|trace| escaped(&study.replays[trace].name)).collect();
     if !short.is_empty() {
         let _ = writeln!(
             text,
@@ -216,7 +250,7 @@ fn traces(study: &Study, text: &mut String) {
     for replay in &study.replays {
         let lost = 100.0 * replay.lost as f64 / replay.rows as f64;
         let interval = seconds(replay.link.interval_ns * 1e-9);
-        let (name, nature, rows) = (&replay.name, replay.nature.word(), replay.rows);
+        let (name, nature, rows) = (escaped(&replay.name), replay.nature.word(), replay.rows);
         let _ = writeln!(text, "| {name} | {nature} | {rows} | {lost:.2} % | {interval} |");
     }
 }

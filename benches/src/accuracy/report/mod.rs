@@ -1,18 +1,24 @@
-//! Writes the report: CSV files with every figure, four charts, and a summary with advice.
+//! Writes the report: a summary, a page, CSV files with every figure, and four charts.
 //!
-//! The input is a finished [`Study`], the output is files in one directory. Nothing is measured
-//! here, and no file contains a path of this machine.
+//! The input is a finished [`Study`] and an [`Answer`] for each recording, the output is files in
+//! one directory. Nothing is measured here, and no file contains a path of this machine.
 
-mod advice;
 mod aggregate;
 mod csv;
 mod markdown;
+mod page;
+mod phrases;
 mod plot;
+mod recording;
 mod settings;
+mod text;
 
 use std::path::{Path, PathBuf};
 
+use crate::accuracy::answer::Answer;
 use crate::accuracy::study::Study;
+pub use markdown::{answers, comparison};
+pub use settings::GOSSIP_INTERVALS;
 
 /// What the reader must know about the run beyond its numbers.
 #[derive(Debug, Clone)]
@@ -23,9 +29,10 @@ pub struct Context {
     pub seed: u64,
     /// How many heartbeats of each trace were used, if not all.
     pub quick_rows: Option<usize>,
-    /// Whether the links are the user's own recordings, so that the advice includes settings for
-    /// `gossip`.
-    pub for_gossip: bool,
+    /// The accepted rate of false suspicions, per heartbeat.
+    pub budget: f64,
+    /// The names of the detectors that the caller has added. Charts and page always show them.
+    pub added: Vec<&'static str>,
 }
 
 /// Why a report could not be written.
@@ -50,25 +57,29 @@ pub enum ReportError {
     },
 }
 
-/// Writes all files into `out`, and returns their names.
+/// Writes all files into `out`, and returns their names. Each answer comes with the index of its
+/// replay in the study.
 ///
 /// # Errors
 ///
 /// [`ReportError`] names the file that could not be written.
 pub fn write(
     study: &Study,
+    answers: &[(usize, Answer)],
     context: &Context,
     out: &Path,
 ) -> Result<Vec<&'static str>, ReportError> {
+    let lines = plot::lines(study, &context.added);
     let files = [
-        ("summary.md", markdown::summary(study, context).into_bytes()),
+        ("report.html", page::html(study, answers, context).into_bytes()),
+        ("summary.md", markdown::summary(study, answers, context).into_bytes()),
         ("everything.csv", csv::everything(study)),
         ("1-per-link.csv", csv::per_link(study)),
-        ("1-per-link.svg", drawn("1-per-link.svg", plot::per_link(study))?),
+        ("1-per-link.svg", drawn("1-per-link.svg", plot::per_link(study, &lines))?),
         ("2-one-threshold.csv", csv::one_threshold(study)),
-        ("2-one-threshold.svg", drawn("2-one-threshold.svg", plot::one_threshold(study))?),
+        ("2-one-threshold.svg", drawn("2-one-threshold.svg", plot::one_threshold(study, &lines))?),
         ("3-halves.csv", csv::halves(study)),
-        ("3-halves.svg", drawn("3-halves.svg", plot::halves(study))?),
+        ("3-halves.svg", drawn("3-halves.svg", plot::halves(study, &lines))?),
         ("4-calibration.csv", csv::calibration(study)),
         ("4-calibration.svg", drawn("4-calibration.svg", plot::calibration(study))?),
     ];

@@ -1,81 +1,140 @@
-//! The advice as settings of `gossip`: what to set for each link, and whether the recording is long
-//! enough to support that.
+//! The settings to copy for a recording, and what they did on it.
 
-use std::fmt::Write as _;
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use super::advice::tuned;
-use crate::accuracy::replay::{Replay, WARM_UP};
-use crate::accuracy::study::{Outcome, Study};
-use crate::number::{grouped, rate, seconds};
-
-/// The number of mistakes at the target rate from which a measured threshold is statistically
-/// meaningful.
-const MISTAKES_ENOUGH: f64 = 10.0;
+use super::phrases::{MISTAKES_ENOUGH, decided_by_one_silence, suspicions};
+use super::text::{item, paragraph};
+use crate::accuracy::answer::{Advice, Basis, Winner, default_timeout_max, round_up};
+use crate::accuracy::replay::Replay;
+use crate::number::{grouped, seconds, short};
 
 /// The intervals that `gossip` accepts.
-const GOSSIP_INTERVALS: std::ops::RangeInclusive<Duration> =
+pub const GOSSIP_INTERVALS: RangeInclusive<Duration> =
     Duration::from_millis(10)..=Duration::from_secs(60);
 
-/// Writes the section of the summary.
-pub(super) fn section(study: &Study, text: &mut String) {
-    let budget = study.effort.budget;
-    let _ = writeln!(
-        text,
-        "\n## Settings for `gossip`\n\n| link | set | recorded | needed for {} |\n| --- | --- | \
-         --- | --- |",
-        rate(budget)
-    );
-    let ours = study.outcomes.iter().find(|outcome| outcome.spec.name == "ours");
-    for (trace, replay) in study.replays.iter().enumerate() {
-        let (set, needed) = (settings(ours, trace, replay, budget), needed(replay, budget));
-        let recorded = length(replay, replay.arrivals.len());
-        let _ = writeln!(text, "| {} | {set} | {recorded} | {needed} |", replay.name);
+/// The section of the summary.
+pub(super) fn section(replay: &Replay, advice: &Advice, budget: f64) -> String {
+    let mut text = String::from("\n### Settings to copy\n");
+    text += &paragraph(&purpose(replay, budget));
+    text += &format!("\n```rust\n{}```\n\n", code(replay, advice));
+    for note in notes(replay, advice, budget) {
+        text += &item(&note);
     }
-    text.push_str(
-        "\nThese are options of `gossipd run`; in Rust, `.configure(|c| c.interval(…).threshold(…))`. \
-         The default threshold is 5. Add 2 to the advice where processes often stall. You may round \
-         the interval, but record again for a much shorter or longer one. φ is the same for the \
-         detector alone: `deadline(threshold)`.\n",
-    );
+    text
 }
 
-/// The interval of the link, and the threshold measured on the recording. If the recording is too
-/// short, or more regular than the link is likely to stay, this is the nominal threshold for the
-/// target rate instead.
-fn settings(ours: Option<&Outcome>, trace: usize, replay: &Replay, budget: f64) -> String {
-    let recorded = ours.filter(|_| replay.gaps().len() as f64 * budget >= 1.0);
-    let promised = -budget.log10();
-    let measured = recorded.and_then(|ours| tuned(ours, trace, budget)).map(|point| point.knob);
-    let measured = measured.filter(|threshold| *threshold > promised - 0.05);
-    let threshold = (measured.unwrap_or(promised).max(1.0) * 10.0).round() / 10.0;
-    let interval = Duration::from_millis((replay.link.interval_ns / 1e6).round() as u64);
-    let origin = match (recorded, measured) {
-        (_, Some(_)) => "",
-        (Some(_), None) => ", calculated from the rate, as the link may become less regular",
-        (None, None) => ", calculated from the rate and not measured",
-    };
-    if GOSSIP_INTERVALS.contains(&interval) {
-        format!("`--interval {}ms --threshold {threshold}`{origin}", interval.as_millis())
-    } else {
-        format!("`threshold` {threshold}{origin}; `gossip` does not allow this interval")
-    }
-}
-
-fn needed(replay: &Replay, budget: f64) -> String {
-    let heartbeats = |mistakes: f64| WARM_UP + (mistakes / budget).ceil() as usize;
+/// What the settings are for.
+pub(super) fn purpose(replay: &Replay, budget: f64) -> String {
+    let between = replay.judged_length() / (budget * replay.gaps().len() as f64);
     format!(
-        "at least {}; better {}",
-        length(replay, heartbeats(1.0)),
-        length(replay, heartbeats(MISTAKES_ENOUGH))
+        "For one false suspicion in {} heartbeats, which is one in {}. `--budget` sets another rate.",
+        grouped((1.0 / budget).round() as usize),
+        seconds(between)
     )
 }
 
-/// A number of heartbeats, and how long they take on this link.
-fn length(replay: &Replay, heartbeats: usize) -> String {
+/// The settings of `phi-detector`, as Rust.
+pub(super) fn code(replay: &Replay, advice: &Advice) -> String {
     format!(
-        "{} ({})",
-        grouped(heartbeats),
-        seconds(heartbeats as f64 * replay.link.interval_ns / 1e9)
+        "let config = phi_detector::Config::new({})\n    .timeout_max({});\nlet threshold = {:.1};\n",
+        duration(replay.nominal_interval().as_secs_f64()),
+        duration(advice.timeout_max),
+        advice.comparison.phi.setting
     )
+}
+
+/// What the settings did, how far that can be trusted, and their form for `gossip`.
+pub(super) fn notes(replay: &Replay, advice: &Advice, budget: f64) -> Vec<String> {
+    let (phi, fixed) = (&advice.comparison.phi, &advice.comparison.fixed);
+    let mut notes = vec![format!(
+        "On this recording they wait {} on average, and make {} ({} an hour).",
+        seconds(phi.timeout),
+        suspicions(phi.mistakes),
+        short(replay.per_hour(phi.mistakes))
+    )];
+    let timeout = seconds(round_up(fixed.timeout));
+    notes.push(match advice.comparison.winner().0 {
+        Winner::Phi => format!("A fixed timeout needs {timeout} to make no more."),
+        Winner::Neither => format!("A fixed timeout of {timeout} does as well."),
+        Winner::Fixed => format!(
+            "A fixed timeout of {timeout} makes no more, so it is the better choice as long as \
+             the link stays as recorded."
+        ),
+    });
+    notes.extend(fixed.uncertain.map(|range| decided_by_one_silence(fixed.timeout, range)));
+    match advice.basis {
+        Basis::Measured => {}
+        Basis::Cautious => notes.push(
+            "The threshold is calculated from the rate. A lower one was enough here, but the link \
+             may become less regular."
+                .into(),
+        ),
+        Basis::TooShort => notes.push(
+            "The threshold is calculated from the rate, because the recording is too short to \
+             measure it."
+                .into(),
+        ),
+    }
+    let expected = budget * replay.gaps().len() as f64;
+    if expected < MISTAKES_ENOUGH as f64 {
+        let longer = MISTAKES_ENOUGH as f64 / expected;
+        notes.push(format!(
+            "To see {MISTAKES_ENOUGH} false suspicions at this rate, record for {}.",
+            seconds(replay.length() * longer)
+        ));
+    }
+    notes.push(format!(
+        "So that a single lost heartbeat never raises a suspicion, add `.timeout_min({})`.",
+        duration(2.5 * replay.nominal_interval().as_secs_f64())
+    ));
+    notes.push(for_gossip(replay, advice));
+    notes
+}
+
+fn for_gossip(replay: &Replay, advice: &Advice) -> String {
+    let interval = Duration::from_millis((replay.interval() * 1e3).round() as u64);
+    if !GOSSIP_INTERVALS.contains(&interval) {
+        let (least, most) = GOSSIP_INTERVALS.into_inner();
+        return format!(
+            "`gossip` needs an interval of {least:?} to {most:?}: record again for it."
+        );
+    }
+    let mut text = format!(
+        "For `gossipd run`: `--interval {}ms --threshold {}`. Add 2 to the threshold where \
+         processes often stall.",
+        interval.as_millis(),
+        advice.comparison.phi.setting
+    );
+    if advice.timeout_max != default_timeout_max(replay) {
+        text += " In `gossip`, the longest timeout is the setting `silence_max`.";
+    }
+    text
+}
+
+/// A time in seconds as a `Duration` in Rust, in the largest unit that makes it a whole number.
+fn duration(time: f64) -> String {
+    match (time * 1e6).round() as u64 {
+        micros if micros % 1_000_000 == 0 => format!("Duration::from_secs({})", micros / 1_000_000),
+        micros if micros % 1_000 == 0 => format!("Duration::from_millis({})", micros / 1_000),
+        micros => format!("Duration::from_micros({micros})"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::accuracy::answer::tests::{answer, replay_losing};
+
+    #[test]
+    fn the_code_has_the_interval_the_bound_and_the_threshold() {
+        let replay = replay_losing(300, |_| false);
+        let advice = answer(&replay, 1e-4).advice;
+        let wanted = "let config = phi_detector::Config::new(Duration::from_millis(100))\n    \
+                      .timeout_max(Duration::from_secs(5));\nlet threshold = 4.0;\n";
+        assert_eq!(code(&replay, &advice), wanted);
+        let notes = notes(&replay, &advice, 1e-4).join("\n");
+        assert!(notes.contains("too short") && notes.contains("record for 3.46 h"), "{notes}");
+        assert_eq!(duration(0.0167), "Duration::from_micros(16700)");
+    }
 }

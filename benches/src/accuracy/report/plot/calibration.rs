@@ -2,15 +2,15 @@
 
 use plotters::prelude::*;
 
-use super::detectors;
 use crate::accuracy::calibration::Level;
 use crate::accuracy::study::{Calibration, Study};
 use crate::accuracy::trace::Nature;
 use crate::plot::frame::{self, FONT};
+use crate::plot::style::Style;
 use crate::plot::{Area, Drawn};
 
-const COLUMNS: usize = 4;
-const PANEL: (u32, u32) = (330, 330);
+const COLUMNS: usize = 3;
+const PANEL: (u32, u32) = (280, 260);
 const PHI_MAX: f64 = 5.0;
 
 pub(crate) fn draw(study: &Study) -> Drawn<String> {
@@ -20,21 +20,19 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
         .enumerate()
         .filter_map(|(index, outcome)| Some((index, outcome.calibration.as_ref()?)))
         .collect();
-    let columns = COLUMNS.min(claiming.len().max(2));
-    let rows = claiming.len().div_ceil(columns).max(1);
+    let rows = claiming.len().div_ceil(COLUMNS).max(1);
     let mut svg = String::new();
     {
-        let size = (PANEL.0 * columns as u32, 58 + PANEL.1 * rows as u32);
+        let size = (PANEL.0 * COLUMNS as u32, 58 + PANEL.1 * rows as u32);
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Bold: recorded links pooled, with 95 % intervals. Thin: each recorded \
-                       link. On the dashed diagonal φ keeps its promise; below it the detector is \
-                       overconfident.";
+        let reading = "Bold: all recorded links, with 95 % intervals. Thin: each link. Below the \
+                       diagonal, φ is overconfident.";
         let body = frame::sheet(
             &area,
-            "4. Calibration: φ at arrival against its observed frequency",
+            "Calibration: the reported φ against how often it was exceeded",
             reading,
         )?;
-        for ((index, calibration), panel) in claiming.iter().zip(body.split_evenly((rows, columns)))
+        for ((index, calibration), panel) in claiming.iter().zip(body.split_evenly((rows, COLUMNS)))
         {
             detector(&panel, study, *index, calibration)?;
         }
@@ -45,15 +43,15 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
 
 fn detector(area: &Area<'_>, study: &Study, index: usize, calibration: &Calibration) -> Drawn {
     let outcome = &study.outcomes[index];
-    let style = detectors::style(index, &outcome.spec);
+    let style = if outcome.spec.name == "ours" { Style::OWN } else { Style::nth(0) };
     let mut chart = ChartBuilder::on(area)
         .margin(8)
         .margin_right(14)
-        .caption(outcome.spec.label, (FONT, 14))
+        .caption(outcome.spec.label, (FONT, 18))
         .x_label_area_size(36)
         .y_label_area_size(44)
         .build_cartesian_2d(0.0..PHI_MAX, 0.0..PHI_MAX)?;
-    frame::mesh(&mut chart, 12)
+    frame::mesh(&mut chart, 15)
         .x_labels(6)
         .y_labels(6)
         .x_desc("nominal φ")

@@ -1,38 +1,67 @@
-//! How the detectors of a study appear in its charts.
+//! Which detectors the charts show, and how. The page and the CSV files have all of them.
 
-use crate::accuracy::detector::Spec;
+use crate::accuracy::qos::geometric_mean;
 use crate::accuracy::study::{Outcome, Study};
+use crate::accuracy::trace::Nature;
 use crate::plot::style::Style;
 use crate::plot::{Area, Drawn, frame};
 
-/// The style of the detector at `index` in the study.
-pub(super) fn style(index: usize, spec: &Spec) -> Style {
-    match (spec.ours, spec.name) {
-        (true, "ours") => Style::OWN,
-        (true, _) => Style::nth(index).bold(),
-        (false, _) => Style::nth(index),
+/// The detectors that most readers know, by name, and what the charts call them.
+const KNOWN: [(&str, &str); 4] = [
+    ("ours", "phi-detector (ours)"),
+    ("fixed", "fixed timeout"),
+    ("akka", "Akka"),
+    ("cassandra", "Cassandra"),
+];
+
+/// A detector in a chart.
+pub(crate) struct Line<'a> {
+    pub(super) outcome: &'a Outcome,
+    pub(super) name: String,
+    pub(super) style: Style,
+}
+
+/// The known detectors, those named in `added`, and the best of the rest. If few detectors were run,
+/// all of them.
+pub(crate) fn lines<'a>(study: &'a Study, added: &[&str]) -> Vec<Line<'a>> {
+    let find = |name: &str| study.outcomes.iter().find(|outcome| outcome.spec.name == name);
+    let mut named: Vec<(&Outcome, String)> = Vec::new();
+    for (name, label) in KNOWN {
+        named.extend(find(name).map(|outcome| (outcome, label.to_owned())));
     }
+    let mut rest: Vec<&Outcome> = Vec::new();
+    for outcome in &study.outcomes {
+        let spec = &outcome.spec;
+        if KNOWN.iter().any(|(name, _)| *name == spec.name) {
+            continue;
+        }
+        if added.contains(&spec.name) || study.outcomes.len() <= KNOWN.len() + 1 {
+            named.push((outcome, spec.label.to_owned()));
+        } else if !spec.ours {
+            rest.push(outcome);
+        }
+    }
+    let best = rest.into_iter().min_by(|a, b| detection(a).total_cmp(&detection(b)));
+    named.extend(best.map(|best| (best, format!("best of the rest: {}", best.spec.label))));
+
+    let mut colours = (0..).map(|index| Style::nth(index).bold());
+    let mut lines = Vec::new();
+    for (outcome, name) in named {
+        let style = if outcome.spec.name == "ours" { None } else { colours.next() };
+        lines.push(Line { outcome, name, style: style.unwrap_or(Style::OWN) });
+    }
+    lines
 }
 
-/// Draws a legend entry for each detector for which `wanted` holds, from the top left of `area`
-/// downwards.
-pub(super) fn legend(
-    area: &Area<'_>,
-    study: &Study,
-    columns: usize,
-    wanted: impl Fn(usize) -> bool,
-) -> Drawn {
-    let entries = study.outcomes.iter().enumerate().filter(|(index, _)| wanted(*index));
-    frame::legend(
-        area,
-        columns,
-        entries.map(|(i, outcome)| (style(i, &outcome.spec), outcome.spec.label)),
-    )
+/// The mean detection time over all budgets, with one setting for all recorded links. Infinite if
+/// the detector misses a budget.
+fn detection(outcome: &Outcome) -> f64 {
+    let recorded = outcome.one_for_all.iter().filter(|one| one.nature == Nature::Recorded);
+    let mean = geometric_mean(recorded.map(|one| one.detection));
+    if mean.is_nan() { f64::INFINITY } else { mean }
 }
 
-/// The detectors in drawing order: ours come last, so that they are on top.
-pub(super) fn back_to_front(study: &Study) -> Vec<(usize, &Outcome)> {
-    let mut outcomes: Vec<(usize, &Outcome)> = study.outcomes.iter().enumerate().collect();
-    outcomes.sort_by_key(|(_, outcome)| outcome.spec.ours);
-    outcomes
+/// Draws a legend entry for each line, from the top left of `area` downwards.
+pub(super) fn legend(area: &Area<'_>, lines: &[Line<'_>], columns: usize) -> Drawn {
+    frame::legend(area, columns, lines.iter().map(|line| (line.style, line.name.as_str())))
 }

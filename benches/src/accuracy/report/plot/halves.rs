@@ -2,7 +2,7 @@
 
 use plotters::prelude::*;
 
-use super::detectors;
+use super::detectors::{self, Line};
 use crate::accuracy::report::aggregate::{self, Judged};
 use crate::accuracy::study::{Outcome, Study};
 use crate::plot::axis::{Decades, spanning};
@@ -17,7 +17,7 @@ const DETECTION: std::ops::Range<f64> = 0.3..3_000.0;
 const DIAGONAL_STEPS: u32 = 100;
 const RATE: std::ops::Range<f64> = 3e-5..1.0;
 
-pub(crate) fn draw(study: &Study) -> Drawn<String> {
+pub(crate) fn draw(study: &Study, shown: &[Line<'_>]) -> Drawn<String> {
     let mut svg = String::new();
     {
         let size = (2 * PANEL.0 + LEGEND_WIDTH, PANEL.1 + 58);
@@ -28,16 +28,16 @@ pub(crate) fn draw(study: &Study) -> Drawn<String> {
         let body =
             frame::sheet(&area, "3. Tuned on the first half, judged on the second", reading)?;
         let (panels, legend) = body.split_horizontally(2 * PANEL.0);
-        detectors::legend(&legend, study, 1, |_| true)?;
+        detectors::legend(&legend, shown, 1)?;
         let (kept, cost) = panels.split_horizontally(PANEL.0);
-        promise(&kept, study)?;
-        price(&cost, study)?;
+        promise(&kept, study, shown)?;
+        price(&cost, study, shown)?;
         area.present()?;
     }
     Ok(svg)
 }
 
-fn promise(area: &Area<'_>, study: &Study) -> Drawn {
+fn promise(area: &Area<'_>, study: &Study, shown: &[Line<'_>]) -> Drawn {
     let mut chart = ChartBuilder::on(area)
         .margin(12)
         .caption("Is the budget kept?", (FONT, 15))
@@ -55,24 +55,19 @@ fn promise(area: &Area<'_>, study: &Study) -> Drawn {
         .map(|i| (low + (high - low) * f64::from(i) / f64::from(DIAGONAL_STEPS)).exp());
     let diagonal = diagonal.map(|rate| (rate, rate));
     chart.draw_series(DashedLineSeries::new(diagonal, 6, 4, BLACK.mix(0.5).stroke_width(1)))?;
-    for (index, outcome) in detectors::back_to_front(study) {
+    for Line { outcome, style, .. } in shown.iter().rev() {
         let line = line(study, outcome, |judged| (judged.budget, judged.mean_rate));
-        let style = detectors::style(index, &outcome.spec);
         chart.draw_series(std::iter::once(PathElement::new(line.clone(), style.line())))?;
         chart.draw_series(line.into_iter().map(|at| style.marker(at)))?;
     }
     Ok(())
 }
 
-fn price(area: &Area<'_>, study: &Study) -> Drawn {
-    let lines: Vec<(Style, Vec<(f64, f64)>)> = detectors::back_to_front(study)
-        .into_iter()
-        .map(|(index, outcome)| {
-            (
-                detectors::style(index, &outcome.spec),
-                line(study, outcome, |j| (j.detection, j.mean_rate)),
-            )
-        })
+fn price(area: &Area<'_>, study: &Study, shown: &[Line<'_>]) -> Drawn {
+    let lines: Vec<(Style, Vec<(f64, f64)>)> = shown
+        .iter()
+        .rev()
+        .map(|shown| (shown.style, line(study, shown.outcome, |j| (j.detection, j.mean_rate))))
         .collect();
     let times = lines.iter().flat_map(|(_, line)| line.iter().map(|(time, _)| *time));
     let mut chart = ChartBuilder::on(area)

@@ -1,72 +1,92 @@
-//! Chart 2: one setting for all links, as users of a cluster choose it.
+//! Chart 2: one setting for all recorded links, as users of a cluster choose it.
+//!
+//! It has the width of a README, and a white background so that it can be read on a dark page too.
 
 use plotters::prelude::*;
+use plotters::style::text_anchor::{HPos, Pos, VPos};
 
-use super::detectors;
+use super::detectors::Line;
 use crate::accuracy::report::aggregate;
 use crate::accuracy::study::{Outcome, Study};
 use crate::accuracy::trace::Nature;
 use crate::plot::axis::{Decades, spanning};
-use crate::plot::frame::{self, FONT, marked};
-use crate::plot::style::Style;
+use crate::plot::frame::{self, FONT};
+use crate::plot::labels::{self, Pixel, Rectangle};
 use crate::plot::{Area, Drawn};
 
-const PANEL: (u32, u32) = (620, 600);
-const LEGEND_WIDTH: u32 = 310;
+const SIZE: (u32, u32) = (820, 520);
+const FONT_SIZE: u32 = 19;
 const DETECTION: std::ops::Range<f64> = 0.3..3_000.0;
-const RATE: std::ops::Range<f64> = 1e-5..1.0;
+const RATE: std::ops::Range<f64> = 5e-5..0.3;
 
-pub(crate) fn draw(study: &Study) -> Drawn<String> {
-    let natures: Vec<Nature> = [Nature::Recorded, Nature::Synthetic]
-        .into_iter()
-        .filter(|nature| study.long(*nature).next().is_some())
-        .collect();
-    let panels_width = PANEL.0 * natures.len().max(1) as u32;
+pub(crate) fn draw(study: &Study, lines: &[Line<'_>]) -> Drawn<String> {
+    let links = match study.long(Nature::Recorded).count() {
+        1 => "the recorded link".to_owned(),
+        count => format!("the worst of {count} recorded links"),
+    };
+    let curves: Vec<_> = lines.iter().map(|line| curve(study, line.outcome)).collect();
     let mut svg = String::new();
     {
-        let size = (panels_width + LEGEND_WIDTH, PANEL.1 + 58);
-        let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Each point is one setting, the same on every link. Lower left is better: \
-                       seldom wrong even on the worst link, and quick on all.";
-        let body = frame::sheet(&area, "2. One threshold for all links", reading)?;
-        let (panels, legend) = body.split_horizontally(panels_width);
-        detectors::legend(&legend, study, 1, |_| true)?;
-        for (nature, panel) in natures.iter().zip(panels.split_evenly((1, natures.len().max(1)))) {
-            links(&panel, study, *nature)?;
+        let area = SVGBackend::with_string(&mut svg, SIZE).into_drawing_area();
+        let title = format!("False suspicions on {links}");
+        let reading = "Each line is a detector, from short timeouts to long ones. Lower and further \
+                       left is better.";
+        let body = frame::sheet(&area, &title, reading)?;
+        let times = curves.iter().flatten().map(|(time, _)| *time);
+        let mut chart = ChartBuilder::on(&body)
+            .margin(14)
+            .x_label_area_size(52)
+            .y_label_area_size(124)
+            .build_cartesian_2d(
+                Decades::plain(spanning(times, DETECTION)),
+                Decades::one_in(RATE),
+            )?;
+        frame::mesh(&mut chart, FONT_SIZE)
+            .x_desc("mean time to detect a crash, in heartbeat intervals")
+            .y_desc("heartbeats with a false suspicion")
+            .draw()?;
+        for (line, curve) in lines.iter().zip(&curves).rev() {
+            chart.draw_series([PathElement::new(curve.clone(), line.style.line())])?;
         }
+        let pixel = |(x, y): (i32, i32)| (f64::from(x), f64::from(y));
+        let in_pixels = |curve: &Vec<(f64, f64)>| {
+            curve.iter().map(|point| pixel(chart.backend_coord(point))).collect()
+        };
+        let drawn: Vec<Vec<Pixel>> = curves.iter().map(in_pixels).collect();
+        let (x, y) = chart.plotting_area().get_pixel_range();
+        let plot = Rectangle { from: pixel((x.start, y.start)), to: pixel((x.end, y.end)) };
+        name_lines(&area, lines, &drawn, plot)?;
         area.present()?;
     }
     Ok(svg)
 }
 
-fn links(area: &Area<'_>, study: &Study, nature: Nature) -> Drawn {
-    let title = format!("{} {} links", study.long(nature).count(), nature.word());
-    let lines: Vec<(Style, Vec<(f64, f64)>)> = detectors::back_to_front(study)
-        .into_iter()
-        .map(|(index, outcome)| {
-            (detectors::style(index, &outcome.spec), line(study, outcome, nature))
-        })
-        .collect();
-    let times = lines.iter().flat_map(|(_, line)| line.iter().map(|(time, _)| *time));
-    let mut chart = ChartBuilder::on(area)
-        .margin(12)
-        .caption(title, (FONT, 15))
-        .x_label_area_size(42)
-        .y_label_area_size(62)
-        .build_cartesian_2d(Decades::plain(spanning(times, DETECTION)), Decades::powers(RATE))?;
-    frame::mesh(&mut chart, 13)
-        .x_desc("mean detection time T_D (intervals, geometric mean over links)")
-        .y_desc("mistakes per gap on the worst link")
-        .draw()?;
-    for (style, line) in lines {
-        chart.draw_series(std::iter::once(PathElement::new(line.clone(), style.line())))?;
-        chart.draw_series(marked(&line).into_iter().map(|at| style.marker(at)))?;
+fn name_lines(area: &Area<'_>, lines: &[Line<'_>], drawn: &[Vec<Pixel>], plot: Rectangle) -> Drawn {
+    // The viewer chooses the font, so this is the size of a wide one.
+    let size = |line: &Line<'_>| {
+        (0.53 * f64::from(FONT_SIZE) * line.name.chars().count() as f64, f64::from(FONT_SIZE))
+    };
+    let sizes: Vec<Pixel> = lines.iter().map(size).collect();
+    let whole = |(x, y): Pixel| (x.round() as i32, y.round() as i32);
+    for (line, label) in lines.iter().zip(labels::place(drawn, &sizes, plot)) {
+        let Some(label) = label else { continue };
+        let stroke = vec![whole(label.anchor), whole(label.joint)];
+        area.draw(&PathElement::new(stroke, line.style.line().stroke_width(1)))?;
+        area.draw(&Circle::new(whole(label.anchor), 4, line.style.line().filled()))?;
+        let (x, side) = if label.joint.0 > label.anchor.0 {
+            (label.text.from.0, HPos::Left)
+        } else {
+            (label.text.to.0, HPos::Right)
+        };
+        let font = (FONT, FONT_SIZE).into_font().style(FontStyle::Bold);
+        let font = font.color(&line.style.text_colour()).pos(Pos::new(side, VPos::Center));
+        area.draw(&Text::new(line.name.as_str(), whole((x, label.joint.1)), font))?;
     }
     Ok(())
 }
 
-fn line(study: &Study, outcome: &Outcome, nature: Nature) -> Vec<(f64, f64)> {
-    aggregate::shared(study, outcome, nature)
+fn curve(study: &Study, outcome: &Outcome) -> Vec<(f64, f64)> {
+    aggregate::shared(study, outcome, Nature::Recorded)
         .iter()
         .map(|shared| (shared.detection, shared.worst_rate))
         .filter(|(time, rate)| DETECTION.contains(time) && RATE.contains(rate))

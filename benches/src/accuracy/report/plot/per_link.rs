@@ -1,8 +1,8 @@
-//! Chart 1: detection time against mistake rate of every detector, for each link separately.
+//! Chart 1: detection time against mistake rate for each link separately.
 
 use plotters::prelude::*;
 
-use super::detectors;
+use super::detectors::{self, Line};
 use crate::accuracy::study::{Origin, Study};
 use crate::plot::axis::Decades;
 use crate::plot::frame::{self, FONT, marked};
@@ -15,30 +15,29 @@ const LEGEND_COLUMNS: usize = 4;
 const DETECTION: std::ops::Range<f64> = 0.3..3_000.0;
 const RATE: std::ops::Range<f64> = 3e-6..1.0;
 
-pub(crate) fn draw(study: &Study) -> Drawn<String> {
+pub(crate) fn draw(study: &Study, lines: &[Line<'_>]) -> Drawn<String> {
     let rows = study.replays.len().div_ceil(COLUMNS).max(1) as u32;
-    let legend_height = frame::legend_height(study.outcomes.len(), LEGEND_COLUMNS);
+    let legend_height = frame::legend_height(lines.len(), LEGEND_COLUMNS);
     let size = (PANEL.0 * COLUMNS as u32, 58 + legend_height + PANEL.1 * rows);
     let mut svg = String::new();
     {
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Each panel is one link; each line one detector as its knob grows. Lower \
-                       left is better. A line ends at its last setting with a mistake. On a \
-                       stationary link a fixed timeout tuned to it is as good as anything.";
+        let reading = "Each panel is one link, and each line a detector from short timeouts to long \
+                       ones. Lower and further left is better.";
         let body =
-            frame::sheet(&area, "1. Per link: detection time against mistake rate", reading)?;
+            frame::sheet(&area, "1. Per link: detection time against false suspicions", reading)?;
         let (legend, panels) = body.split_vertically(legend_height);
-        detectors::legend(&legend, study, LEGEND_COLUMNS, |_| true)?;
+        detectors::legend(&legend, lines, LEGEND_COLUMNS)?;
         let panels = panels.split_evenly((rows as usize, COLUMNS));
         for (trace, panel) in (0..study.replays.len()).zip(&panels) {
-            link(panel, study, trace)?;
+            link(panel, study, lines, trace)?;
         }
         area.present()?;
     }
     Ok(svg)
 }
 
-fn link(area: &Area<'_>, study: &Study, trace: usize) -> Drawn {
+fn link(area: &Area<'_>, study: &Study, lines: &[Line<'_>], trace: usize) -> Drawn {
     let replay = &study.replays[trace];
     let title = format!(
         "{} ({}, {:.0} ms)",
@@ -54,11 +53,10 @@ fn link(area: &Area<'_>, study: &Study, trace: usize) -> Drawn {
         .y_label_area_size(52)
         .build_cartesian_2d(Decades::plain(DETECTION), Decades::powers(RATE))?;
     frame::mesh(&mut chart, 11)
-        .x_desc("mean detection time T_D (intervals)")
-        .y_desc("mistakes per gap λ_M")
+        .x_desc("mean detection time (intervals)")
+        .y_desc("false suspicions per heartbeat")
         .draw()?;
-    for (index, outcome) in detectors::back_to_front(study) {
-        let style = detectors::style(index, &outcome.spec);
+    for Line { outcome, style, .. } in lines.iter().rev() {
         let line: Vec<(f64, f64)> = outcome
             .points
             .iter()

@@ -1,0 +1,144 @@
+'use strict'
+// Draws the two charts. A `line` is a detector with its colour and the trial that its slider picks.
+
+const MARGIN = { left: 64, right: 16 }
+
+// Three significant digits, or a whole number.
+function short(value) {
+  if (value >= 1e6) return value.toExponential(1)
+  return value >= 100 ? Math.round(value).toLocaleString('en') : String(Number(value.toPrecision(3)))
+}
+
+// A time that is given in seconds. The data has `null` for a suspicion that never comes.
+function time(seconds) {
+  if (seconds === null) return 'never'
+  if (seconds < 1) return `${short(seconds * 1e3)} ms`
+  if (seconds < 300) return `${short(seconds)} s`
+  if (seconds < 7200) return `${short(seconds / 60)} min`
+  return `${short(seconds / 3600)} h`
+}
+
+function perHour(recording, mistakes) {
+  return mistakes * 3600 / recording.judgedLength
+}
+
+function shape(parent, name, attributes, text = '') {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', name)
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value)
+  element.textContent = text
+  return parent.appendChild(element)
+}
+
+// Empties a chart, and returns its width.
+function clear(svg, height) {
+  svg.replaceChildren()
+  svg.setAttribute('height', height)
+  return svg.clientWidth
+}
+
+// A logarithmic scale that maps `low` to the pixel `from`, and `high` to the pixel `to`.
+function logScale(low, high, from, to) {
+  const scale = value => from + (to - from) * Math.log(value / low) / Math.log(high / low)
+  const pixelsPerDecade = Math.abs(scale(10 * low) - from)
+  const steps = pixelsPerDecade > 170 ? [1, 2, 5] : [1]
+  scale.ticks = []
+  for (let exponent = Math.floor(Math.log10(low)); 10 ** exponent <= high; exponent++) {
+    const ticks = steps.map(step => step * 10 ** exponent)
+    scale.ticks.push(...ticks.filter(tick => tick >= low && tick <= high))
+  }
+  return scale
+}
+
+function horizontalTick(svg, y, width, label) {
+  shape(svg, 'line', { class: 'grid', x1: MARGIN.left, x2: width - MARGIN.right, y1: y, y2: y })
+  shape(svg, 'text', { x: MARGIN.left - 6, y: y + 4, 'text-anchor': 'end' }, label)
+}
+
+// The bins in which a trial has false suspicions. Each hexadecimal digit holds four.
+function markedBins(trial) {
+  return [...trial.marks].flatMap((digit, place) =>
+    [0, 1, 2, 3].filter(bit => parseInt(digit, 16) >> bit & 1).map(bit => 4 * place + bit))
+}
+
+function drawTimeline(svg, recording, lines) {
+  const [top, bottom, axisHeight, laneHeight] = [8, 150, 24, 34]
+  const width = clear(svg, bottom + axisHeight + laneHeight * lines.length)
+  const span = width - MARGIN.left - MARGIN.right
+  const binWidth = span / recording.silences.length
+  const x = bin => MARGIN.left + bin * binWidth
+
+  const lengths = recording.silences.filter(length => length > 0)
+  const least = Math.min(...lengths) / 2
+  const y = logScale(least, Math.max(10 * least, 1.2 * Math.max(...lengths)), bottom, top)
+  const learning = recording.firstJudgedBin * binWidth
+  shape(svg, 'rect', { class: 'panel', x: x(0), y: top, width: learning, height: bottom - top })
+  for (const tick of y.ticks) horizontalTick(svg, y(tick), width, time(tick))
+  const outline = recording.silences.map((length, bin) =>
+    `V${y(Math.max(length, least))}H${x(bin + 1)}`)
+  shape(svg, 'path', { class: 'silence', d: `M${x(0)},${bottom}${outline.join('')}V${bottom}Z` })
+  if (learning > 70) shape(svg, 'text', { x: x(0) + 4, y: top + 14 }, 'not judged')
+
+  const steps = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21600, 86400, 864000]
+  const step = steps.find(step => span * step / recording.length > 70) ?? recording.length
+  for (let at = 0; span * (1 - at / recording.length) > 10; at += step) {
+    const place = { x: x(0) + span * at / recording.length, y: bottom + 16, 'text-anchor': 'middle' }
+    const label = step < 60 ? `${at} s` : step < 3600 ? `${at / 60} min` : `${short(at / 3600)} h`
+    shape(svg, 'text', place, label)
+  }
+
+  lines.forEach((line, index) => {
+    const lane = shape(svg, 'g', { class: 'lane' })
+    lane.style.setProperty('--colour', line.colour)
+    const y = bottom + axisHeight + index * laneHeight + 17
+    shape(lane, 'text', { class: 'name', x: x(0), y: y - 4 }, line.detector.label)
+    shape(lane, 'rect', { class: 'panel', x: x(0), y, width: span, height: 13 })
+    for (const bin of markedBins(line.trial)) {
+      shape(lane, 'rect', { class: 'mark', x: x(bin), y, width: Math.max(2, binWidth), height: 13 })
+    }
+  })
+}
+
+function drawCurves(svg, recording, lines) {
+  // A logarithmic axis has no zero, so "none" has a row of its own below it.
+  const [top, bottom, none] = [26, 300, 326]
+  const width = clear(svg, none + 46)
+  const finite = trial => trial.detection > 0
+  // A line is drawn up to its first setting without a false suspicion, or else to the chosen one.
+  const drawn = ({ detector, trial }) => {
+    const clean = detector.trials.findIndex(other => other.mistakes === 0)
+    const last = clean < 0 ? Infinity : Math.max(clean, detector.trials.indexOf(trial))
+    return detector.trials.slice(0, last + 1).filter(finite)
+  }
+  const trials = lines.flatMap(drawn)
+  if (trials.length === 0) return
+
+  const times = trials.map(trial => trial.detection)
+  const x = logScale(Math.min(...times) / 1.3, Math.max(...times) * 1.3, MARGIN.left, width - MARGIN.right)
+  const most = Math.max(10, ...trials.map(trial => trial.mistakes))
+  const rateScale = logScale(perHour(recording, 1), perHour(recording, most), bottom, top)
+  const y = trial => trial.mistakes === 0 ? none : rateScale(perHour(recording, trial.mistakes))
+
+  shape(svg, 'text', { x: 0, y: 13 }, 'false suspicions per hour')
+  for (const tick of rateScale.ticks) horizontalTick(svg, rateScale(tick), width, short(tick))
+  horizontalTick(svg, none, width, 'none')
+  const labelEvery = Math.ceil(x.ticks.length * 64 / width)
+  x.ticks.forEach((tick, index) => {
+    shape(svg, 'line', { class: 'grid', x1: x(tick), x2: x(tick), y1: top, y2: none })
+    if (index % labelEvery === 0) {
+      shape(svg, 'text', { x: x(tick), y: none + 20, 'text-anchor': 'middle' }, time(tick))
+    }
+  })
+  shape(svg, 'text', { x: width / 2, y: none + 40, 'text-anchor': 'middle' }, 'mean detection time')
+
+  // The first line is drawn last, so that it is on top.
+  for (const line of lines.toReversed()) {
+    const group = shape(svg, 'g', {})
+    group.style.setProperty('--colour', line.colour)
+    shape(group, 'title', {}, line.detector.label)
+    const points = drawn(line).map(trial => `${x(trial.detection)},${y(trial)}`)
+    shape(group, 'polyline', { class: 'curve', points: points.join(' ') })
+    if (finite(line.trial)) {
+      shape(group, 'circle', { class: 'dot', cx: x(line.trial.detection), cy: y(line.trial), r: 6 })
+    }
+  }
+}
