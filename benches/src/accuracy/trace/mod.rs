@@ -11,8 +11,6 @@
 mod arrivals;
 mod columns;
 mod error;
-#[cfg(test)]
-mod forms;
 mod load;
 mod number;
 mod own;
@@ -22,6 +20,8 @@ mod series;
 mod shape;
 mod table;
 mod tcpdump;
+#[cfg(test)]
+mod tests;
 mod text;
 
 pub use error::{Fault, TraceError};
@@ -115,39 +115,5 @@ impl Trace {
     /// Keeps the first `rows` heartbeats only.
     pub fn truncate(&mut self, rows: usize) {
         self.rows.truncate(rows);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn row(seq: u64, sent_ns: u64, received_ns: Option<u64>) -> Row {
-        Row { seq, sent_ns, received_ns }
-    }
-
-    #[test]
-    fn interval_is_the_median_and_not_the_mean() {
-        let rows = vec![
-            row(0, 0, Some(1)),
-            row(1, 10, None),
-            row(2, 20, Some(21)),
-            row(3, 500, Some(501)),
-        ];
-        let trace = Trace { name: "t".into(), nature: Nature::Recorded, rows, nominal_ns: None };
-        assert_eq!(trace.interval_ns(), 10);
-        assert_eq!(trace.lost(), 1);
-        assert_eq!(Trace { nominal_ns: Some(12), ..trace }.interval_ns(), 12);
-    }
-
-    #[test]
-    fn interval_of_a_lone_heartbeat_can_still_divide() {
-        let trace = Trace {
-            name: "t".into(),
-            nature: Nature::Recorded,
-            rows: vec![row(0, 5, None)],
-            nominal_ns: None,
-        };
-        assert_eq!(trace.interval_ns(), 1);
     }
 }

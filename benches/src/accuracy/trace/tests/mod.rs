@@ -9,7 +9,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
 use super::parse::parse;
-use super::{Hints, ParseError, Row, Unit};
+use super::{Hints, Nature, ParseError, Row, Trace, Unit};
 
 const HEARTBEATS: u64 = 2_200;
 const INTERVAL_US: u64 = 100_000;
@@ -449,4 +449,33 @@ fn corrupt_files_give_a_valid_trace_or_an_error() {
         (10..110).contains(&read_well),
         "{read_well} of 120: the damage is too small, or too great, to show anything"
     );
+}
+
+fn row(seq: u64, sent_ns: u64, received_ns: Option<u64>) -> Row {
+    Row { seq, sent_ns, received_ns }
+}
+
+#[test]
+fn interval_is_the_median_and_not_the_mean() {
+    let rows = vec![
+        row(0, 0, Some(1)),
+        row(1, 10, None),
+        row(2, 20, Some(21)),
+        row(3, 500, Some(501)),
+    ];
+    let trace = Trace { name: "t".into(), nature: Nature::Recorded, rows, nominal_ns: None };
+    assert_eq!(trace.interval_ns(), 10);
+    assert_eq!(trace.lost(), 1);
+    assert_eq!(Trace { nominal_ns: Some(12), ..trace }.interval_ns(), 12);
+}
+
+#[test]
+fn interval_of_a_lone_heartbeat_can_still_divide() {
+    let trace = Trace {
+        name: "t".into(),
+        nature: Nature::Recorded,
+        rows: vec![row(0, 5, None)],
+        nominal_ns: None,
+    };
+    assert_eq!(trace.interval_ns(), 1);
 }
