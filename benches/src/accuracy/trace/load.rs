@@ -8,13 +8,25 @@ use super::parse::{Hints, ParseError, Parsed, parse};
 use super::text::FILE_MIB_MAX;
 use super::{Nature, Trace, TraceError};
 
-/// Reads one recording of any kind that is recognised, compressed with gzip or not. Also says how
-/// it was read, in one line.
+/// A trace, and what else its file tells.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Recording {
+    /// The heartbeats.
+    pub trace: Trace,
+    /// How the file was read, in one line.
+    pub how: String,
+    /// The Unix time of the trace's time zero, in nanoseconds, if the file has dates or Unix
+    /// timestamps. Dates without an offset from UTC count as UTC.
+    pub zero_unix_ns: Option<u64>,
+}
+
+/// Reads one recording of any kind that is recognised, compressed with gzip or not.
 ///
 /// # Errors
 ///
 /// [`TraceError`] names the file, the line and what to do.
-pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
+pub fn recording(path: &Path, hints: &Hints) -> Result<Recording, TraceError> {
     let unreadable = |source| TraceError::Unreadable { path: path.into(), source };
     let too_large = || TraceError::TooLarge { path: path.into(), limit_mib: FILE_MIB_MAX };
     let file = File::open(path).map_err(unreadable)?;
@@ -31,6 +43,15 @@ pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
     })
 }
 
+/// Like [`recording`], for the trace and how it was read.
+///
+/// # Errors
+///
+/// As [`recording`].
+pub fn read(path: &Path, hints: &Hints) -> Result<(Trace, String), TraceError> {
+    recording(path, hints).map(|Recording { trace, how, .. }| (trace, how))
+}
+
 /// Like [`read`], for recordings that need no hints.
 ///
 /// # Errors
@@ -44,9 +65,10 @@ pub(super) fn named(
     name: String,
     file: impl Read + 'static,
     hints: &Hints,
-) -> Result<(Trace, String), ParseError> {
-    let Parsed { rows, nominal_ns, how } = parse(file, hints)?;
-    Ok((Trace { name, nature: Nature::Recorded, rows, nominal_ns }, how))
+) -> Result<Recording, ParseError> {
+    let Parsed { rows, nominal_ns, how, zero_unix_ns } = parse(file, hints)?;
+    let trace = Trace { name, nature: Nature::Recorded, rows, nominal_ns };
+    Ok(Recording { trace, how, zero_unix_ns })
 }
 
 /// Reads every `*.csv` and `*.csv.gz` file of a directory in order of name, except the

@@ -25,7 +25,7 @@ mod tests;
 mod text;
 
 pub use error::{Fault, TraceError};
-pub use load::{directory, file, read};
+pub use load::{Recording, directory, file, read, recording};
 pub use number::Unit;
 pub use own::own;
 pub use parse::Hints;

@@ -17,9 +17,6 @@ pub enum Unit {
 
 impl Unit {
     const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
-    /// The years 2015 to 2040 in Unix seconds. Without a hint, only a value in this range is taken
-    /// for a Unix timestamp.
-    const NOW_S: std::ops::Range<i64> = 1_420_000_000..2_209_000_000;
 
     /// The unit's symbol.
     pub fn symbol(self) -> &'static str {
@@ -42,12 +39,15 @@ impl Unit {
 
     /// The unit in which `cell` is a plausible Unix timestamp.
     pub(super) fn of_time_since_1970(cell: &str, style: Style) -> Option<Self> {
-        let second = Self::S.ns();
-        let is_now = |unit: &Self| {
-            style.scaled(cell, unit.ns()).is_some_and(|ns| Self::NOW_S.contains(&(ns / second)))
-        };
+        let is_now = |unit: &Self| style.scaled(cell, unit.ns()).is_some_and(is_unix_time);
         Self::ALL.into_iter().find(is_now)
     }
+}
+
+/// Whether so many nanoseconds since 1970 are in the years 2005 to 2040. Only then is a number taken
+/// for a Unix timestamp.
+pub(super) fn is_unix_time(ns: i64) -> bool {
+    (1_104_000_000..2_209_000_000).contains(&(ns / Unit::S.ns()))
 }
 
 impl FromStr for Unit {

@@ -32,7 +32,7 @@ const RECORDINGS: &[(&str, &[u8])] = recordings![
 pub fn own() -> Vec<Trace> {
     #[expect(clippy::expect_used, reason = "invariant: a test of the program reads them all")]
     let read = |&(name, bytes): &(&str, &'static [u8])| {
-        named(name.into(), bytes, &Hints::default()).expect("what is built in can be read").0
+        named(name.into(), bytes, &Hints::default()).expect("what is built in can be read").trace
     };
     RECORDINGS.iter().map(read).collect()
 }

@@ -33,6 +33,8 @@ pub(super) struct Parsed {
     pub(super) nominal_ns: Option<u64>,
     /// How the file was read, in a few words.
     pub(super) how: String,
+    /// The Unix time of the rows' time zero, if the file shows it.
+    pub(super) zero_unix_ns: Option<u64>,
 }
 
 /// Why a file could not be parsed.
@@ -69,9 +71,10 @@ pub(super) fn parse(file: impl Read + 'static, hints: &Hints) -> Result<Parsed, 
     // In a log of arrivals only, a missing number is a lost heartbeat. Otherwise it is one that was
     // not recorded.
     let samples = if of_ping || nominal_ns.is_some() { series::fill(samples)? } else { samples };
+    let zero_unix_ns = series::zero_unix_ns(&samples);
     let (rows, apart_ns) = series::rows(samples, lines.number())?;
     how += &series::notes(doubles, apart_ns);
-    Ok(Parsed { rows, nominal_ns: nominal_ns.map(i64::cast_unsigned), how })
+    Ok(Parsed { rows, nominal_ns: nominal_ns.map(i64::cast_unsigned), how, zero_unix_ns })
 }
 
 pub(super) fn quoted(text: &str) -> String {

@@ -1,6 +1,7 @@
 //! Turns the heartbeats of a file into a trace: in send order, without duplicates, and with the
 //! lost ones filled in.
 
+use super::number::is_unix_time;
 use super::{Fault, ParseError, Row};
 use crate::accuracy::replay::{RECEIVED_MIN, WARM_UP};
 use crate::number::grouped;
@@ -113,6 +114,12 @@ pub(super) fn fill(samples: Vec<Sample>) -> Result<Vec<Sample>, ParseError> {
 pub(super) fn median(mut values: Vec<i64>) -> Option<i64> {
     let middle = values.len() / 2;
     (!values.is_empty()).then(|| *values.select_nth_unstable(middle).1)
+}
+
+/// The Unix time from which [`rows`] counts, if the times are Unix times.
+pub(super) fn zero_unix_ns(samples: &[Sample]) -> Option<u64> {
+    let first_ns = samples.first()?.sent_ns;
+    is_unix_time(first_ns).then_some(first_ns.cast_unsigned())
 }
 
 /// The rows of a trace, and the offset between the clocks if one is evident. `last_line` is where

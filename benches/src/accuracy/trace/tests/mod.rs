@@ -457,12 +457,8 @@ fn row(seq: u64, sent_ns: u64, received_ns: Option<u64>) -> Row {
 
 #[test]
 fn interval_is_the_median_and_not_the_mean() {
-    let rows = vec![
-        row(0, 0, Some(1)),
-        row(1, 10, None),
-        row(2, 20, Some(21)),
-        row(3, 500, Some(501)),
-    ];
+    let rows =
+        vec![row(0, 0, Some(1)), row(1, 10, None), row(2, 20, Some(21)), row(3, 500, Some(501))];
     let trace = Trace { name: "t".into(), nature: Nature::Recorded, rows, nominal_ns: None };
     assert_eq!(trace.interval_ns(), 10);
     assert_eq!(trace.lost(), 1);
@@ -478,4 +474,12 @@ fn interval_of_a_lone_heartbeat_can_still_divide() {
         nominal_ns: None,
     };
     assert_eq!(trace.interval_ns(), 1);
+}
+
+#[test]
+fn time_zero_has_a_date_if_the_file_has() {
+    let zero = |text: String| parse(Cursor::new(text), &Hints::default()).unwrap().zero_unix_ns;
+    let unix = table("seq,sent,received", |us| (EPOCH_S * 1_000_000 + us).to_string());
+    assert_eq!(zero(unix), Some(EPOCH_S * 1_000_000_000));
+    assert_eq!(zero(original()), None);
 }
