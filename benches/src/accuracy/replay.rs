@@ -152,10 +152,13 @@ impl Replay {
         self.link.interval_ns / 1e9
     }
 
-    /// The interval as one would configure it: to two significant digits, and at least 1 µs.
+    /// The interval as one would configure it: the roundest number of microseconds within 1 %.
     pub fn nominal_interval(&self) -> Duration {
-        let unit_ns = 10f64.powf(self.link.interval_ns.log10().floor() - 1.0).max(1e3);
-        Duration::from_nanos(((self.link.interval_ns / unit_ns).round().max(1.0) * unit_ns) as u64)
+        let micros = self.link.interval_ns / 1e3;
+        let units = (0..=micros.log10() as i32).rev().map(|exponent| 10f64.powi(exponent));
+        let mut rounded = units.map(|unit| (micros / unit).round() * unit);
+        let close = rounded.find(|rounded| (rounded / micros - 1.0).abs() <= 0.01);
+        Duration::from_micros(close.unwrap_or(micros).max(1.0) as u64)
     }
 
     /// How long the trace lasts, in seconds.
@@ -331,6 +334,16 @@ mod tests {
         let draw = |seed| Replay::with_warm_up(&trace(&rows), 1, 2, 20, seed).unwrap().crashes;
         assert_eq!(draw(3), draw(3));
         assert_ne!(draw(3), draw(4));
+    }
+
+    #[test]
+    fn the_nominal_interval_is_round() {
+        for (measured_us, nominal_us) in [(201_000, 200_000), (125_010, 125_000), (16_667, 16_700)]
+        {
+            let rows: Vec<_> = (0..5).map(|i| (i * measured_us * 1_000, Some(1 << 40))).collect();
+            let replay = Replay::with_warm_up(&trace(&rows), 1, 2, 0, 1).unwrap();
+            assert_eq!(replay.nominal_interval(), Duration::from_micros(nominal_us));
+        }
     }
 
     #[test]

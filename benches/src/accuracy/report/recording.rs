@@ -138,14 +138,17 @@ fn thresholds(replay: &Replay, answer: &Answer) -> String {
         ]
     };
     let rows: Vec<_> = answer.table.iter().map(row).collect();
-    let names = ["timeout", "φ", "with φ", "with it fixed", "fixed for as few", "shorter"];
+    let names = ["timeout", "φ", "rate with φ", "rate with fixed", "fixed at φ's rate", "shorter"];
     let mut text =
         format!("\n### Timeout against false suspicions per hour\n{}", table(names, &rows));
     text += "\n";
+    text += &item(
+        "Each row is a threshold φ with its mean timeout, and a fixed timeout of the same length. \
+         Then follows the shortest fixed timeout that makes no more false suspicions than φ.",
+    );
     text += &item(&format!(
-        "Each row is a threshold φ and its mean timeout, without a longest timeout. In brackets is \
-         the number of false suspicions that a rate rests on. A rate from fewer than \
-         {MISTAKES_ENOUGH} is uncertain by a factor of two or more."
+        "In brackets is the number of false suspicions that a rate rests on. A rate from fewer \
+         than {MISTAKES_ENOUGH} is uncertain by a factor of two or more."
     ));
     let mut warned = Vec::new();
     for Needed { timeout, uncertain } in answer.table.iter().map(|row| row.fixed) {
@@ -167,7 +170,7 @@ fn silences(replay: &Replay, silences: &[Silence]) -> String {
         [seconds(silence.length), began(replay, silence.from_ns), note.to_owned()]
     };
     let rows: Vec<_> = silences.iter().map(row).collect();
-    format!("\n### The longest silences\n{}", table(["length", "began", ""], &rows))
+    format!("\n### The longest silences\n{}", table(["length", "began", "note"], &rows))
 }
 
 /// The time since the start of the recording, and the date if the file had dates.
@@ -191,10 +194,12 @@ fn needed(fixed: &Needed) -> String {
 }
 
 fn shorter(comparison: &Comparison) -> String {
-    match comparison.winner() {
-        (Winner::Phi, factor) => format!("φ, {factor:.1} ×"),
-        (Winner::Fixed, factor) => format!("fixed, {factor:.1} ×"),
-        (Winner::Neither, _) => "equal".into(),
+    let (winner, factor) = comparison.winner();
+    let decimals = usize::from(factor < 9.95);
+    match winner {
+        Winner::Phi => format!("φ, {factor:.decimals$} ×"),
+        Winner::Fixed => format!("fixed, {factor:.decimals$} ×"),
+        Winner::Neither => "equal".into(),
     }
 }
 

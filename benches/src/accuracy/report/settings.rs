@@ -93,7 +93,8 @@ pub(super) fn notes(replay: &Replay, advice: &Advice, budget: f64) -> Vec<String
 }
 
 fn for_gossip(replay: &Replay, advice: &Advice) -> String {
-    let interval = Duration::from_millis((replay.interval() * 1e3).round() as u64);
+    let interval =
+        Duration::from_millis((replay.nominal_interval().as_secs_f64() * 1e3).round() as u64);
     if !GOSSIP_INTERVALS.contains(&interval) {
         let (least, most) = GOSSIP_INTERVALS.into_inner();
         return format!(
