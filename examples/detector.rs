@@ -44,6 +44,17 @@ fn main() -> Result<(), ConfigError> {
         );
     }
 
+    // Most programs also bound the timeout. These bounds tolerate one lost heartbeat, and notice a
+    // crash within five seconds even while the detector knows nothing about the link.
+    let config = Config::new(interval);
+    let bounded = config.timeout_min(interval * 5 / 2).timeout_max(interval * 50);
+    println!("\nA peer that crashes after its first heartbeat reaches threshold 5");
+    for (name, config) in [("without bounds", config), ("with bounds", bounded)] {
+        let mut new = PhiDetector::new(config)?;
+        new.heartbeat(0, Duration::ZERO);
+        println!("{name:>16} after {:.1?}", new.deadline(5.0));
+    }
+
     let (kept, level) = (detector.calibration(), 2);
     println!(
         "\nThe detector checks its own calibration: φ had exceeded {level} before {} of {} \

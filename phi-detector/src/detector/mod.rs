@@ -321,11 +321,13 @@ impl PhiDetector {
     /// earlier, it is not. For a threshold of zero or less, the deadline is the newest arrival.
     ///
     /// It is [`Duration::MAX`] before the first heartbeat or
-    /// [`start_watching`](Self::start_watching), if `threshold` is NaN, or if it would
-    /// lie beyond the 584 years of 64-bit nanoseconds. Raising the threshold by one makes false
-    /// suspicions ten times rarer, but beyond the detector's data it makes detection several times
-    /// slower. 4 or 5 suit most uses. The 8 that is usual for other detectors means minutes here,
-    /// and 100 is never reached (`docs/design/detector.md` has a table).
+    /// [`start_watching`](Self::start_watching), if `threshold` is NaN, or if it would lie beyond
+    /// the 584 years of 64-bit nanoseconds.
+    ///
+    /// Raising the threshold by one makes false suspicions ten times rarer, but beyond the
+    /// detector's data it makes detection several times slower. 4 or 5 suit most uses. The 8 that
+    /// is usual for other detectors means minutes here, and the estimate never reaches 100
+    /// (`docs/design/detector.md` has a table).
     ///
     /// [`Config::timeout_min`] and [`Config::timeout_max`] bound the deadline of every positive,
     /// finite threshold.

@@ -22,8 +22,8 @@ use peers::Peers;
 /// ends the suspicion reports that too.
 ///
 /// A peer that has never sent a heartbeat stays trusted. To give it a timeout, call
-/// [`PhiDetector::start_watching`] through [`adjust`](Self::adjust). Pass heartbeats without numbers
-/// to [`PhiDetector::heartbeat_unnumbered`] through [`arrive`](Self::arrive).
+/// [`PhiDetector::start_watching`] through [`adjust`](Self::adjust). Pass heartbeats without
+/// numbers to [`PhiDetector::heartbeat_unnumbered`] through [`arrive`](Self::arrive).
 ///
 /// **Poll until `None`:** after time has passed, call `poll` until it returns `None`, then sleep
 /// until [`next_deadline`](Self::next_deadline). A heartbeat that you pass in before polling can
@@ -87,7 +87,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// 1,000,000.
     ///
     /// This range covers every kind of detector. For a [`PhiDetector`], 4 or 5 is usual, 8 takes
-    /// minutes, and 100 is never reached ([`PhiDetector::deadline`]).
+    /// minutes, and 100 is reached only at the longest timeout ([`PhiDetector::deadline`]).
     ///
     /// # Errors
     ///
