@@ -13,7 +13,8 @@ pub fn short(value: f64) -> String {
     if value == 0.0 || !value.is_finite() {
         return format!("{value}");
     }
-    let digits = 2 - value.abs().log10().floor() as i32;
+    // 9.996 is rounded up to 10.0, which has one decimal less.
+    let digits = 2 - (value.abs() / 0.9995).log10().floor() as i32;
     if (-3..=5).contains(&digits) {
         format!("{value:.*}", digits.max(0) as usize)
     } else {
@@ -52,9 +53,14 @@ mod tests {
 
     #[test]
     fn numbers_are_written_for_people() {
-        for (value, text) in
-            [(0.0, "0"), (3.217, "3.22"), (68.81, "68.8"), (1538.4, "1538"), (2e7, "2.00e7")]
-        {
+        for (value, text) in [
+            (0.0, "0"),
+            (9.996, "10.0"),
+            (3.217, "3.22"),
+            (68.81, "68.8"),
+            (1538.4, "1538"),
+            (2e7, "2.00e7"),
+        ] {
             assert_eq!(short(value), text);
         }
         assert_eq!(

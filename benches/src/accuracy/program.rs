@@ -243,8 +243,8 @@ fn sources(arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
     }
     let hints = Hints { interval: arguments.interval, unit: arguments.unit };
     for file in &arguments.trace {
-        let (trace, how) = trace::read(file, &hints)?;
-        let time_zero = None;
+        let trace::Recording { trace, how, zero_unix_ns, .. } = trace::recording(file, &hints)?;
+        let time_zero = zero_unix_ns.map(|ns| SystemTime::UNIX_EPOCH + Duration::from_nanos(ns));
         let file = file.to_string_lossy().replace(char::is_control, "\u{fffd}");
         // The report does not depend on anybody reading this.
         let _ = writeln!(io::stderr(), "{file}: {how}; {}", trace.outline());
