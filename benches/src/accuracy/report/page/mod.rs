@@ -11,6 +11,7 @@ use crate::accuracy::ours;
 use crate::accuracy::replay::Replay;
 use crate::accuracy::study::{Origin, Outcome, Study};
 use crate::accuracy::timeline::{self, BINS};
+use crate::number::seconds;
 
 pub(super) fn html(study: &Study, answers: &[(usize, Answer)], context: &Context) -> String {
     let recordings: Vec<Value> =
@@ -33,7 +34,7 @@ pub(super) fn html(study: &Study, answers: &[(usize, Answer)], context: &Context
 
 fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) -> Value {
     let replay = &study.replays[trace];
-    let bounded = format!("φ, at most {}", crate::number::seconds(answer.timeout_max));
+    let bounded = format!("ours, waiting at most {}", seconds(answer.timeout_max));
     // The fixed timeout starts where it makes no more false suspicions than φ.
     let mut detectors = vec![
         detector(ours::SPEC.label, "φ", ours::THRESHOLD, true, &answer.unbounded),
