@@ -226,7 +226,9 @@ fn caveats(study: &Study, text: &mut String) {
          that presumes a strict sending schedule (Chen, Bertier, 2W-FD) is at a disadvantage on \
          senders that wait for answers or pause. That is what it presumes, not an error.\n- \
          Normal tail and Cantelli bound set the same deadlines at different knobs, so their lines \
-         coincide; they differ in what their φ promises."
+         coincide; they differ in what their φ promises.\n- The Weibull detector fits a very long tail \
+         where heartbeats arrive in bursts, so no one setting serves both such links and regular \
+         ones."
     );
     let in_tables =
         |trace: usize| study.long(study.replays[trace].nature).any(|long| long == trace);

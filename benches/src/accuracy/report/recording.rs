@@ -12,6 +12,14 @@ use crate::accuracy::ours::THRESHOLD;
 use crate::accuracy::replay::Replay;
 use crate::number::{grouped, seconds, short};
 
+/// Why the default threshold waits long on a [short](is_short) recording.
+const SHORT: &str = "The default threshold aims at one false suspicion in 100,000 heartbeats, so on a \
+                     shorter recording it also allows for silences that did not occur.";
+
+fn is_short(replay: &Replay) -> bool {
+    (replay.gaps().len() as f64) < 10f64.powf(THRESHOLD)
+}
+
 /// A table with a row for each recording.
 pub(super) fn overview(answers: &[(&Replay, &Answer)]) -> String {
     let row = |(replay, answer): &(&Replay, &Answer)| {
@@ -35,6 +43,9 @@ pub(super) fn overview(answers: &[(&Replay, &Answer)]) -> String {
          suspicions than φ. It is chosen for each recording in hindsight, and † marks one that a \
          single silence decides.",
     );
+    if answers.iter().any(|(replay, _)| is_short(replay)) {
+        text += &paragraph(SHORT);
+    }
     text
 }
 
@@ -92,7 +103,7 @@ pub(super) fn other_thresholds(answer: &Answer) -> String {
 
 /// What was recorded, and how much of it was judged.
 pub(super) fn outline(replay: &Replay) -> String {
-    format!(
+    let text = format!(
         "The recording has {} heartbeats in {}, one every {}, of which {} were lost. The detectors \
          learn from the first {} arrivals, and are judged on the following {}.",
         grouped(replay.rows),
@@ -101,7 +112,8 @@ pub(super) fn outline(replay: &Replay) -> String {
         grouped(replay.lost),
         grouped(replay.first_gap + 1),
         seconds(replay.judged_length()),
-    )
+    );
+    if is_short(replay) { format!("{text} {SHORT}") } else { text }
 }
 
 fn default_threshold(replay: &Replay, answer: &Answer) -> String {
