@@ -240,7 +240,12 @@ fn manual_pages_name_variables_but_not_their_values() {
     let pages = dir.path().join("man1");
     let status = gossipd().arg("man").arg(&pages).env("GOSSIP_CLUSTER", "a-secret").status();
     assert!(status.expect("it runs").success());
-    assert!(pages.join("gossipd-lease-hold.1").is_file());
+    for name in ["gossipd-lease-hold.1", "gossipd-wrap.1"] {
+        let page = std::fs::read_to_string(pages.join(name)).expect("it was written");
+        let synopsis = page.split(".SH ").find(|section| section.starts_with("SYNOPSIS"));
+        let synopsis = synopsis.expect("it has one");
+        assert!(synopsis.contains(r" \fB\-\-\fR <\fICOMMAND"), "{synopsis}");
+    }
     let page = std::fs::read_to_string(pages.join("gossipd-run.1")).expect("it was written");
     assert!(
         page.contains("GOSSIP_CLUSTER") && page.contains("HOSTNAME") && !page.contains("secret")
