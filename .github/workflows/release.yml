@@ -26,7 +26,8 @@ jobs:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
     - uses: mamba-org/setup-micromamba@v2
-    - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends buildah podman runc busybox-static
+    # The runner has runc from Docker. The package of that name would remove Docker.
+    - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends buildah podman busybox-static
     - run: .ci/deny
     - run: .ci/dist "$GITHUB_REF_NAME"
     # `.ci/image` replaces the base images, so build once as the manual says.
