@@ -38,6 +38,9 @@ jobs:
     # The pods run in user namespaces, which Ubuntu restricts.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: .ci/run
+      env:
+        # Only root can create one here.
+        MAY_SKIP: cgroup
 
   slow:
     runs-on: ubuntu-latest
@@ -64,3 +67,6 @@ jobs:
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
     - run: cargo run --locked --example cluster -- --help
     - run: cargo test --locked --workspace --no-fail-fast
+      env:
+        # `.ci/tools` fetches these only for Linux.
+        MAY_SKIP: browser,etcd,etcdctl,go,haproxy,kube-apiserver,kubectl,namespaces,nginx,promtool,systemd-analyze

@@ -69,7 +69,7 @@ fn speak(nodes: &mut Nodes, running: &[usize], entries: usize) {
 }
 
 #[test]
-#[ignore = "takes a minute; the simulation of sealed links is its short form"]
+#[ignore = "takes a minute: .ci/long runs it"]
 fn keys_are_replaced_while_nodes_run_and_one_is_away() {
     let nodes = &mut Nodes::new(NODES);
     for node in 0..NODES {

@@ -1,8 +1,6 @@
 //! A flood of garbage at one of several nodes causes no suspicion and no memory growth.
 //!
-//! This takes ten seconds and two busy cores, so it only runs on request:
-//!
-//!     cargo test --release -p gossip --test driver flood:: -- --ignored --nocapture
+//! This takes ten seconds and two busy cores, so only `.ci/long` runs it.
 
 use std::net::{SocketAddr, UdpSocket};
 use std::thread;
@@ -73,7 +71,7 @@ async fn suspicions(events: &mut [Events]) -> Vec<Event> {
 }
 
 #[test]
-#[ignore = "ten seconds and two cores"]
+#[ignore = "takes ten seconds and two cores: .ci/long runs it"]
 fn a_flood_of_garbage_causes_no_suspicion_and_uses_no_memory() {
     // The nodes run on one thread and the flood on another, so that only the nodes' allocations are
     // counted.

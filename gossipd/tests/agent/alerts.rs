@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::Write as _;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
@@ -86,10 +85,6 @@ fn each_rule_rings_when_it_must_and_is_silent_otherwise() {
         Ok(output) => {
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
         }
-        // Not with a macro, whose output tests capture.
-        Err(_) => {
-            let skipped = b"\nSKIPPED: the alert rules were not tested. Install promtool.\n";
-            _ = std::io::stderr().write_all(skipped);
-        }
+        Err(_) => skip::missing("promtool", "Run .ci/tools."),
     }
 }

@@ -76,7 +76,7 @@ fn memory(pid: u32) -> f64 {
 }
 
 #[test]
-#[ignore = "it measures for a minute, and needs the `node` program beside it"]
+#[ignore = "measures for a minute: .ci/long runs it"]
 fn an_idle_agent_costs_what_its_member_costs() {
     let disks = tempfile::tempdir().expect("a directory");
     let (agents, nodes) = (Agent::three(), start_nodes(disks.path()));

@@ -120,13 +120,7 @@ impl Proxy {
         let dirs =
             [tools.join("sbin"), "/usr/sbin".into()].into_iter().chain(env::split_paths(&path));
         let Some(program) = dirs.map(|dir| dir.join(name)).find(|program| program.exists()) else {
-            assert!(
-                !env::var("CI").is_ok_and(|ci| ci == "true"),
-                "{name} is missing: run .ci/tools"
-            );
-            // Not with a macro, whose output tests capture.
-            _ = std::io::stderr()
-                .write_all(format!("\nSKIPPED: {name} is missing. Run .ci/tools.\n").as_bytes());
+            skip::missing(name, "Run .ci/tools.");
             return None;
         };
         let dir = tempfile::tempdir().expect("a directory");

@@ -6,7 +6,7 @@
 
 mod http;
 
-use std::io::{BufRead as _, BufReader, Write as _};
+use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -32,8 +32,7 @@ pub struct Browser {
 }
 
 impl Browser {
-    /// Starts a browser. `None` if this machine has none: then this says so, also where the output
-    /// of tests is not shown.
+    /// Starts a browser. `None` if this machine has none: see [`skip::missing`].
     ///
     /// It reaches 127.0.0.1 only.
     #[must_use]
@@ -44,10 +43,7 @@ impl Browser {
             .stderr(Stdio::null())
             .spawn();
         let Ok(mut driver) = driver else {
-            // Not with a macro, whose output tests capture.
-            let skipped = "\nSKIPPED: no browser has looked at the page. Install chromium and \
-                           chromium-driver.\n";
-            _ = std::io::stderr().write_all(skipped.as_bytes());
+            skip::missing("browser", "Install chromium and chromium-driver.");
             return None;
         };
         let output = driver.stdout.take().expect("it is piped");

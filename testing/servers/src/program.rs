@@ -2,7 +2,6 @@
 
 use std::env;
 use std::fs::{self, File};
-use std::io::Write as _;
 use std::net::Ipv4Addr;
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -16,24 +15,16 @@ use fleet::Process;
 /// How long a server may take to start on a busy machine.
 pub(crate) const START_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Whether all programs are on `PATH`. If not, this says that `test` is skipped.
-///
-/// # Panics
-///
-/// A program is missing, and the variable `CI` is set.
+/// Whether all programs are on `PATH`. For each that is not, this calls [`skip::missing`].
 pub fn installed(test: &str, programs: &[&str]) -> bool {
     let path = env::var_os("PATH").unwrap_or_default();
     let is_missing =
         |program: &&str| !env::split_paths(&path).any(|folder| folder.join(program).is_file());
-    let missing = programs.iter().copied().filter(is_missing).collect::<Vec<_>>().join(", ");
-    if missing.is_empty() {
-        return true;
+    let missing: Vec<&str> = programs.iter().copied().filter(is_missing).collect();
+    for program in &missing {
+        skip::missing(program, &format!("{test} looks for it on PATH. See .ci/tools."));
     }
-    let advice = format!("{test} needs {missing} on PATH. See .ci/tools.");
-    assert!(env::var_os("CI").is_none_or(|ci| ci.is_empty()), "{advice}");
-    // Not with a macro, whose output tests capture.
-    _ = std::io::stderr().write_all(format!("\nSKIPPED: {advice}\n").as_bytes());
-    false
+    missing.is_empty()
 }
 
 /// A loopback address that no other test uses, so that servers can have fixed ports. Only Linux has

@@ -278,7 +278,6 @@ fn send_past_icmp_errors(socket: &Udp, to: SocketAddr, bytes: &[u8]) -> io::Resu
 #[cfg(all(test, target_os = "linux"))]
 #[allow(clippy::expect_used, reason = "helpers of tests are tests")]
 mod tests {
-    use std::io::Write as _;
     use std::net::UdpSocket;
     use std::process::Command;
 
@@ -301,10 +300,7 @@ mod tests {
             command
         };
         if !unshare(NETWORK).output().is_ok_and(|output| output.status.success()) {
-            // The test harness would capture the output of `eprintln!`.
-            _ = io::stderr().write_all(
-                b"\nSKIPPED: dead hosts on the LAN. Needs iproute2 and user namespaces.\n",
-            );
+            skip::missing("namespaces", "Install iproute2, and allow user namespaces.");
             return;
         }
         let output = unshare(&format!(r#"{NETWORK} && exec "$0" --exact "$1""#))

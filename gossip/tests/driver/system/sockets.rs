@@ -53,8 +53,7 @@ async fn nodes_speak_ipv6() {
     };
     let one = match v6("one", &[]).start().await {
         Ok(node) => node,
-        // A host without IPv6 has nothing to test.
-        Err(error) => return println!("skipped: {error}"),
+        Err(error) => return skip::missing("ipv6", &format!("Enable it on loopback ({error}).")),
     };
     let mut events = one.events();
     let two = v6("two", &[one.addr()]).start().await.expect("starts");

@@ -17,7 +17,6 @@ mod pod;
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::Write as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -200,9 +199,7 @@ fn systemd_finds_nothing_wrong_with_the_unit() {
     // 20 stands for an exposure of 2.0, where 10 is that of a unit without any precaution.
     for check in [&["verify"][..], &["security", "--offline=true", "--threshold=20"]] {
         let Ok(output) = Command::new("systemd-analyze").args(check).arg(&unit).output() else {
-            // Not with a macro, whose output tests capture.
-            _ = std::io::stderr()
-                .write_all(b"\nSKIPPED: the unit was not checked. Install systemd.\n");
+            skip::missing("systemd-analyze", "Install systemd.");
             return;
         };
         assert!(output.status.success() && output.stderr.is_empty(), "{check:?}: {output:?}");
@@ -227,7 +224,7 @@ fn each_variable_of_the_unit_is_a_setting() {
 }
 
 #[test]
-#[ignore = "needs root, for network namespaces; the tests above are its short form"]
+#[ignore = "needs root, for network namespaces: .ci/long runs it"]
 fn voters_are_updated_one_by_one_while_a_lease_is_held() {
     let (dir, ring) = disk();
     let mut net = Net::namespaces();

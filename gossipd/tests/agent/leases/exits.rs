@@ -1,7 +1,6 @@
 //! Exit notices, and leases that end with a control group. All leases here last longer than any
 //! test waits.
 
-use std::io::Write as _;
 use std::os::unix::process::ExitStatusExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -198,11 +197,7 @@ fn cgroup() -> Option<PathBuf> {
     let dir = parent.map(|parent| parent.join(format!("gossipd-test-{}", std::process::id())));
     let dir = dir.filter(|dir| fs::create_dir(dir).is_ok());
     if dir.is_none() {
-        // The test harness would hide `eprintln!`.
-        _ = writeln!(
-            std::io::stderr(),
-            "\nSKIPPED: this user cannot create a cgroup of version 2 here."
-        );
+        skip::missing("cgroup", "Run it as a user who can create a cgroup of version 2.");
     }
     dir
 }

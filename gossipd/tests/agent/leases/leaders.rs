@@ -1,7 +1,7 @@
 //! The leaders of the manual, in several languages, as they stand there.
 
 use std::fs;
-use std::io::{BufRead as _, BufReader, Write as _};
+use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -32,11 +32,7 @@ fn is_there(program: &str) -> bool {
         Command::new("which").arg(program).stdout(Stdio::null()).stderr(Stdio::null()).status();
     let found = found.expect("`which` is there").success();
     if !found {
-        // The test harness would hide `eprintln!`.
-        _ = writeln!(
-            std::io::stderr(),
-            "\nSKIPPED: there is no {program}, so the leader in its language was not tried\n"
-        );
+        skip::missing(program, "Install it to try the leader in its language.");
     }
     found
 }

@@ -1,7 +1,6 @@
 //! Processes, and what can be done to them.
 
 use std::fs;
-use std::io::Write as _;
 use std::process::{Child, Command, Output, Stdio};
 use std::sync::mpsc::channel;
 use std::thread;
@@ -85,12 +84,8 @@ pub(crate) fn unshare(options: &[&str]) -> Option<Command> {
     if command().arg("true").output().is_ok_and(|output| output.status.success()) {
         return Some(command());
     }
-    // The test harness would hide `eprintln!`.
-    _ = writeln!(
-        std::io::stderr(),
-        "\nSKIPPED: `unshare --map-root-user {}` does not work here.",
-        options.join(" ")
-    );
+    let options = options.join(" ");
+    skip::missing("namespaces", &format!("`unshare --map-root-user {options}` must work."));
     None
 }
 
