@@ -4,8 +4,10 @@
 //! [`StorageId`] and [`BootId`] are parts of an [`Identity`](crate::Identity). [`Version`] and
 //! [`Pause`] belong to a member's [`Record`](crate::Record), and [`Link`] is the quality of the
 //! link to a neighbour. Events carry a [`MetadataChange`], a [`SuspicionReason`] or a [`Refusal`].
-//! [`Node::matrix`](crate::Node::matrix) returns a [`HeldOpinion`] for each observer and target.
+//! [`Node::matrix`](crate::Node::matrix) returns a [`HeldOpinion`] for each observer and target,
+//! and [`Node::detector`](crate::Node::detector) a [`DetectorReading`].
 
+pub use crate::core::DetectorReading;
 pub use crate::core::events::event::Refusal;
 pub use crate::core::node::member::Link;
 pub use crate::core::types::identity::{BootId, StorageId, Version};

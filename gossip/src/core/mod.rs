@@ -109,7 +109,7 @@ pub mod register {
 
 pub use self::clock_offset::Clock;
 pub use self::context::outbox::Transmit;
-pub use self::detection::read_delay_max;
+pub use self::detection::{DetectorReading, read_delay_max};
 pub use self::lifecycle::rejoin_backoff::RejoinBackoff;
 pub use self::lifecycle::{End, Rejoin, RejoinReason};
 pub use self::membership::roster::Roster;

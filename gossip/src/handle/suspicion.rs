@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Core, Node, NodeError, Now};
 use crate::error::Stopped;
+use crate::member::DetectorReading;
 use crate::{NodeId, Opinion, Suspicion};
 
 /// # Suspicion
@@ -13,6 +14,13 @@ impl Node {
     pub async fn suspicion(&self, target: &NodeId) -> Result<Vec<Suspicion>, Stopped> {
         let target = target.clone();
         self.ask(move |core, now| core.suspicion(&target, now.boot)).await
+    }
+
+    /// The level, silence and timeout of this node's detector for `target`, computed during the
+    /// call. `None` if this node does not observe `target`, or has never heard it.
+    pub async fn detector(&self, target: &NodeId) -> Result<Option<DetectorReading>, Stopped> {
+        let target = target.clone();
+        self.ask(move |core, now| core.detector(&target, now.boot)).await
     }
 
     /// The opinions that `observer` holds of the nodes that it observes. The call scans all members

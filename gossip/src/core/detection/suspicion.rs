@@ -7,13 +7,14 @@
 
 use std::time::Duration;
 
-use super::Detection;
+use super::detector::Detector;
 use super::local_health::read_delay_max;
 use super::peer::Peer;
 use super::peer::probe_rounds::ProbeRounds;
 use super::silence_probes::{
     ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence,
 };
+use super::{Detection, DetectorReading};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::probing::Prober;
@@ -186,13 +187,38 @@ impl Detection {
 
     /// When a silent peer's level has reached the threshold, and its probes have had their chance.
     fn judgement_due(&self, cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
-        let (detector, threshold) = (&peer.silence.detector, self.threshold(cx));
+        self.overdue_at(cx, peer, &peer.silence.detector).max(probes_fail_at(cx, peer, next_probe))
+    }
+
+    /// When the level of `detector` has reached the threshold, and the peer is late enough.
+    fn overdue_at(&self, cx: &Context, peer: &Peer, detector: &Detector) -> Duration {
+        let threshold = self.threshold(cx);
         let at_threshold = detector.deadline(threshold).min(detector.unheard_at(threshold));
         // Whatever other observers report, the heartbeat must be late here too. A local pause may
         // have been too short to notice.
         let late_here = peer.silence.reaches(shortest_silence(cx.config.interval));
         let later_than_others = peer.next_due() + self.lateness.allows(cx.now.boot);
-        at_threshold.max(probes_fail_at(cx, peer, next_probe)).max(late_here).max(later_than_others)
+        at_threshold.max(late_here).max(later_than_others)
+    }
+
+    /// The state of a neighbour's detector. `None` if the neighbour has never been heard.
+    pub(crate) fn reading(&self, cx: &Context, key: Key, now: Duration) -> Option<DetectorReading> {
+        let peer = self.neighbour(key).filter(|peer| peer.is_heard())?;
+        // An unanswered probe raises the level, so a copy is told of the probe that would be sent.
+        let mut probed = peer.silence.detector.clone();
+        let probe_at = first_probe_at(peer, cx.config.interval).max(probed.deadline(LATE_PHI));
+        probed.on_probe_sent(probe_at);
+        let limit = peer.silence.reaches(cx.config.silence_max);
+        let pause_end = peer.silence.paused_until().unwrap_or_default();
+        let due = self.overdue_at(cx, peer, &probed).min(limit).max(pause_end);
+        let heard_at = peer.silence.last_contact();
+        Some(DetectorReading {
+            opinion: peer.judgement.stated(),
+            phi: peer.silence.level(now),
+            threshold: self.threshold(cx),
+            silence: now.saturating_sub(heard_at),
+            timeout: due.saturating_sub(heard_at),
+        })
     }
 
     /// The opinion for a silence beyond the threshold. `None` while the network may still be the

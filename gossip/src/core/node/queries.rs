@@ -9,7 +9,7 @@ use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
 use crate::core::clock_offset::{Clock, MemberClock};
-use crate::core::detection::{Links, read_delay_max};
+use crate::core::detection::{DetectorReading, Links, read_delay_max};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
@@ -176,6 +176,12 @@ impl Node {
             .collect();
         suspicions.sort_by(|a, b| a.observer.cmp(&b.observer));
         suspicions
+    }
+
+    /// The state of this node's detector for a neighbour. `None` if this node does not observe it,
+    /// or has never heard it.
+    pub fn detector(&self, id: &NodeId, now: Duration) -> Option<DetectorReading> {
+        self.detection.reading(&self.cx, id.key(), now)
     }
 
     /// An observer's opinion of each node that it observes, with that node's name. Empty if the

@@ -1,5 +1,6 @@
 //! Membership, metadata and events.
 
+mod detector;
 mod pool;
 mod state;
 mod store;
