@@ -6,6 +6,7 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
+use gossip::NodeId;
 use gossip::faults::{Direction, Fault, LinkFaults};
 
 use crate::list::parse_list;
@@ -16,6 +17,9 @@ pub(crate) enum Command {
     Members,
     Workers,
     Suspicions,
+    Detector {
+        target: NodeId,
+    },
     Counters,
     Set {
         key: String,
@@ -64,6 +68,7 @@ impl Command {
         "members",
         "workers",
         "suspicions",
+        "detector NAME",
         "counters",
         "set KEY VALUE",
         "remove KEY",
@@ -86,6 +91,7 @@ impl Command {
         "fault loss PROBABILITY [IP:PORT] [in|out|both]",
         "fault burst PROBABILITY LENGTH [IP:PORT] [in|out|both]",
         "fault delay DURATION [IP:PORT] [in|out|both]",
+        "fault jitter DURATION [IP:PORT] [in|out|both]",
         "fault duplicate PROBABILITY [IP:PORT] [in|out|both]",
         "fault reorder EVERY DELAY [IP:PORT] [in|out|both]",
         "fault clock DURATION [behind]",
@@ -126,6 +132,10 @@ impl FromStr for Command {
                 let (topic, body) =
                     rest.split_once(char::is_whitespace).context("write: tell TOPIC TEXT")?;
                 return Ok(Self::Tell { topic: topic.to_owned(), body: body.trim().to_owned() });
+            }
+            "detector" => {
+                let target = NodeId::new(rest).context("write: detector NAME")?;
+                return Ok(Self::Detector { target });
             }
             "acquire" => return Ok(Self::Acquire { lease: word(verb, rest)? }),
             "release" => return Ok(Self::Release { lease: word(verb, rest)? }),
@@ -244,8 +254,8 @@ impl FromStr for FaultCommand {
 }
 
 const USAGE: &str = "write: fault cut IP:PORT, fault loss PROBABILITY, fault burst PROBABILITY \
-                     LENGTH, fault delay DURATION, fault duplicate PROBABILITY, fault reorder \
-                     EVERY DELAY, fault clock DURATION, or fault heal";
+                     LENGTH, fault delay DURATION, fault jitter DURATION, fault duplicate \
+                     PROBABILITY, fault reorder EVERY DELAY, fault clock DURATION, or fault heal";
 const BOTH: &[Direction] = &[Direction::In, Direction::Out];
 
 /// Parses the numbers after the kind of a fault.
@@ -272,6 +282,11 @@ fn fault<'a>(
             let delay =
                 delay(words.next()).context("write: fault delay DURATION, for instance 50ms")?;
             ("delay", Fault { delay, ..none })
+        }
+        "jitter" => {
+            let longest =
+                delay(words.next()).context("write: fault jitter DURATION, for instance 50ms")?;
+            ("jitter", Fault { delay: longest / 2, jitter: longest / 2, ..none })
         }
         "duplicate" => {
             let duplicate = probability(words.next())
@@ -338,6 +353,7 @@ impl fmt::Display for FaultCommand {
                     "loss" => write!(f, "loss {}", fault.loss)?,
                     "burst" => write!(f, "burst {} {}", fault.loss, fault.burst)?,
                     "delay" => write!(f, "delay {:?}", fault.delay)?,
+                    "jitter" => write!(f, "jitter {:?}", fault.delay + fault.jitter)?,
                     "duplicate" => write!(f, "duplicate {}", fault.duplicate)?,
                     "reorder" => write!(f, "reorder {} {:?}", fault.overtake, fault.delay)?,
                     kind => f.write_str(kind)?,

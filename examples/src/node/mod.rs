@@ -264,6 +264,10 @@ impl Session {
                 let matrix = self.node.matrix().await?;
                 self.printer.print(Report::suspicions(&matrix));
             }
+            Command::Detector { target } => {
+                let reading = self.node.detector(&target).await?;
+                self.printer.print_detector(target, reading);
+            }
             Command::Counters => {
                 let counters = self.node.counters().await?;
                 self.printer.print(Report::counters(&counters));

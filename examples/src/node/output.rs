@@ -1,10 +1,14 @@
-//! The node's output: JSON Lines, as `gossip::report` defines them, and the event `pool`.
+//! The node's output: JSON Lines, as `gossip::report` defines them, the event `pool` and the
+//! answer `detector`.
 
 use std::future::Future;
 use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
-use gossip::report::{Line, Report};
+use gossip::NodeId;
+use gossip::member::DetectorReading;
+use gossip::report::{Line, Opinion, Report};
+use serde_json::json;
 use tokio::sync::{mpsc, oneshot};
 
 /// How many lines may wait for a slow reader. Further lines are dropped, and a later line says how
@@ -17,6 +21,7 @@ const FINISH_MAX: Duration = Duration::from_secs(5);
 enum Output {
     Report(Line),
     Pool { at: Duration, members: Vec<String> },
+    Detector { at: Duration, target: NodeId, reading: Option<DetectorReading> },
 }
 
 /// Prints in a separate thread, so that a reader that stops reading does not stop the node.
@@ -48,6 +53,10 @@ impl Printer {
         self.send(|at| Output::Pool { at, members });
     }
 
+    pub(crate) fn print_detector(&mut self, target: NodeId, reading: Option<DetectorReading>) {
+        self.send(|at| Output::Detector { at, target, reading });
+    }
+
     fn send(&mut self, line: impl FnOnce(Duration) -> Output) {
         let now = self.started.elapsed();
         let lagged = |lost| Output::Report(Line::new(now, Report::lagged(lost)));
@@ -76,6 +85,16 @@ impl Printer {
     }
 }
 
+fn reading_as_json(reading: &DetectorReading) -> serde_json::Value {
+    json!({
+        "opinion": Opinion::from(reading.opinion),
+        "phi": reading.phi,
+        "threshold": reading.threshold,
+        "silence": reading.silence.as_secs_f64(),
+        "timeout": reading.timeout.as_secs_f64(),
+    })
+}
+
 fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result<()> {
     let mut out = io::BufWriter::new(out);
     while let Some(line) = lines.blocking_recv() {
@@ -88,6 +107,14 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
                     write!(out, r#"{{"t":{t:.6},"event":"pool","members":"#)?;
                     serde_json::to_writer(&mut out, &members)?;
                     out.write_all(b"}")?;
+                }
+                Output::Detector { at, target, reading } => {
+                    let (t, node) = (at.as_secs_f64(), json!(target));
+                    let reading = json!(reading.as_ref().map(reading_as_json));
+                    write!(
+                        out,
+                        r#"{{"t":{t:.6},"event":"detector","node":{node},"reading":{reading}}}"#
+                    )?;
                 }
             }
             out.write_all(b"\n")?;

@@ -91,6 +91,10 @@ fn commands_are_understood_or_explained() {
     assert!(matches!("lease 4s".parse(), Ok(Command::Lease { length }) if length.as_secs() == 4));
     assert!(matches!("view".parse(), Ok(Command::View)));
     assert!(matches!("standing".parse(), Ok(Command::Standing)));
+    assert!(
+        matches!("detector n2".parse(), Ok(Command::Detector { target }) if target == id("n2"))
+    );
+    assert!(error("detector").starts_with("write: detector NAME"));
     assert_eq!(error("acquire"), "write: acquire LEASE");
     assert_eq!(error("release a b"), "write: release LEASE");
     assert_eq!(error("voters n1,,n2"), "write: voters NAME,NAME,...");
@@ -104,6 +108,8 @@ fn commands_are_understood_or_explained() {
     assert_eq!(fault("fault loss 0.3"), "loss 0.3 out");
     assert_eq!(fault("fault loss 0.8 127.0.0.1:7 in"), "loss 0.8 127.0.0.1:7 in");
     assert_eq!(fault("fault delay 50ms both"), "delay 50ms both");
+    assert_eq!(fault("fault jitter 75ms in"), "jitter 75ms in");
+    assert!(error("fault jitter").starts_with("write: fault jitter DURATION"));
     assert_eq!(fault("fault burst 0.2 10"), "burst 0.2 10 out");
     assert_eq!(fault("fault duplicate 0.5 in"), "duplicate 0.5 in");
     assert_eq!(fault("fault reorder 3 250ms 127.0.0.1:7"), "reorder 3 250ms 127.0.0.1:7 out");
