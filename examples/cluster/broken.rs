@@ -12,6 +12,10 @@ pub(crate) struct Broken {
     links: BTreeSet<(usize, usize)>,
     /// The share of sent datagrams that every node drops.
     pub(crate) loss: f64,
+    /// The longest random delay of a datagram that any node receives, in milliseconds.
+    pub(crate) jitter_ms: u32,
+    /// The nodes that neither send nor receive anything.
+    silent: BTreeSet<usize>,
     /// The nodes whose clocks are a second ahead.
     clocks: BTreeSet<usize>,
 }
@@ -28,6 +32,10 @@ impl Broken {
 
     pub(crate) fn has_wrong_clock(&self, index: usize) -> bool {
         self.clocks.contains(&index)
+    }
+
+    pub(crate) fn is_silent(&self, index: usize) -> bool {
+        self.silent.contains(&index)
     }
 
     /// Cuts the link between two nodes, or restores it.
@@ -52,7 +60,37 @@ impl Broken {
     /// Makes every node drop this share of the datagrams that it sends.
     pub(crate) fn lose(&mut self, nodes: &mut Nodes, share: f64) {
         self.loss = share;
-        (0..nodes.len()).for_each(|index| nodes.command(index, &format!("fault loss {share}")));
+        (0..nodes.len()).for_each(|index| self.apply_loss(nodes, index));
+    }
+
+    /// Delays each datagram by a random time of up to so many milliseconds.
+    pub(crate) fn set_jitter(&mut self, nodes: &mut Nodes, jitter_ms: u32) {
+        self.jitter_ms = jitter_ms;
+        (0..nodes.len()).for_each(|index| self.apply_jitter(nodes, index));
+    }
+
+    /// Makes a node drop all datagrams, or ends that. Its port stays open, so the others get no
+    /// ICMP error, as when a host loses power.
+    pub(crate) fn set_silent(&mut self, nodes: &mut Nodes, index: usize, silent: bool) {
+        _ = if silent { self.silent.insert(index) } else { self.silent.remove(&index) };
+        self.apply_loss(nodes, index);
+        self.apply_jitter(nodes, index);
+    }
+
+    /// Sets the fault of all that a node sends.
+    fn apply_loss(&self, nodes: &mut Nodes, index: usize) {
+        let share = if self.is_silent(index) { 1.0 } else { self.loss };
+        nodes.command(index, &format!("fault loss {share} out"));
+    }
+
+    /// Sets the fault of all that a node receives. In the other direction, jitter would replace the
+    /// loss.
+    fn apply_jitter(&self, nodes: &mut Nodes, index: usize) {
+        if self.is_silent(index) {
+            nodes.command(index, "fault loss 1 in");
+        } else {
+            nodes.command(index, &format!("fault jitter {}ms in", self.jitter_ms));
+        }
     }
 
     /// Sets a node's clock one second ahead, or corrects it.
@@ -67,13 +105,16 @@ impl Broken {
         (0..nodes.len()).for_each(|index| nodes.command(index, "fault heal"));
     }
 
-    /// Applies the active clock and loss faults to a node that has just restarted.
+    /// Applies the active faults to a node that has just restarted.
     pub(crate) fn restore(&self, nodes: &mut Nodes, index: usize) {
         if self.has_wrong_clock(index) {
             nodes.command(index, "fault clock 1s");
         }
-        if self.loss > 0.0 {
-            nodes.command(index, &format!("fault loss {}", self.loss));
+        if self.loss > 0.0 || self.is_silent(index) {
+            self.apply_loss(nodes, index);
+        }
+        if self.jitter_ms > 0 || self.is_silent(index) {
+            self.apply_jitter(nodes, index);
         }
         for (a, b) in self.links().filter(|(a, b)| *a == index || *b == index) {
             nodes.cut(a, b, true);

@@ -1,5 +1,7 @@
-//! Shows the cluster in a browser with `gossipd`'s dashboard, plus buttons that inject faults.
+//! Shows the cluster in a browser with `gossipd`'s dashboard, plus buttons that inject faults and
+//! charts of one link's detector.
 
+mod chart;
 mod order;
 mod server;
 #[cfg(all(test, unix))]
@@ -16,8 +18,11 @@ use crate::nodes::Nodes;
 use server::Server;
 use watched::Watched;
 
-/// How often the main loop polls for the user's commands.
-const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// How often the main loop polls for the user's commands, and samples the detector that is drawn.
+/// With the default settings, φ rises to the threshold in about ten such steps.
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+/// How often the samples are sent to the browser.
+const CHART_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the main loop queries the nodes for state that events do not carry.
 const QUERY_INTERVAL: Duration = Duration::from_millis(500);
 /// The shorter delay of the query after an event. One query covers a burst of events.
@@ -37,8 +42,8 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
     for index in 0..nodes.len() {
         nodes.start(index)?;
     }
-    let mut watched = Watched::new(nodes.len())?;
-    let mut ask_at = Instant::now();
+    let mut watched = Watched::new(nodes.plan())?;
+    let (mut ask_at, mut chart_at) = (Instant::now(), Instant::now());
     loop {
         while let Some(order) = server.next_order() {
             watched.obey(nodes, order);
@@ -51,12 +56,23 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             }
             ask_at = Instant::now() + QUERY_INTERVAL;
         }
+        if server.is_watched() {
+            watched.chart().ask(nodes);
+            if Instant::now() >= chart_at {
+                server.publish_samples(&watched.chart().to_json(nodes.elapsed())?);
+                chart_at = Instant::now() + CHART_INTERVAL;
+            }
+        }
         let until = ask_at.min(Instant::now() + POLL_INTERVAL);
         while let Some(Heard { at, by, what }) = nodes.hear(until)? {
             let report = match what {
-                Printed::Line(line) => {
-                    serde_json::from_str::<Line>(&line).map(|line| line.report).ok()
-                }
+                Printed::Line(line) => match serde_json::from_str(&line) {
+                    Ok(answer) => {
+                        watched.chart().hear(at, by, answer);
+                        None
+                    }
+                    Err(_) => serde_json::from_str::<Line>(&line).map(|line| line.report).ok(),
+                },
                 Printed::Complaint(line) => {
                     _ = writeln!(io::stderr(), "{}: {}", Nodes::name(by), line.escape_debug());
                     None
@@ -70,7 +86,7 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
             let is_answer = watched.hear(at, by, &report);
             if matches!(report, Report::Members { .. }) && watched.seen_by(nodes) == by {
                 // The member list is the reply to the last query.
-                server.publish(&watched.picture(nodes)?);
+                server.publish_overview(&watched.picture(nodes)?);
             } else if !is_answer {
                 ask_at = ask_at.min(Instant::now() + QUERY_AFTER_EVENT);
             }

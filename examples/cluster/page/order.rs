@@ -5,6 +5,9 @@ use serde::Deserialize;
 
 use crate::nodes::Nodes;
 
+/// More jitter than this is an outage at the default interval.
+const JITTER_MS_MAX: u32 = 1_000;
+
 /// A command from the page, as JSON: `{"do":"kill","node":"n3"}`.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[serde(tag = "do", rename_all = "snake_case", deny_unknown_fields)]
@@ -31,6 +34,12 @@ pub(crate) enum Order {
     Split,
     /// Make every node drop this share of the datagrams that it sends.
     Lose { share: f64 },
+    /// Delay each datagram by a random time of up to so many milliseconds.
+    Jitter { ms: u32 },
+    /// Make a node drop all datagrams, or end that.
+    Silence { node: String, silent: bool },
+    /// Draw the detector with which one node observes another.
+    Chart { observer: String, target: String },
     /// Remove all link and clock faults.
     Heal,
     /// Show the cluster as this node sees it.
@@ -43,6 +52,9 @@ impl Order {
         let order: Self = serde_json::from_str(text).context("invalid command")?;
         if let Self::Lose { share } = order {
             ensure!((0.0..=0.9).contains(&share), "share = {share} is outside 0..=0.9");
+        }
+        if let Self::Jitter { ms } = order {
+            ensure!(ms <= JITTER_MS_MAX, "ms = {ms} is outside 0..={JITTER_MS_MAX}");
         }
         Ok(order)
     }
@@ -69,6 +81,10 @@ mod tests {
         );
         assert!(
             read(r#"{"do":"kill"}"#).is_err_and(|error| error.contains("missing field `node`"))
+        );
+        assert_eq!(
+            read(r#"{"do":"jitter","ms":1001}"#),
+            Err("ms = 1001 is outside 0..=1000".to_owned())
         );
         assert!(read("").is_err() && read(r#"{"do":"format"}"#).is_err());
     }

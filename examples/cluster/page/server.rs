@@ -1,16 +1,17 @@
-//! A small HTTP server for a browser on this machine. It serves the page, streams each published
-//! overview, and accepts commands.
+//! A small HTTP server for a browser on this machine. It serves the page, streams overviews and
+//! samples of a detector, and accepts commands.
 //!
 //! Commands kill processes, so only the user may send them: the server listens on loopback, all its
 //! paths begin with a random token, and it rejects cross-origin requests.
 
+mod feed;
 mod request;
 
 use std::io::{self, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Duration;
 
@@ -18,14 +19,22 @@ use anyhow::Context;
 use gossip_page::{FILES, File, HEADERS, STREAM};
 
 use super::order::Order;
+use feed::Feed;
 use request::{Refused, Request};
 
 /// Browsers open six connections at most.
 const CONNECTIONS_MAX: usize = 32;
 /// The server disconnects a client that stalls for this long.
 const CLIENT_TIMEOUT: Duration = Duration::from_secs(5);
-/// The files that only this server has: the buttons.
-const CONTROLS: [File; 2] = [
+/// The path of the event stream of a detector's samples.
+const SAMPLES: &str = "samples";
+/// The files that only this server has: the buttons and the charts.
+const CONTROLS: [File; 3] = [
+    File {
+        path: "chart.js",
+        media_type: "text/javascript; charset=utf-8",
+        text: include_str!("chart.js"),
+    },
     File {
         path: "controls.js",
         media_type: "text/javascript; charset=utf-8",
@@ -51,18 +60,11 @@ struct Shared {
     addr: SocketAddr,
     /// The random token with which all paths begin.
     word: String,
-    overview: Mutex<Overview>,
-    /// Signalled when a new overview is published.
-    changed: Condvar,
+    overviews: Feed,
+    samples: Feed,
     connections: AtomicUsize,
     streams: AtomicUsize,
     orders: SyncSender<Order>,
-}
-
-#[derive(Debug, Default)]
-struct Overview {
-    number: u64,
-    text: Arc<str>,
 }
 
 impl Server {
@@ -77,8 +79,8 @@ impl Server {
         let shared = Arc::new(Shared {
             addr: listener.local_addr()?,
             word: word.iter().map(|byte| format!("{byte:02x}")).collect(),
-            overview: Mutex::default(),
-            changed: Condvar::new(),
+            overviews: Feed::default(),
+            samples: Feed::default(),
             connections: AtomicUsize::new(0),
             streams: AtomicUsize::new(0),
             orders: sender,
@@ -111,26 +113,23 @@ impl Server {
         self.orders.try_recv().ok()
     }
 
-    /// Whether any browser is subscribed to the stream.
+    /// Whether any browser is subscribed to a stream.
     pub(crate) fn is_watched(&self) -> bool {
         self.shared.streams.load(Ordering::Relaxed) > 0
     }
 
     /// Sends an overview to all subscribed browsers.
-    pub(crate) fn publish(&self, overview: &str) {
-        let mut published = self.shared.overview();
-        published.number += 1;
-        published.text = overview.into();
-        drop(published);
-        self.shared.changed.notify_all();
+    pub(crate) fn publish_overview(&self, overview: &str) {
+        self.shared.overviews.publish(overview);
+    }
+
+    /// Sends the latest samples of the detector to all subscribed browsers.
+    pub(crate) fn publish_samples(&self, samples: &str) {
+        self.shared.samples.publish(samples);
     }
 }
 
 impl Shared {
-    fn overview(&self) -> MutexGuard<'_, Overview> {
-        self.overview.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn serve(&self, stream: &TcpStream) -> io::Result<()> {
         stream.set_read_timeout(Some(CLIENT_TIMEOUT))?;
         stream.set_write_timeout(Some(CLIENT_TIMEOUT))?;
@@ -166,7 +165,8 @@ impl Shared {
                 })?;
                 Ok(respond(stream, "204 No Content", "text/plain", "")?)
             }
-            ("GET", STREAM) => Ok(self.stream(stream)?),
+            ("GET", STREAM) => Ok(self.stream(stream, &self.overviews)?),
+            ("GET", SAMPLES) => Ok(self.stream(stream, &self.samples)?),
             ("GET", path) => match FILES.iter().chain(&CONTROLS).find(|file| file.path == path) {
                 Some(file) => Ok(respond(stream, "200 OK", file.media_type, file.text)?),
                 None => Err(Refused::with("404 Not Found", "there is no such file")),
@@ -175,26 +175,11 @@ impl Shared {
         }
     }
 
-    /// Streams overviews until the browser disconnects.
-    fn stream(&self, mut stream: &TcpStream) -> io::Result<()> {
+    /// Streams a feed until the browser disconnects.
+    fn stream(&self, mut stream: &TcpStream, feed: &Feed) -> io::Result<()> {
         let _watching = Watching::new(&self.streams);
         write!(stream, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n{}\r\n", headers())?;
-        let mut seen = 0;
-        loop {
-            let old = |overview: &mut Overview| overview.number == seen;
-            let waited =
-                self.changed.wait_timeout_while(self.overview(), Duration::from_secs(1), old);
-            let (overview, timeout) = waited.unwrap_or_else(PoisonError::into_inner);
-            let (number, text) = (overview.number, overview.text.clone());
-            drop(overview);
-            if timeout.timed_out() {
-                // An SSE comment as a keep-alive. The write fails if the browser has disconnected.
-                stream.write_all(b":\n\n")?;
-            } else {
-                seen = number;
-                write!(stream, "data: {text}\n\n")?;
-            }
-        }
+        feed.send_to(stream)
     }
 }
 

@@ -1,5 +1,5 @@
-//! Tests of the page in a real browser: by keyboard, at the width of a phone, and with a hostile
-//! member.
+//! Tests of the page in a real browser: its charts, and its use by keyboard, at the width of a
+//! phone and with a hostile member.
 #![allow(clippy::unwrap_used, clippy::expect_used, reason = "helpers of tests are tests")]
 
 use std::sync::mpsc;
@@ -33,6 +33,59 @@ fn show() -> String {
         super::run(&mut nodes.unwrap().of_program(node), &server)
     });
     told.recv().unwrap()
+}
+
+/// Sets a slider or a list, as the user would.
+fn set(browser: &Browser, id: &str, value: &str) {
+    _ = browser.run(&format!(
+        "const input = document.getElementById('{id}'); input.value = '{value}'; \
+         input.dispatchEvent(new Event('change', {{ bubbles: true }}))"
+    ));
+}
+
+fn push(browser: &Browser, text: &str) {
+    let buttons = "[...document.querySelectorAll('#controls button')]";
+    let button = format!("{buttons}.find(button => button.textContent === '{text}')");
+    browser.wait_until(&button);
+    _ = browser.run(&format!("{button}.click()"));
+}
+
+#[test]
+fn the_charts_show_the_level_of_a_silent_node_rise() {
+    const READING: &str = "document.getElementById('reading')?.textContent";
+    const CLOSE_UP: &str = "document.querySelector('#closeup figcaption').textContent";
+    let Some(browser) = Browser::start() else { return };
+    browser.resize(1400, 900);
+    browser.open(&show());
+    browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are well')"));
+    browser.wait_until(&format!("{READING}?.startsWith('n1 trusts n5. The timeout is')"));
+
+    // Picking the other end reverses the link.
+    set(&browser, "target", "n1");
+    browser.wait_until(&format!("{READING}.startsWith('n5 trusts n1')"));
+    push(&browser, "silence n1");
+    browser.wait_until(&format!("{HEADLINE}.startsWith('n1 died')"));
+    // The rise stays on the page when the observer has dropped its detector.
+    browser.wait_until(&format!("{READING}.startsWith('n5 does not observe n1')"));
+    let caption = browser.run(&format!("return {CLOSE_UP}"));
+    assert!(caption.as_str().unwrap().contains("suspected after"), "{caption}");
+    let heights = browser.run(
+        "const foot = document.querySelector('#closeup .rule').getBBox().y
+         const threshold = document.querySelector('#closeup path.threshold').getBBox().y
+         return [...document.querySelectorAll('#closeup circle')]
+           .map(dot => (foot - dot.cy.baseVal.value) / (foot - threshold))",
+    );
+    let heights: Vec<f64> = serde_json::from_value(heights).unwrap();
+    // The heights are in units of the threshold. After an ICMP error, the level would be near 0.
+    assert!(heights[0] < 1.0 && *heights.last().unwrap() >= 0.99, "{heights:?}");
+
+    push(&browser, "repair");
+    browser.wait_until(&format!("{READING}.startsWith('n5 trusts n1')"));
+    set(&browser, "jitter", "100");
+    browser.wait_until("document.querySelector('#jitter + .amount').textContent === '100 ms'");
+    push(&browser, "repair");
+    browser.wait_until("document.getElementById('jitter').value === '0'");
+    assert_eq!(browser.complaints(), [""; 0]);
 }
 
 #[tokio::test]

@@ -11,15 +11,17 @@ use gossip::report::{QuorumStatus, Report, Suspicion};
 use gossip_page::{Collector, Overview};
 use serde::Serialize;
 
+use super::chart::Chart;
 use super::order::{Order, place};
 use crate::broken::Broken;
-use crate::nodes::{LEASE, Nodes};
+use crate::nodes::{LEASE, Nodes, Plan};
 
 /// What each node has reported, and the faults that the user has injected.
 #[derive(Debug)]
 pub(crate) struct Watched {
     nodes: Vec<Told>,
     broken: Broken,
+    chart: Chart,
     /// The node whose perspective the user has selected, if any.
     chosen: Option<usize>,
     /// The result of the last command.
@@ -43,6 +45,10 @@ struct Controls {
     /// The links that are cut.
     cut: Vec<[String; 2]>,
     loss: f64,
+    jitter_ms: u32,
+    silent: Vec<String>,
+    /// The observer and the target whose detector is drawn.
+    chart: [String; 2],
     wrong_clocks: Vec<String>,
     lease: &'static str,
     message: String,
@@ -56,8 +62,8 @@ struct Shown {
 }
 
 impl Watched {
-    pub(crate) fn new(count: usize) -> anyhow::Result<Self> {
-        let names = (0..count)
+    pub(crate) fn new(plan: &Plan) -> anyhow::Result<Self> {
+        let names = (0..plan.count)
             .map(|index| NodeId::new(Nodes::name(index)))
             .collect::<Result<Vec<_>, _>>()?;
         let told = |name: &NodeId| Told {
@@ -67,9 +73,14 @@ impl Watched {
             suspicions: None,
         };
         let nodes = names.iter().map(told).collect();
-        let message = "Break something: each node is a process, and each cell below a link to cut."
-            .to_owned();
-        Ok(Self { nodes, broken: Broken::default(), chosen: None, message })
+        let message = "Try it: add jitter, then silence a node.".to_owned();
+        // Voters observe each other in a cluster of any size.
+        let chart = Chart::new(0, plan.voters() - 1);
+        Ok(Self { nodes, broken: Broken::default(), chart, chosen: None, message })
+    }
+
+    pub(crate) fn chart(&mut self) -> &mut Chart {
+        &mut self.chart
     }
 
     /// Applies a node's report. Returns whether it is the reply to a query.
@@ -141,6 +152,13 @@ impl Watched {
             processes: all.clone().map(process).collect(),
             cut: self.broken.links().map(|(a, b)| [Nodes::name(a), Nodes::name(b)]).collect(),
             loss: self.broken.loss,
+            jitter_ms: self.broken.jitter_ms,
+            silent: all
+                .clone()
+                .filter(|&index| self.broken.is_silent(index))
+                .map(Nodes::name)
+                .collect(),
+            chart: self.chart.link(),
             wrong_clocks: all
                 .filter(|&index| self.broken.has_wrong_clock(index))
                 .map(Nodes::name)
@@ -236,6 +254,28 @@ impl Watched {
             Order::Lose { share } => {
                 self.broken.lose(nodes, share);
                 format!("Every node loses {:.0} % of what it sends.", 100.0 * share)
+            }
+            Order::Jitter { ms } => {
+                self.broken.set_jitter(nodes, ms);
+                match ms {
+                    0 => "No packet is delayed.".to_owned(),
+                    _ => format!("Every packet is delayed by 0 to {ms} ms, at random."),
+                }
+            }
+            Order::Silence { node, silent } => {
+                let index = place(nodes, &node)?;
+                self.broken.set_silent(nodes, index, silent);
+                if silent {
+                    format!("{node} is silent, as if its host had lost power.")
+                } else {
+                    format!("{node} sends and receives again.")
+                }
+            }
+            Order::Chart { observer, target } => {
+                let (a, b) = (place(nodes, &observer)?, place(nodes, &target)?);
+                anyhow::ensure!(a != b, "{observer} does not observe itself");
+                self.chart = Chart::new(a, b);
+                format!("The charts show how {observer} observes {target}.")
             }
             Order::Heal => {
                 self.broken.heal(nodes);

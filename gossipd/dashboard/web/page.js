@@ -50,7 +50,7 @@ const fill = (id, ...children) => patch($(id).lastElementChild, el('div', {}, ..
 /** Renders alternating text and names. Names are bold, so that none can be mistaken for text. */
 const phrase = pieces => pieces.map((piece, at) => at % 2 ? el('b', {}, piece) : piece)
 const capital = text => text.charAt(0).toUpperCase() + text.slice(1)
-const ago = seconds => seconds < 90 ? `${Math.max(0, Math.round(seconds))} s ago` : `${Math.round(seconds / 60)} min ago`
+export const ago = seconds => seconds < 90 ? `${Math.max(0, Math.round(seconds))} s ago` : `${Math.round(seconds / 60)} min ago`
 const span = seconds => seconds < 60 ? `${seconds} s` : `${seconds / 60} min`
 const time = (seconds, unit = 's') => seconds < 0.995 && unit === 's' ? time(seconds * 1e3, 'ms') : `${+seconds.toPrecision(2)} ${unit}`
 const words = text => text.replaceAll('_', ' ')
