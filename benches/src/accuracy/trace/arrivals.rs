@@ -1,6 +1,6 @@
 //! Infers send times from arrival times alone.
 
-use super::series::{Sample, median, sort};
+use super::series::{LOST, Sample, extend, median, sort};
 use super::{Fault, ParseError};
 
 /// How much a sender's real interval may differ from the given one because of clock drift.
@@ -17,9 +17,16 @@ pub(super) fn reconstruct(
     numbered: bool,
     interval_ns: i64,
 ) -> Result<(), ParseError> {
+    // Rows for lost heartbeats matter only at the ends, where no arrival reveals the loss.
+    let numbers = || samples.iter().map(|sample| sample.seq);
+    let (first_seq, last_seq) = (numbers().min().unwrap_or(0), numbers().max().unwrap_or(0));
+    let is_lost = |sample: &&Sample| sample.received_ns == LOST;
+    let lost_first = samples.iter().take_while(is_lost).count() as u64;
+    let lost_last = samples.iter().rev().take_while(is_lost).count() as u64;
+    samples.retain(|sample| sample.received_ns != LOST);
     if !numbered {
         samples.sort_by_key(|sample| sample.received_ns);
-        (0..).zip(samples.iter_mut()).for_each(|(seq, sample)| sample.seq = seq);
+        (lost_first..).zip(samples.iter_mut()).for_each(|(seq, sample)| sample.seq = seq);
     }
     sort(samples, |_, _| true);
     check_interval(samples, interval_ns)?;
@@ -36,6 +43,11 @@ pub(super) fn reconstruct(
         let steps = ((this.sent_ns - before.sent_ns) as f64 / interval_ns as f64).round();
         this.seq = before.seq.saturating_add((steps as u64).max(1));
     }
+    let last_seq = match samples.last() {
+        Some(last) if !numbered => last.seq.saturating_add(lost_last),
+        _ => last_seq,
+    };
+    extend(samples, first_seq, last_seq, interval_ns);
     Ok(())
 }
 

@@ -1,6 +1,7 @@
 //! Recognises the columns of a table by their names: `seq`, `Sent (ms)`, `rx_time_us`.
 
 use super::number::Unit;
+use super::quoted;
 
 /// A column of the table.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,11 +74,11 @@ impl Columns {
         for (place, name) in names.enumerate() {
             width = place + 1;
             time = time
-                .or_else(|| just_time(name).map(|unit| Column { place, name: name.into(), unit }));
+                .or_else(|| just_time(name).map(|unit| Column { place, name: quoted(name), unit }));
             if let Some((role, rank, unit)) = meaning(name)
                 && best[role as usize].as_ref().is_none_or(|(found, _)| rank < *found)
             {
-                best[role as usize] = Some((rank, Column { place, name: name.into(), unit }));
+                best[role as usize] = Some((rank, Column { place, name: quoted(name), unit }));
             }
         }
         let [seq, sent, received] = best.map(|best| best.map(|(_, column)| column));
@@ -88,7 +89,7 @@ impl Columns {
     /// A single column of arrival times. Its title may give the unit.
     pub(super) fn one(name: Option<&str>) -> Self {
         let unit = name.and_then(|name| words(name).iter().find_map(|word| unit(word)));
-        let received = Column { place: 0, name: name.unwrap_or("its column").trim().into(), unit };
+        let received = Column { place: 0, name: quoted(name.unwrap_or("its column").trim()), unit };
         Self { seq: None, sent: None, received, width: 1 }
     }
 
@@ -97,7 +98,10 @@ impl Columns {
     pub(super) fn take_units(&mut self, cells: &[&str]) -> bool {
         let bare = |cell: &str| cell.trim_matches(['(', ')', '[', ']']).to_owned();
         let is_unit = |cell: &&str| matches!(*cell, "" | "-" | "#") || unit(&bare(cell)).is_some();
-        let is_row = cells.iter().all(is_unit) && cells.iter().any(|cell| !cell.is_empty());
+        // A lone dash is a lost heartbeat.
+        let is_row = cells.iter().all(is_unit)
+            && cells.iter().any(|cell| !cell.is_empty())
+            && cells != ["-"];
         if is_row {
             for column in self.sent.iter_mut().chain([&mut self.received]) {
                 column.unit =
@@ -108,7 +112,7 @@ impl Columns {
     }
 }
 
-fn unit(word: &str) -> Option<Unit> {
+pub(super) fn unit(word: &str) -> Option<Unit> {
     word.to_lowercase().parse().ok()
 }
 
@@ -145,7 +149,7 @@ fn meaning(name: &str) -> Option<(Role, usize, Option<Unit>)> {
 
 /// The words of a name in lower case: `sendTime_ns`, `Send Time (ns)` and `sendtimens` have the
 /// same three.
-fn words(name: &str) -> Vec<String> {
+pub(super) fn words(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut after_small = false;
     for c in name.chars() {

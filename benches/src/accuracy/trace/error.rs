@@ -64,7 +64,8 @@ pub enum Fault {
     /// No line names the columns.
     #[error(
         "no line names the columns, and the first is `{found}`; write a line such as \
-         seq,send_ns,recv_ns above the numbers, or give the output of `ping -D`"
+         seq,send_ns,recv_ns or timestamp,rtt_ms above the numbers, or give the output of \
+         `LC_ALL=C ping -D`"
     )]
     Header {
         /// The first line, shortened.
@@ -73,7 +74,7 @@ pub enum Fault {
     /// A table that begins with numbers.
     #[error(
         "the table begins with `{found}`; write the names of its columns above it, such as \
-         seq,send_ns,recv_ns"
+         seq,send_ns,recv_ns or timestamp,rtt_ms"
     )]
     NoNames {
         /// The first line, shortened.
@@ -82,13 +83,15 @@ pub enum Fault {
     /// More or fewer columns than the header names.
     #[error(
         "{found} columns; each row must have {needed}, as many as the header, with the arrival \
-         left empty for a lost heartbeat"
+         or round trip left empty for a loss, but this is `{row}`"
     )]
     Columns {
         /// The number of columns found.
         found: usize,
         /// The number of columns of the header.
         needed: usize,
+        /// The row, shortened.
+        row: String,
     },
     /// A cell that is invalid for its column.
     #[error("{column} is `{found}`; write {wanted}")]
@@ -203,31 +206,85 @@ pub enum Fault {
         /// The number of the heartbeat.
         seq: u64,
     },
-    /// Not enough arrivals to judge anything after the warm-up.
+    /// A file of one line.
     #[error(
-        "ends after {received} received heartbeats; {needed} are needed ({warm_up} of warm-up and \
-         some to judge): record for longer"
+        "`{found}` is the only line; check that the recording was saved, with a \
+         line for each heartbeat"
     )]
-    TooShort {
-        /// How many arrived.
-        received: usize,
-        /// How many must arrive.
-        needed: usize,
-        /// How many of these are only for the warm-up.
-        warm_up: usize,
-    },
-    /// A ping log without timestamps.
-    #[error("`{found}` lacks {advice}")]
-    PingWithoutTimes {
+    OneLine {
         /// The line, shortened.
         found: String,
-        /// What is missing, and how to get it.
+    },
+    /// Nothing arrived.
+    #[error("the file ends without one reply or arrival; check that the peer answered")]
+    NoArrivals,
+    /// A line of ping that cannot be used.
+    #[error("`{found}` {advice}")]
+    PingReply {
+        /// The line, shortened.
+        found: String,
+        /// What is wrong with it, and what to do.
         advice: &'static str,
     },
-    /// Two logs of ping in one file.
-    #[error("a second ping begins: `{found}`; give one log at a time")]
-    SecondPing {
-        /// The line, shortened.
+    /// Round trips without timestamps, and no interval was given.
+    #[error(
+        "`{found}` has a round trip, but no timestamp that shows the interval; say how far apart \
+         the probes were sent, such as --interval 1s, which is the default of ping"
+    )]
+    NoSendTimes {
+        /// The first reply, shortened.
+        found: String,
+    },
+    /// Round trips that could be in any unit.
+    #[error(
+        "{column} is `{found}`, a round trip in no stated unit; give --unit ms, or ns, us or s"
+    )]
+    RttUnitNeeded {
+        /// The name of the column in the file.
+        column: String,
+        /// Its first value.
+        found: String,
+    },
+    /// Times beside round trips that could be in any unit.
+    #[error(
+        "{column} is `{found}`, a time in no stated unit; say about how far apart the round trips \
+         were measured, such as --interval 1s, or put the unit into the name, as in time_s"
+    )]
+    TimeUnitNeeded {
+        /// The name of the column in the file.
+        column: String,
+        /// Its first time.
+        found: String,
+    },
+    /// A column without a known meaning that seems to mark losses.
+    #[error(
+        "column {number} has numbers, but none in `{row}`; name it rtt_ms if it holds round trips \
+         in milliseconds, or else remove it"
+    )]
+    UnknownColumn {
+        /// One-based.
+        number: usize,
+        /// The row, shortened.
+        row: String,
+    },
+    /// Timestamps that go back.
+    #[error(
+        "the time goes back by {}, as if the clock was set; cut the file before this line",
+        seconds(*back_ns as f64 / 1e9)
+    )]
+    ClockSetBack {
+        /// By how much.
+        back_ns: i64,
+    },
+    /// Probes of two hosts in one file.
+    #[error(
+        "this is about `{found}`, and earlier lines about `{first}`; give one file for each host, \
+         for example with grep"
+    )]
+    OtherHost {
+        /// The host so far.
+        first: String,
+        /// The host on this line.
         found: String,
     },
     /// Pings of two programs in one capture.

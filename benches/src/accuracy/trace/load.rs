@@ -117,12 +117,10 @@ fn name_of(path: &Path) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::accuracy::replay::RECEIVED_MIN;
     use std::io::Write;
 
     fn good() -> String {
-        let rows: String =
-            (0..RECEIVED_MIN as u64).map(|i| format!("{i},{},{}\n", i * 10, i * 10 + 5)).collect();
+        let rows: String = (0..100).map(|i| format!("{i},{},{}\n", i * 10, i * 10 + 5)).collect();
         format!("seq,send_ns,recv_ns\n{rows}")
     }
 

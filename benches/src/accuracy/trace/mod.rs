@@ -4,20 +4,26 @@
 //! input from disk. Outside this module, a trace is always well formed: sequence numbers and send
 //! times increase, and nothing arrives before it was sent.
 //!
-//! Each step from a file to a trace has a module. `text` turns bytes into lines. These are parsed
-//! as a `table`, with its `shape`, `columns` and `number`s, or as a log of `ping` or `tcpdump`.
-//! Finally, `series` sorts and checks the heartbeats.
+//! Each step from a file to a trace has a module. `text` turns bytes into lines, and `parse` picks
+//! their reader. A `table` of send and arrival times and a capture of `tcpdump` give heartbeats. A
+//! log of `ping` and a table of `round_trips` give `probes`, whose send times are then derived.
+//! Finally, `series` sorts and checks the heartbeats. Whatever a step leaves out or assumes goes
+//! into the `notes`.
 
 mod arrivals;
 mod columns;
 mod error;
 mod load;
+mod notes;
 mod number;
 mod own;
 mod parse;
 mod ping;
+mod probes;
+mod round_trips;
 mod series;
 mod shape;
+mod stamp;
 mod table;
 mod tcpdump;
 #[cfg(test)]

@@ -16,7 +16,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
+    pub(super) const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
 
     /// The unit's symbol.
     pub fn symbol(self) -> &'static str {
@@ -44,8 +44,8 @@ impl Unit {
     }
 }
 
-/// Whether so many nanoseconds since 1970 are in the years 2005 to 2040. Only then is a number taken
-/// for a Unix timestamp.
+/// Whether so many nanoseconds since 1970 are in the years 2005 to 2040. Only then is a number
+/// taken for a Unix timestamp.
 pub(super) fn is_unix_time(ns: i64) -> bool {
     (1_104_000_000..2_209_000_000).contains(&(ns / Unit::S.ns()))
 }
@@ -83,6 +83,8 @@ impl Style {
     pub(super) const COMMA: Self = Self { decimal: ',', group: None };
     pub(super) const GROUPED: Self = Self { decimal: '.', group: Some(',') };
     pub(super) const COMMA_GROUPED: Self = Self { decimal: ',', group: Some('.') };
+    pub(super) const ALL: [Self; 4] =
+        [Self::PLAIN, Self::COMMA, Self::GROUPED, Self::COMMA_GROUPED];
 
     /// `cell` times `scale`, truncated to an integer. `None` if it is not a number in this style,
     /// or is beyond [`VALUE_MAX`].
@@ -237,7 +239,7 @@ fn zone(time: &str) -> Option<(&str, i64)> {
 
 /// After Howard Hinnant, *chrono-compatible low-level date algorithms*, `days_from_civil`: years
 /// begin in March, so that the leap day is the last.
-fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
+pub(super) fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let (era, of_era) = (year / 400, year % 400);
     let of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;

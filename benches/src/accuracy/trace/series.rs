@@ -3,8 +3,6 @@
 
 use super::number::is_unix_time;
 use super::{Fault, ParseError, Row};
-use crate::accuracy::replay::{RECEIVED_MIN, WARM_UP};
-use crate::number::grouped;
 
 /// The arrival of a heartbeat that never came.
 pub(super) const LOST: i64 = i64::MIN;
@@ -16,6 +14,8 @@ const DELAY_MAX_NS: i64 = 60_000_000_000;
 const APART_MIN_NS: i64 = 10_000_000;
 /// How many heartbeats may be missing in all before the numbers are taken to be wrong.
 const MISSING_MAX: u64 = 10_000_000;
+/// A sender that was held up may send this many heartbeats at once.
+const BURST_MAX: u64 = 100;
 
 /// A heartbeat as read from a file. Times are nanoseconds since any origin, and their differences
 /// do not overflow.
@@ -31,6 +31,37 @@ pub(super) struct Sample {
 impl Sample {
     fn delay_ns(&self) -> Option<i64> {
         (self.received_ns != LOST).then(|| self.received_ns - self.sent_ns)
+    }
+}
+
+/// The nearest time for which differences and sums with a round trip do not overflow. As Unix
+/// times, these are the years 1964 to 2103.
+pub(super) fn bounded(ns: i128) -> i64 {
+    ns.clamp(-200_000_000_000_000_000, 4_200_000_000_000_000_000) as i64
+}
+
+/// The time between two sends, for each pair of neighbours. Their numbers must increase.
+pub(super) fn gaps_ns(samples: &[Sample]) -> Vec<i64> {
+    let gap_ns = |pair: &[Sample]| {
+        (i128::from(pair[1].sent_ns - pair[0].sent_ns) / i128::from(pair[1].seq - pair[0].seq))
+            as i64
+    };
+    samples.windows(2).map(gap_ns).collect()
+}
+
+/// Adds the heartbeats `first_seq` and `last_seq` as lost, if they are beyond the ends. [`fill`]
+/// adds those between.
+pub(super) fn extend(samples: &mut Vec<Sample>, first_seq: u64, last_seq: u64, interval_ns: i64) {
+    let lost = |seq: u64, near: Sample| {
+        let apart_ns = (i128::from(seq) - i128::from(near.seq)) * i128::from(interval_ns);
+        let sent_ns = bounded(i128::from(near.sent_ns) + apart_ns);
+        Sample { seq, sent_ns, received_ns: LOST, line: near.line }
+    };
+    if let Some(&first) = samples.first().filter(|first| first_seq < first.seq) {
+        samples.insert(0, lost(first_seq, first));
+    }
+    if let Some(&last) = samples.last().filter(|last| last.seq < last_seq) {
+        samples.push(lost(last_seq, last));
     }
 }
 
@@ -86,7 +117,7 @@ pub(super) fn fill(samples: Vec<Sample>) -> Result<Vec<Sample>, ParseError> {
     for pair in samples.windows(2).filter(|pair| steps(pair) > 1) {
         missing = missing.saturating_add(steps(pair) - 1);
         let each_ns = (pair[1].sent_ns - pair[0].sent_ns) as f64 / steps(pair) as f64;
-        if missing > MISSING_MAX || each_ns < usual_ns as f64 / 4.0 {
+        if missing > MISSING_MAX || (steps(pair) > BURST_MAX && each_ns < usual_ns as f64 / 4.0) {
             let fault = Fault::Jump { before: pair[0].seq, found: pair[1].seq };
             return Err(ParseError::Malformed(pair[1].line.into(), fault));
         }
@@ -129,9 +160,8 @@ pub(super) fn rows(
     last_line: u64,
 ) -> Result<(Vec<Row>, Option<i64>), ParseError> {
     let received = samples.iter().filter(|sample| sample.received_ns != LOST).count();
-    if received < RECEIVED_MIN {
-        let fault = Fault::TooShort { received, needed: RECEIVED_MIN, warm_up: WARM_UP };
-        return Err(ParseError::Malformed(last_line, fault));
+    if received == 0 {
+        return Err(ParseError::Malformed(last_line, Fault::NoArrivals));
     }
     let apart_ns = clocks_apart(&samples, received)?;
     // Times that are already in range stay unchanged.
@@ -164,24 +194,9 @@ fn clocks_apart(samples: &[Sample], received: usize) -> Result<Option<i64>, Pars
     };
     let early = delays().filter(|(delay_ns, _)| *delay_ns < 0).count();
     // With a real clock offset, many heartbeats would seem to be early.
-    if least_ns < -APART_MIN_NS && early < received / 100 {
+    if least_ns < -APART_MIN_NS && early < (received / 100).max(2) {
         let fault = Fault::ArrivedEarly { seq: least.seq, early_ns: -least_ns };
         return Err(ParseError::Malformed(least.line.into(), fault));
     }
     Ok(Some(least_ns).filter(|least_ns| !(0..=DELAY_MAX_NS).contains(least_ns)))
-}
-
-/// Further remarks about a file, each after a semicolon.
-pub(super) fn notes(doubles: usize, apart_ns: Option<i64>) -> String {
-    let mut text = String::new();
-    if doubles > 0 {
-        text += &format!("; {} were there twice", grouped(doubles));
-    }
-    if let Some(apart_ns) = apart_ns {
-        text += &format!(
-            "; clocks {} s apart, so the shortest delay counts as none",
-            apart_ns as f64 / 1e9
-        );
-    }
-    text
 }

@@ -4,6 +4,9 @@ use super::columns::Columns;
 
 /// The header row must be among this many first lines.
 pub(super) const HEADER_LINES_MAX: usize = 100;
+/// How many lines are sampled to detect the format of cells. A thousands separator may first appear
+/// in the thousandth row.
+pub(super) const SAMPLE_ROWS: usize = 2_100;
 
 /// The separator between cells.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -16,7 +19,9 @@ pub(super) enum Separator {
 }
 
 impl Separator {
-    const ALL: [Self; 5] =
+    pub(super) const MARKS: [Self; 4] =
+        [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|')];
+    pub(super) const ALL: [Self; 5] =
         [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|'), Self::Space];
 
     /// The separator's name, for the line that reports how a file was read.

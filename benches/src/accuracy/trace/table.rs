@@ -1,16 +1,13 @@
 //! Parses a table of heartbeats: detects the format of its numbers and times, then reads each row.
 
 use super::columns::{Column, Columns};
+use super::notes::Notes;
 use super::number::{Style, Unit, date_and_time, exponent};
 use super::series::{self, LOST, Sample};
-use super::shape::{HEADER_LINES_MAX, Header, Separator};
+use super::shape::{HEADER_LINES_MAX, Header, SAMPLE_ROWS, Separator};
 use super::text::Lines;
 use super::{Fault, Hints, ParseError, quoted};
-use crate::accuracy::replay::RECEIVED_MIN;
 
-/// How many rows are sampled to detect the number format. A thousands separator may first appear in
-/// the thousandth.
-const SAMPLE_ROWS: usize = RECEIVED_MIN;
 /// A spreadsheet shows fewer digits than this of a number that is too long for its column.
 const DIGITS_MIN: u32 = 7;
 
@@ -24,15 +21,20 @@ pub(super) struct Read {
     pub(super) how: String,
 }
 
-pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError> {
+pub(super) fn read(
+    lines: &mut Lines,
+    hints: &Hints,
+    notes: &mut Notes,
+) -> Result<Read, ParseError> {
     let start = lines.ahead(HEADER_LINES_MAX)?;
+    if let [(line, text)] = start[..] {
+        return Err(ParseError::Malformed(line, Fault::OneLine { found: quoted(text) }));
+    }
     let mut header = match Header::find(&start).or_else(|| one_column(&start)) {
         Some(header) => header,
         None => return Err(no_header(&start)),
     };
-    while lines.ahead(1)?.first().is_some_and(|&(line, _)| line <= header.line) {
-        lines.next()?;
-    }
+    lines.skip_header(header.line, notes)?;
     if lines.ahead(1)?.first().is_some_and(|(_, text)| {
         header.columns.take_units(&header.separator.cells(text).collect::<Vec<_>>())
     }) {
@@ -42,23 +44,51 @@ pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError>
         let fault = Fault::IntervalNeeded { column: header.columns.received.name };
         return Err(ParseError::Malformed(header.line.max(1), fault));
     }
-    let table = Table::new(header, &lines.ahead(SAMPLE_ROWS)?, hints)?;
+    let rows = lines.ahead(SAMPLE_ROWS)?;
+    if header.columns.sent.is_none() {
+        check_other_columns(&header, &rows)?;
+    }
+    let table = Table::new(header, &rows, hints)?;
     let mut samples = Vec::new();
     while let Some((line, text)) = lines.next()? {
-        let sample = table.sample(text, samples.len());
-        match sample {
-            Ok(sample) => {
-                samples.extend(sample.map(|sample| Sample { line: line as u32, ..sample }));
+        match table.sample(text, samples.len()) {
+            Ok(Some(sample)) => samples.push(Sample { line: line as u32, ..sample }),
+            Ok(None) => notes.skip(line, text),
+            Err(fault) => {
+                let text = text.to_owned();
+                if !lines.may_be_cut() || samples.is_empty() {
+                    return Err(ParseError::Malformed(line, fault));
+                }
+                notes.skip(line, &text);
             }
-            Err(_) if lines.may_be_cut() && !samples.is_empty() => break,
-            Err(fault) => return Err(ParseError::Malformed(line, fault)),
         }
     }
     if lines.may_be_cut() {
+        let before = samples.len();
         series::drop_cut(&mut samples);
+        notes.count("incomplete last rows left out", before - samples.len());
     }
     let Columns { seq, sent, .. } = &table.columns;
     Ok(Read { samples, with_sent: sent.is_some(), numbered: seq.is_some(), how: table.how() })
+}
+
+/// Rejects a table of arrivals in which another column seems to mark losses: it has numbers, but
+/// not in every row. Its times would not be arrivals.
+fn check_other_columns(header: &Header, rows: &[(u64, &str)]) -> Result<(), ParseError> {
+    let Header { separator, columns, .. } = header;
+    let cell = |text, place| separator.cells(text).nth(place).unwrap_or("");
+    let is_number = |cell: &str| Style::ALL.iter().any(|style| style.scaled(cell, 1).is_some());
+    let arrivals = || rows.iter().filter(|(_, text)| !is_lost(cell(text, columns.received.place)));
+    for place in 0..columns.width {
+        if let Some((line, text)) = arrivals().find(|(_, text)| is_lost(cell(text, place)))
+            && !text.starts_with('#')
+            && arrivals().filter(|(_, text)| is_number(cell(text, place))).count() * 2 > rows.len()
+        {
+            let fault = Fault::UnknownColumn { number: place + 1, row: quoted(text) };
+            return Err(ParseError::Malformed(*line, fault));
+        }
+    }
+    Ok(())
 }
 
 /// A file with a single column of times, with or without a title. A comma counts as a decimal
@@ -66,10 +96,9 @@ pub(super) fn read(lines: &mut Lines, hints: &Hints) -> Result<Read, ParseError>
 fn one_column(lines: &[(u64, &str)]) -> Option<Header> {
     let is_time = |text: &str| {
         let mut cells = Separator::None.cells(text);
-        let styles = [Style::PLAIN, Style::COMMA, Style::GROUPED, Style::COMMA_GROUPED];
         cells.next().is_some_and(|cell| {
             date_and_time(cell).is_some()
-                || styles.iter().any(|style| style.scaled(cell, 1).is_some())
+                || Style::ALL.iter().any(|style| style.scaled(cell, 1).is_some())
         })
     };
     let first = lines.iter().position(|(_, text)| is_time(text))?;
@@ -168,7 +197,7 @@ impl Table {
         Ok(Self { separator, columns, style, seq_style, sent: sent.unwrap_or(received), received })
     }
 
-    /// The heartbeat of a row, if it has one.
+    /// The heartbeat of a row, if it has one. Without send times, it is sent as it arrives.
     fn sample(&self, text: &str, before: usize) -> Result<Option<Sample>, Fault> {
         let place = |column: &Option<Column>| column.as_ref().map(|column| column.place);
         let places = [
@@ -197,7 +226,7 @@ impl Table {
             && count + 1 == needed
             && self.columns.received.place == count;
         if last > needed || (count < needed && !unheard) {
-            return Err(Fault::Columns { found: count, needed });
+            return Err(Fault::Columns { found: count, needed, row: quoted(text) });
         }
         let [seq, sent, received] = found;
         let seq = match &self.columns.seq {
@@ -207,14 +236,16 @@ impl Table {
                 .ok_or_else(|| wrong(column, seq, "a whole number of heartbeats"))?,
             None => before as u64,
         };
-        let received_ns = if is_lost(received) {
+        // Programs also write these numbers for a loss. Only a first arrival may be at time zero.
+        let is_marked =
+            matches!(received, "-1" | "-1.0") || (matches!(received, "0" | "0.0") && before > 0);
+        let received_ns = if is_lost(received) || is_marked {
             LOST
         } else {
             self.time(&self.columns.received, self.received, received)?
         };
         let sent_ns = match &self.columns.sent {
             Some(column) => self.time(column, self.sent, sent)?,
-            None if received_ns == LOST => return Ok(None),
             None => received_ns,
         };
         Ok(Some(Sample { seq, sent_ns, received_ns, line: 0 }))
@@ -266,24 +297,24 @@ impl Table {
 }
 
 /// Whether a cell is one of the usual placeholders for the arrival of a lost heartbeat.
-fn is_lost(cell: &str) -> bool {
+pub(super) fn is_lost(cell: &str) -> bool {
     const WORDS: [&str; 8] = ["-", "nan", "na", "n/a", "null", "none", "lost", "timeout"];
     cell.is_empty() || (cell.len() <= 7 && WORDS.iter().any(|word| cell.eq_ignore_ascii_case(word)))
 }
 
-fn wrong(column: &Column, found: &str, wanted: &'static str) -> Fault {
+pub(super) fn wrong(column: &Column, found: &str, wanted: &'static str) -> Fault {
     Fault::NotANumber { column: column.name.clone(), found: quoted(found), wanted }
 }
 
 /// The style in which most cells parse and the first column increases. With semicolons as
 /// separators, a decimal comma is preferred.
-fn style_of(
+pub(super) fn style_of(
     separator: Separator,
     cells: &[(u64, &str)],
     others: &[(u64, &str)],
     value: impl Fn(Style, &str) -> Option<i64>,
 ) -> Style {
-    let mut styles = [Style::PLAIN, Style::COMMA, Style::GROUPED, Style::COMMA_GROUPED];
+    let mut styles = Style::ALL;
     if separator == Separator::Mark(',') {
         styles.swap(1, 2);
     }
@@ -309,7 +340,7 @@ fn style_of(
 }
 
 /// Rejects times that a spreadsheet has rounded.
-fn check_digits<'a>(
+pub(super) fn check_digits<'a>(
     column: &Column,
     cells: &[(u64, &str)],
     mut times: impl Iterator<Item = &'a (u64, &'a str)>,

@@ -1,6 +1,7 @@
 //! Parses a ping as `tcpdump -tt` prints it: echo requests are heartbeats, and the replies are
 //! their arrivals.
 
+use super::notes::Notes;
 use super::number::{Style, Unit, date_and_time, time_of_day};
 use super::series::{LOST, Sample};
 use super::text::Lines;
@@ -46,7 +47,7 @@ impl Packet {
     }
 }
 
-pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
+pub(super) fn read(lines: &mut Lines, notes: &mut Notes) -> Result<Vec<Sample>, ParseError> {
     let mut samples: Vec<Sample> = Vec::new();
     // The index of the newest request with each sequence number.
     let mut asked = vec![u32::MAX; NUMBERS];
@@ -57,12 +58,14 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
             return Err(error);
         }
         if !is_from(text) {
+            notes.skip(line, text);
             continue;
         }
         let Some(packet) = Packet::parse(text) else {
             let fault =
                 Fault::Unclear { what: "ping as tcpdump shows it with -tt", found: quoted(text) };
             unclear = Some(ParseError::Malformed(line, fault));
+            notes.skip(line, text);
             continue;
         };
         if *id.get_or_insert(packet.id) != packet.id {
@@ -99,6 +102,8 @@ pub(super) fn read(lines: &mut Lines) -> Result<Vec<Sample>, ParseError> {
             });
         }
     }
+    let unseen = samples.windows(2).map(|pair| (pair[1].seq - pair[0].seq - 1) as usize).sum();
+    notes.count("requests missing from the capture, which are left out", unseen);
     match unclear {
         Some(error) if samples.is_empty() => Err(error),
         _ => Ok(samples),
@@ -118,7 +123,7 @@ mod tests {
         let in_ms = |s: Sample| {
             (s.seq, ms(s.sent_ns), Some(s.received_ns).filter(|ns| *ns != LOST).map(ms))
         };
-        match read(&mut lines) {
+        match read(&mut lines, &mut Notes::default()) {
             Ok(samples) => Ok(samples.into_iter().map(in_ms).collect()),
             Err(ParseError::Malformed(line, fault)) => Err((line, fault.to_string())),
             Err(other) => panic!("{other:?}"),

@@ -6,12 +6,13 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use flate2::read::MultiGzDecoder;
 
+use super::notes::Notes;
 use super::{Fault, ParseError};
 
 /// The largest accepted size of an unpacked file. A million heartbeats take about 30 MiB.
 pub(super) const FILE_MIB_MAX: u64 = 2048;
-/// The longest accepted line.
-const LINE_BYTES_MAX: usize = 1 << 16;
+/// The longest accepted line. `fping -C` writes all round trips on one.
+const LINE_BYTES_MAX: usize = 1 << 20;
 /// How many leading bytes identify the file type.
 const MAGIC_BYTES: usize = 6;
 const GZIP: &[u8] = &[0x1f, 0x8b];
@@ -101,10 +102,24 @@ impl Lines {
         self.number.max(1)
     }
 
-    /// Whether the file ended without a line end. Then its last line may be incomplete, as when a
-    /// recorder is killed.
+    /// Passes over the header row of a table at `header_line`, and the title above it.
+    pub(super) fn skip_header(
+        &mut self,
+        header_line: u64,
+        notes: &mut Notes,
+    ) -> Result<(), ParseError> {
+        while self.ahead(1)?.first().is_some_and(|&(line, _)| line <= header_line) {
+            if let Some((line, text)) = self.next()?.filter(|(line, _)| *line < header_line) {
+                notes.skip(line, text);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the line that was given last ends the file without a line end. Then it may be
+    /// incomplete, as when a recorder is killed.
     pub(super) fn may_be_cut(&self) -> bool {
-        self.cut
+        self.cut && self.ahead.is_empty()
     }
 
     /// Reads the next non-blank line into `text`. The fences of a Markdown code block count as
@@ -269,7 +284,11 @@ mod tests {
         let (line, message) = fault(vec![b'1'; LINE_BYTES_MAX + 1]);
         assert_eq!(
             (line, message.as_str()),
-            (1, "the line is longer than 65536 bytes; give a table, or a log of ping or tcpdump")
+            (
+                1,
+                "the line is longer than 1048576 bytes; give a table, or a log of ping or \
+                 tcpdump"
+            )
         );
     }
 

@@ -1,12 +1,12 @@
 //! One small recording, in all the formats in which users, programs and spreadsheets save such
 //! files. Each format must give the same trace, or be rejected with the line and what to do.
-//! Randomly corrupted files must never cause a panic.
+
+mod fuzz;
+mod logs;
+mod round_trips;
 
 use std::io::{Cursor, Write};
 use std::time::Duration;
-
-use rand::rngs::Xoshiro256PlusPlus;
-use rand::{RngExt, SeedableRng};
 
 use super::parse::parse;
 use super::{Hints, Nature, ParseError, Row, Trace, Unit};
@@ -56,6 +56,40 @@ fn read(bytes: &[u8], hints: &Hints) -> Result<(Vec<Row>, String), (u64, String)
         ParseError::Malformed(line, fault) => (line, fault.to_string()),
         ParseError::Unreadable(error) => (0, error.to_string()),
     })
+}
+
+/// Hints of an interval in milliseconds, or none for 0, and of a unit.
+fn hints(interval_ms: u64, unit: Option<Unit>) -> Hints {
+    Hints { interval: (interval_ms > 0).then(|| Duration::from_millis(interval_ms)), unit }
+}
+
+/// For each heartbeat, the send time since the first and the delay, in microseconds.
+type Timing = Vec<(u64, Option<u64>)>;
+
+/// The timing of a file that can be read, and how it was read.
+#[track_caller]
+fn timing(text: impl AsRef<[u8]>, hints: &Hints) -> (Timing, String) {
+    let start = String::from_utf8_lossy(text.as_ref()).chars().take(200).collect::<String>();
+    let (rows, how) =
+        read(text.as_ref(), hints).unwrap_or_else(|error| panic!("{error:?}\n{start}"));
+    let us = |ns: u64| (ns + 500) / 1_000;
+    let of_row = |row: &Row| {
+        (us(row.sent_ns - rows[0].sent_ns), row.received_ns.map(|ns| us(ns - row.sent_ns)))
+    };
+    (rows.iter().map(of_row).collect(), how)
+}
+
+/// A probe every second, with these round trips in milliseconds. 0 is a loss.
+fn each_second(rtts_ms: &[u64]) -> Timing {
+    let of_probe =
+        |(second, ms): (u64, &u64)| (second * 1_000_000, (*ms > 0).then_some(ms * 1_000));
+    (0..).zip(rtts_ms).map(of_probe).collect()
+}
+
+#[track_caller]
+fn assert_refused(text: &str, hints: &Hints, line: u64, complaint: &str) {
+    let (found, message) = read(text.as_bytes(), hints).expect_err(text);
+    assert!(found == line && message.contains(complaint), "{text}\n{found}: {message}");
 }
 
 #[test]
@@ -188,7 +222,7 @@ fn a_listeners_log_is_put_in_order() {
     lines.push(lines[20].clone());
     let text = format!("seq,send_ns,recv_ns\n{}\n", lines.join("\n"));
     let (found, how) = read(text.as_bytes(), &Hints::default()).unwrap();
-    assert!(found == rows() && how.ends_with("; 1 were there twice"), "{how}");
+    assert!(found == rows() && how.ends_with("; duplicates left out: 1"), "{how}");
 
     for apart_s in [-5_i64, 3_600] {
         let time = |ns: u64| (ns.cast_signed() + apart_s * 1_000_000_000).to_string();
@@ -315,11 +349,11 @@ fn ambiguous_input_is_rejected_with_its_line() {
         ),
         (third("0,100000000,110000000"), 3, "number 0 is there twice, sent at different times"),
         (third("1,0,110000000"), 3, "heartbeat 1 was sent at the same time as heartbeat 0"),
-        (third("1,300000000,310000000"), 4, "heartbeat 2 was sent 100.0 ms before heartbeat 1"),
+        (third("1,300000000,310000000"), 4, "heartbeat 2 was sent 100 ms before heartbeat 1"),
         (
             third("1,100000000,11"),
             3,
-            "heartbeat 1 arrived 100.0 ms before it was sent, unlike others; correct the row",
+            "heartbeat 1 arrived 100 ms before it was sent, unlike others; correct the row",
         ),
         (
             text.clone() + "2200,9100000000000000,\n",
@@ -332,9 +366,9 @@ fn ambiguous_input_is_rejected_with_its_line() {
             "the table begins with `0,0,10000000`; write the names",
         ),
         (
-            "time,rtt\n1,2\n".into(),
+            "colour,size\n1,2\n".into(),
             1,
-            "no line names the columns, and the first is `time,rtt`; write a line such as seq,",
+            "no line names the columns, and the first is `colour,size`; write a line such as seq,",
         ),
         (
             "seq,send_ns\n0,5\n1,10\n".into(),
@@ -347,12 +381,9 @@ fn ambiguous_input_is_rejected_with_its_line() {
             2,
             "write dates such as 2026-03-01T12:00:00.25Z",
         ),
+        ("time,rtt_ms\n".into(), 1, "`time,rtt_ms` is the only line"),
         ("".into(), 1, "this is an empty file"),
-        (
-            "seq,send_ns,recv_ns\n0,0,5\n1,10,\n".into(),
-            3,
-            "ends after 1 received heartbeats; 2100 are needed",
-        ),
+        ("seq,send_ns,recv_ns\n0,0,\n1,10,\n".into(), 3, "ends without one reply or arrival"),
         (
             table("seq,sent,received", |us| us.to_string()),
             2,
@@ -370,85 +401,6 @@ fn ambiguous_input_is_rejected_with_its_line() {
             "wanted {line}: {complaint}\n found {found}: {message}"
         );
     }
-}
-
-/// Any file gives either a well-formed trace or an error.
-#[test]
-fn corrupt_files_give_a_valid_trace_or_an_error() {
-    let mut random = Xoshiro256PlusPlus::seed_from_u64(1);
-    let ping = |seq: u64| {
-        format!(
-            "[{}.5] 64 bytes from db: icmp_seq={} ttl=64 time=10 ms\n",
-            EPOCH_S + seq,
-            seq % 65_536
-        )
-    };
-    let dump = |seq: u64| {
-        format!("{}.5 IP a > b: ICMP echo request, id 9, seq {seq}, length 64\n", EPOCH_S + seq)
-    };
-    let seeds = [
-        original(),
-        original().replace(',', ";"),
-        table("seq,sent,received", |us| {
-            format!("{}.{:06}", EPOCH_S + us / 1_000_000, us % 1_000_000)
-        }),
-        (0..HEARTBEATS).map(ping).collect(),
-        (0..HEARTBEATS).map(dump).collect(),
-        (0..HEARTBEATS).map(|seq| format!("{}\n", EPOCH_S + seq)).collect(),
-    ];
-    const PIECES: [&str; 16] = [
-        "\n",
-        ",",
-        ";",
-        "\"",
-        "-",
-        "9999999999999999999",
-        "e30",
-        "1E+9",
-        "0",
-        ".",
-        ":",
-        " ",
-        "\u{feff}",
-        "\0",
-        "T",
-        "[",
-    ];
-    let mut read_well = 0;
-    for round in 0..120 {
-        let mut bytes = seeds[round % seeds.len()].clone().into_bytes();
-        // Mostly near the beginning, where a file is recognised.
-        let reach = if round % 3 == 0 { bytes.len() } else { 200 };
-        for _ in 0..random.random_range(1..3) {
-            let place = random.random_range(0..reach);
-            match random.random_range(0..4) {
-                0 => bytes[place] = random.random(),
-                1 => drop(bytes.drain(place..(place + random.random_range(1..40)).min(reach))),
-                _ => {
-                    let piece = PIECES[random.random_range(0..PIECES.len())];
-                    bytes.splice(place..place, piece.bytes());
-                }
-            }
-        }
-        let hints =
-            Hints { interval: Some(Duration::from_secs(1)).filter(|_| round % 2 == 0), unit: None };
-        if let Ok((rows, _)) = read(&bytes, &hints) {
-            read_well += 1;
-            assert!(
-                rows.windows(2)
-                    .all(|pair| pair[0].seq < pair[1].seq && pair[0].sent_ns < pair[1].sent_ns)
-            );
-            assert!(
-                rows.iter().all(|row| row
-                    .received_ns
-                    .is_none_or(|received_ns| received_ns >= row.sent_ns))
-            );
-        }
-    }
-    assert!(
-        (10..110).contains(&read_well),
-        "{read_well} of 120: the damage is too small, or too great, to show anything"
-    );
 }
 
 fn row(seq: u64, sent_ns: u64, received_ns: Option<u64>) -> Row {
@@ -482,4 +434,32 @@ fn time_zero_has_a_date_if_the_file_has() {
     let unix = table("seq,sent,received", |us| (EPOCH_S * 1_000_000 + us).to_string());
     assert_eq!(zero(unix), Some(EPOCH_S * 1_000_000_000));
     assert_eq!(zero(original()), None);
+}
+
+#[test]
+fn a_table_of_times_keeps_all_its_losses() {
+    let wanted = each_second(&[5, 0, 5, 5, 0]);
+    for text in [
+        "seq,send_ms,recv_ms\n1,0,5\n3,2000,2005\n4,3000,3005\n5,4000,\n",
+        "seq,send_ms,recv_ms\n1,0,5\n2,1000,-1\n3,2000,2005\n4,3000,3005\n5,4000,0\n",
+    ] {
+        assert_eq!(timing(text, &hints(0, None)).0, wanted, "{text}");
+    }
+    for text in [
+        "seq,recv_ms\n1,\n2,1005\n4,3005\n5,4005\n6,\n7,\n",
+        "recv_ms\n-\n1005\n3005\n4005\n5005\n-\n",
+    ] {
+        let (found, how) = timing(text, &hints(1_000, None));
+        let lost: Vec<usize> = (0..found.len()).filter(|place| found[*place].1.is_none()).collect();
+        let wanted = if text.starts_with("seq") { vec![0, 2, 5, 6] } else { vec![0, 2, 6] };
+        assert_eq!(lost, wanted, "{how}");
+    }
+}
+
+#[test]
+fn only_the_last_line_may_be_incomplete() {
+    let text = "seq,send_ms,recv_ms\n0,0,5\n1,x\u{1b}[2J,\n2,20,25\n3,30,35";
+    assert_refused(text, &hints(0, None), 3, r"send_ms is `x\u{1b}[2J`");
+    let (_, how) = timing("My link\nseq,send_ms,recv_ms\n0,0,5\n1,10,15\n2,2", &hints(0, None));
+    assert!(how.ends_with("; lines skipped: 2, first line 1, `My link`"), "{how}");
 }

@@ -1,0 +1,94 @@
+//! Any file gives either a well-formed trace, or an error that is safe to print.
+
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::{RngExt, SeedableRng};
+
+use super::{EPOCH_S, Hints, hints, logs, original, read, round_trips};
+
+const ROUNDS: usize = 4_000;
+const PIECES: [&str; 24] = [
+    "\n",
+    ",",
+    ";",
+    "\"",
+    "-",
+    "9999999999999999999",
+    "18446744073709551615",
+    "4000000000",
+    "65535",
+    "e30",
+    "1E+9",
+    "0",
+    ".",
+    ":",
+    " ",
+    "\u{feff}",
+    "\0",
+    "\u{1b}",
+    "T",
+    "[",
+    "é",
+    "=",
+    " PM",
+    "ms",
+];
+
+/// A short file of every format.
+fn seeds() -> Vec<(String, Hints)> {
+    let times: String = original().lines().take(12).map(|line| format!("{line}\n")).collect();
+    let packet = |seq: u64, what: &str| {
+        format!("{}.5 IP a > b: ICMP echo {what}, id 9, seq {seq}, length 64\n", EPOCH_S + seq)
+    };
+    let others = [
+        times.replace(',', ";"),
+        times,
+        (0..6).map(|seq| packet(seq, "request") + &packet(seq, "reply")).collect(),
+        (0..12).map(|seq| format!("{}\n", EPOCH_S + seq)).collect(),
+        (0..12)
+            .fold("seq,received\n".into(), |text, seq| format!("{text}{seq},{}\n", EPOCH_S + seq)),
+    ];
+    let logs = logs::forms().into_iter().map(|(text, _)| text);
+    let with_interval = logs.chain(others).map(|text| (text, hints(1_000, None)));
+    with_interval.chain(round_trips::forms()).collect()
+}
+
+fn damage(bytes: &mut Vec<u8>, random: &mut Xoshiro256PlusPlus) {
+    let place = random.random_range(0..bytes.len());
+    let end = (place + random.random_range(1..80)).min(bytes.len() - 1);
+    match random.random_range(0..5) {
+        0 => bytes[place] = random.random(),
+        1 => drop(bytes.drain(place..end)),
+        2 => bytes.extend_from_within(place..end),
+        _ => drop(bytes.splice(place..place, PIECES[random.random_range(0..PIECES.len())].bytes())),
+    }
+}
+
+#[test]
+fn corrupt_files_give_a_valid_trace_or_an_error() {
+    let mut random = Xoshiro256PlusPlus::seed_from_u64(1);
+    let mut read_well = 0;
+    for (text, hints) in seeds().iter().cycle().take(ROUNDS) {
+        let mut bytes = text.clone().into_bytes();
+        for _ in 0..random.random_range(1..4) {
+            damage(&mut bytes, &mut random);
+        }
+        let text = String::from_utf8_lossy(&bytes);
+        let said = match read(&bytes, hints) {
+            Ok((rows, how)) => {
+                read_well += 1;
+                assert!(rows.is_sorted_by(|a, b| a.seq < b.seq && a.sent_ns < b.sent_ns), "{text}");
+                assert!(
+                    rows.iter().all(|row| row.received_ns.is_none_or(|ns| ns >= row.sent_ns)),
+                    "{text}"
+                );
+                how
+            }
+            Err((_, message)) => message,
+        };
+        assert!(!said.contains(char::is_control), "{said:?}");
+    }
+    assert!(
+        (ROUNDS / 10..ROUNDS * 9 / 10).contains(&read_well),
+        "{read_well} of {ROUNDS}: the damage is too small, or too great, to show anything"
+    );
+}
