@@ -43,17 +43,17 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR")]
     traces: Vec<PathBuf>,
 
-    /// Use this recording; may be repeated. It is a log of `ping -D`, a ping as `tcpdump -tt`
-    /// prints it, or a table like those of the `record` example, with columns for sequence number,
-    /// send time and arrival time, and any separator. May be gzipped
+    /// Use this recording; may be repeated. It is a log of ping (best from `LC_ALL=C ping -D`) or
+    /// fping, a ping as `tcpdump -tt` prints it, a table or one column of round trips, or a table
+    /// of send and arrival times. May be gzipped
     #[arg(long, value_name = "FILE")]
     trace: Vec<PathBuf>,
 
-    /// The heartbeat interval of a --trace that has only arrival times, such as 100ms
+    /// How far apart the heartbeats of a --trace were sent, if the file does not show it, such as 1s
     #[arg(long, value_name = "TIME", value_parser = interval)]
     interval: Option<Duration>,
 
-    /// The unit of the times in a --trace that does not name one: ns, us, ms or s
+    /// The unit of the round trips or times in a --trace that does not state it: ns, us, ms or s
     #[arg(long, value_name = "UNIT")]
     unit: Option<Unit>,
 
