@@ -30,18 +30,24 @@ def run(*command, cwd=ROOT, **variables):
     return done.stdout
 
 
-def write_api(source, out):
+def document(source, flags=""):
+    """Rustdoc's JSON output for each library."""
     selected = [argument for name in LIBRARIES for argument in ("-p", name)]
     # JSON output is unstable. Only rustdoc gets the variable that allows it: build scripts would
     # run again if they saw it.
     rustdoc = TARGET / "rustdoc"
     rustdoc.write_text('#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc -Z unstable-options --output-format json "$@"\n')
     rustdoc.chmod(0o755)
-    run("cargo", "doc", "--no-deps", "--lib", "--all-features", *selected, cwd=source, CARGO_TARGET_DIR=TARGET, RUSTDOC=rustdoc)
-    docs = [json.loads((TARGET / "doc" / f"{name.replace('-', '_')}.json").read_text()) for name in LIBRARIES]
+    run("cargo", "doc", "--no-deps", "--lib", "--all-features", *selected, cwd=source, CARGO_TARGET_DIR=TARGET, RUSTDOC=rustdoc,
+        RUSTDOCFLAGS=flags)
+    return [json.loads((TARGET / "doc" / f"{name.replace('-', '_')}.json").read_text()) for name in LIBRARIES]
+
+
+def write_api(source, out):
+    modules = api.modules(document(source), document(source, "--document-hidden-items"))
     (out / "api").mkdir()
     declarations = ""
-    for module, code in sorted(api.modules(docs).items()):
+    for module, code in sorted(modules.items()):
         # With one underscore, `gossip::store` and the crate `gossip_store` would share a file.
         name = module.replace("::", "__")
         (out / "api" / f"{name}.rs").write_text(code)
@@ -52,6 +58,9 @@ def write_api(source, out):
 def write_golden(gossip, out):
     lines = {"packed.txt": "", "datagrams.txt": ""}
     for file in sorted((gossip / "tests/golden").glob("*.hex")):
+        if file.stem == "store_record":
+            # It is no datagram, and `write_files` writes the records.
+            continue
         kind = "packed.txt" if file.stem.startswith(("durable", "view")) else "datagrams.txt"
         lines[kind] += f"{file.stem} {''.join(file.read_text().split())}\n"
     for name, text in lines.items():
@@ -75,7 +84,7 @@ def check_session(gossipd, sources):
             if option not in ("help", "version", "json", "socket") and words != ["settings"]:
                 # `settings` takes the options of `run`, also those that exclude each other.
                 takes = r"gossipd (run|settings)\b" if words == ["run"] else command
-                require(f"{' '.join(words)} --{option}", rf"{takes}.* --{option}( |$)")
+                require(f"{' '.join(words)} --{option}", rf"{takes}.* --{option}([ =]|$)")
         for variable in re.findall(r"\[env: (\w+)", help):
             if variable != "GOSSIP_SOCKET":
                 require(variable, rf"\b{variable}=")

@@ -16,11 +16,13 @@ def tagged(value):
 class Crate:
     """The public items of one crate, and how to write their types."""
 
-    def __init__(self, doc, exported):
-        """`exported` maps the defining paths of items to public ones. This crate's items are added to it."""
+    def __init__(self, doc, exported, hidden):
+        """`exported` maps the defining paths of items to public ones. This crate's items are added to it.
+
+        `hidden` does the same for the items that the documentation hides."""
         if doc["format_version"] != FORMAT_VERSION:
             raise SystemExit(f"freeze: rustdoc wrote format {doc['format_version']}; update api.py, which reads {FORMAT_VERSION}")
-        self.doc, self.exported = doc, exported
+        self.doc, self.exported, self.hidden = doc, exported, hidden
         self.public = {}  # id -> all public paths, the shortest first
         self.self_type = None
         self.elided = None
@@ -52,12 +54,14 @@ class Crate:
         path = self.doc["paths"][str(id)]["path"]
         if tuple(path) in self.exported:
             return self.exported[tuple(path)]
+        if tuple(path) in self.hidden:
+            return self.hidden[tuple(path)]
         if self.doc["paths"][str(id)]["crate_id"] == 0:
             # Programs cannot name this type, but the compiler can infer it in the body of a
             # function.
             return "_"
         # Other crates define items in private modules, and export them from the first level.
-        crate = {"core": "std", "alloc": "std", "serde_core": "serde"}.get(path[0], path[0])
+        crate = {"core": "std", "alloc": "std", "serde_core": "serde", "tower_service": "tower"}.get(path[0], path[0])
         return "::".join([crate, *path[1:-1][:1], path[-1]])
 
     def path(self, path, bindings=()):
@@ -336,11 +340,15 @@ class Writer:
         self.lines.append(f"impl{params} {trait} for Own{item['name']}<This>{where} {{\n{''.join(methods)}}}")
 
 
-def modules(docs):
-    """The code for each public module, by its path. A crate comes after those that it depends on."""
-    exported, writers = {}, {}
+def modules(docs, docs_with_hidden):
+    """The code for each public module, by its path. A crate comes after those that it depends on.
+
+    Hidden items get no code of their own, but the signatures of others may name them."""
+    exported, hidden, writers = {}, {}, {}
+    for doc in docs_with_hidden:
+        Crate(doc, hidden, {})
     for doc in docs:
-        crate = Crate(doc, exported)
+        crate = Crate(doc, exported, hidden)
         for id, paths in sorted(crate.public.items(), key=lambda entry: entry[1]):
             module = paths[0].rpartition("::")[0]
             writers.setdefault(module, Writer(crate)).item(id)

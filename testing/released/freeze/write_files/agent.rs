@@ -60,7 +60,9 @@ pub(crate) fn write(out: &Path, gossipd: &Path) -> Result<()> {
     write_json(&out.join("exit.json"), &values)?;
 
     let mut holder = UnixStream::connect(dir.path().join("n1.sock"))?;
-    holder.write_all(b"POST /v1/leases/job?id=secret HTTP/1.0\r\nHost: localhost\r\n\r\n")?;
+    holder.write_all(
+        b"POST /v1/leases/job?id=secret&watchdog=60s HTTP/1.0\r\nHost: localhost\r\n\r\n",
+    )?;
     let mut lines = BufReader::new(holder).lines();
     lines
         .find(|line| line.as_ref().is_ok_and(|line| line.contains("\"held\"")))

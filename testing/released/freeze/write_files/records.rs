@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::Result;
 use gossip::Node;
+use gossip::member::StorageId;
 use gossip::store::{INITIAL_RECORD, Record, Store, StoreError, Version};
 
 use super::{MS, await_view, write_json};
@@ -45,6 +46,8 @@ impl Content {
             (_, Some(claim)) if claim.record_lost => "lost",
             (_, Some(_)) => "claimed",
             (None, _) => "initial",
+            // The registration with this id notes the longest lease length.
+            _ if record.voters.get(&StorageId([0; 16])).is_some() => "shortened",
             _ if record.voters.iter().any(|(_, voter)| voter.retired) => "retired",
             (Some(view), _) if view.electorate.next.is_some() => "sealed",
             (Some(view), _) if !view.leases.is_empty() => "leased",
@@ -76,7 +79,8 @@ impl Store for Memory {
     }
 }
 
-/// Runs three nodes through a grant, the loss of their majority, a deleted record and a leave.
+/// Runs three nodes through a grant, a shorter lease length, the loss of their majority, a deleted
+/// record and a leave.
 pub(crate) async fn write(out: &Path) -> Result<()> {
     let store = Memory::default();
     store.lock().put(INITIAL_RECORD.as_bytes())?;
@@ -91,6 +95,8 @@ pub(crate) async fn write(out: &Path) -> Result<()> {
     }
     await_view(&nodes[0], |view| view.electorate.voters.len() == 3).await?;
     let lease = nodes[0].acquire("job").await?;
+    nodes[0].change_lease_length(900 * MS).await?;
+    store.await_kind("shortened").await;
     nodes[1].shutdown().await;
     nodes[2].shutdown().await;
     store.await_kind("claimed").await;
