@@ -16,6 +16,10 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 const HELPERS: [&str; 4] = ["examples", "fleet", "gossip-options", "gossip-page"];
 /// This example uses none of the libraries.
 const UNRELATED: &str = "record";
+/// The blocks of this page form one program.
+const TUTORIAL: &str = "docs/tutorial.md";
+/// The attribute of the manual's tests. It is removed, or only a test program would compile them.
+const TEST: &str = "#[tokio::test(start_paused = true)]";
 
 /// A crate of a release.
 struct Crate {
@@ -121,7 +125,7 @@ fn with_prefixes(code: &str, prefix: impl Fn(&str) -> Option<String>) -> String 
     result
 }
 
-/// A module for each block of Rust in the Markdown files, as rustdoc would compile it.
+/// A module for each program in the Markdown files, as rustdoc would compile it.
 fn manual(source: &Path) -> Result<String> {
     let mut code = String::new();
     for page in files(source)?.iter().filter(|path| path.extension().is_some_and(|it| it == "md")) {
@@ -129,29 +133,44 @@ fn manual(source: &Path) -> Result<String> {
             .strip_prefix(source)?
             .to_string_lossy()
             .replace(|c: char| !c.is_alphanumeric(), "_");
-        let text = fs::read_to_string(page)?;
-        let mut lines = text.lines().enumerate();
-        while let Some((at, _)) =
-            lines.find(|(_, line)| matches!(*line, "```rust" | "```rust,no_run"))
-        {
-            let mut block = String::new();
-            for (_, line) in lines.by_ref().take_while(|(_, line)| *line != "```") {
-                let hidden = line
-                    .trim_start()
-                    .strip_prefix('#')
-                    .filter(|it| it.is_empty() || it.starts_with(' '));
-                writeln!(block, "{}", hidden.unwrap_or(line))?;
-            }
-            if !block.contains("fn main(") {
+        let blocks = blocks(&fs::read_to_string(page)?)?;
+        if page.ends_with(TUTORIAL) {
+            let program: String = blocks.into_iter().map(|(_, block)| block).collect();
+            writeln!(code, "mod {name} {{\n{}}}", program.replace(TEST, ""))?;
+            continue;
+        }
+        for (line, mut block) in blocks {
+            if !block.contains("fn main(") && !block.contains(TEST) {
                 block = format!("fn main() {{ let _ = || {{\n{block}}}; }}\n");
             }
-            writeln!(code, "mod {name}_line_{} {{\n{block}}}", at + 1)?;
+            writeln!(code, "mod {name}_line_{line} {{\n{}}}", block.replace(TEST, ""))?;
         }
     }
     if code.is_empty() {
         return Err(format!("the manual in {} has no Rust code", source.display()).into());
     }
     Ok(code)
+}
+
+/// The blocks of Rust in a page with their line numbers, including the lines that rustdoc hides.
+fn blocks(page: &str) -> Result<Vec<(usize, String)>> {
+    let mut blocks = Vec::new();
+    let mut lines = page.lines().enumerate();
+    while let Some((at, fence)) = lines.find(|(_, line)| line.starts_with("```rust")) {
+        let mut block = String::new();
+        for (_, line) in lines.by_ref().take_while(|(_, line)| *line != "```") {
+            let hidden = line
+                .trim_start()
+                .strip_prefix('#')
+                .filter(|it| it.is_empty() || it.starts_with(' '));
+            writeln!(block, "{}", hidden.unwrap_or(line))?;
+        }
+        // A block that rustdoc ignores is a fragment, unless it is a file of tests.
+        if fence != "```rust,ignore" || block.contains(TEST) {
+            blocks.push((at + 1, block));
+        }
+    }
+    Ok(blocks)
 }
 
 /// The first string with this key in a piece of TOML.

@@ -42,18 +42,23 @@ fn in_releases(name: &str) -> Vec<PathBuf> {
 
 #[test]
 fn sessions_with_releases_give_the_same_answers_today() {
-    thread::scope(|scope| {
-        for file in in_releases("gossipd.txt") {
-            scope.spawn(move || replay(&file));
-        }
-    });
+    replay_all("gossipd.txt");
 }
 
 #[test]
 fn sessions_with_releases_on_etcd_give_the_same_answers_today() {
     if installed("the released session with etcd", EtcdCluster::PROGRAMS) {
-        in_releases("gossipd-etcd.txt").iter().for_each(|file| replay(file));
+        replay_all("gossipd-etcd.txt");
     }
+}
+
+/// Replays this session of all releases at the same time, because a session mostly waits.
+fn replay_all(name: &str) {
+    thread::scope(|scope| {
+        for file in in_releases(name) {
+            scope.spawn(move || replay(&file));
+        }
+    });
 }
 
 fn replay(file: &Path) {
