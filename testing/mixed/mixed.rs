@@ -7,7 +7,7 @@
 use std::ops::Range;
 use std::time::Duration;
 
-use gossip::mix::Version::{Today, V0_1, V0_2, V0_3};
+use gossip::mix::Version::{Today, V0_1, V0_2, V0_3, V0_4};
 use gossip::mix::{self, Version};
 use gossip_sim::SECOND;
 use gossip_sim::campaign::{Batch, run_seeds};
@@ -41,17 +41,22 @@ fn random_schedules(versions: &'static [Version]) {
 /// also runs without those before it.
 #[test]
 fn seeds_with_the_last_release() {
-    random_schedules(&[Today, V0_3]);
+    random_schedules(&[Today, V0_4]);
+}
+
+#[test]
+fn seeds_with_the_releases_since_0_3() {
+    random_schedules(&[Today, V0_3, V0_4]);
 }
 
 #[test]
 fn seeds_with_the_releases_since_0_2() {
-    random_schedules(&[Today, V0_2, V0_3]);
+    random_schedules(&[Today, V0_2, V0_3, V0_4]);
 }
 
 #[test]
 fn seeds_with_all_releases() {
-    random_schedules(&[Today, V0_1, V0_2, V0_3]);
+    random_schedules(&[Today, V0_1, V0_2, V0_3, V0_4]);
 }
 
 fn play(versions: &'static [Version], scenario: &Scenario) -> World {
@@ -97,7 +102,9 @@ fn old_nodes_stay_members_when_the_level_is_raised() {
 /// view.
 #[test]
 fn each_release_meets_today_and_decides() {
-    for (versions, raised) in [(&[Today, V0_1], 0), (&[Today, V0_2], 1), (&[Today, V0_3], 2)] {
+    for (versions, raised) in
+        [(&[Today, V0_1], 0), (&[Today, V0_2], 1), (&[Today, V0_3], 2), (&[Today, V0_4], 2)]
+    {
         let world =
             play(versions, &Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
         let (voters, others) = (count(&world, 0..5, versions[1]), count(&world, 5..9, versions[1]));
@@ -199,8 +206,10 @@ fn exit_notices_free_leases_beside_a_release_without_them() {
 #[test]
 fn a_rolling_update_with_a_store_keeps_a_leader_in_both_directions() {
     const PODS: usize = 3;
-    for (from, to) in [(&[V0_3], &[Today]), (&[Today], &[V0_3])] {
-        for seed in 1..4 {
+    for (from, to) in
+        [(&[V0_3], &[Today]), (&[Today], &[V0_3]), (&[V0_4], &[Today]), (&[Today], &[V0_4])]
+    {
+        for seed in 1..3 {
             let mut pods =
                 Pods::new(gossip::Config::builder("sim").build().expect("valid"), 2 * PODS, seed);
             for host in 0..PODS {

@@ -24,9 +24,10 @@ enum Release {
     V0_1,
     V0_2,
     V0_3,
+    V0_4,
     Today,
 }
-use Release::{Today, V0_1, V0_2, V0_3};
+use Release::{Today, V0_1, V0_2, V0_3, V0_4};
 
 struct Cluster {
     nodes: Nodes,
@@ -48,6 +49,7 @@ fn program(release: Release) -> PathBuf {
         V0_1 => released("0.1.0"),
         V0_2 => released("0.2.0"),
         V0_3 => released("0.3.0"),
+        V0_4 => released("0.4.0"),
         Today => current_program(),
     }
 }
@@ -237,13 +239,23 @@ fn a_cluster_of_0_2_is_upgraded_while_it_runs() {
     upgrade(V0_2, "another release has written it");
 }
 
-/// The cluster version stays the same, so no node is ever outdated.
 #[test]
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_3_is_upgraded_while_it_runs() {
-    let mut cluster = upgrade_voters(V0_3);
+    upgrade_within_cluster_version(V0_3);
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_4_is_upgraded_while_it_runs() {
+    upgrade_within_cluster_version(V0_4);
+}
+
+/// The release knows today's cluster version, so no node is ever outdated.
+fn upgrade_within_cluster_version(from: Release) {
+    let mut cluster = upgrade_voters(from);
     raise_level(&mut cluster, &[]);
-    cluster.replace(2, V0_3);
+    cluster.replace(2, from);
     cluster.replace(2, Today);
     upgrade_holder(&mut cluster);
     assert_eq!(cluster.outdated, BTreeSet::new());

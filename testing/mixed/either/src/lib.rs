@@ -7,6 +7,7 @@ pub mod state;
 mod v0_1;
 mod v0_2;
 mod v0_3;
+mod v0_4;
 
 pub use today::*;
 

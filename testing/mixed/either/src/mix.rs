@@ -11,6 +11,7 @@ pub enum Version {
     V0_1,
     V0_2,
     V0_3,
+    V0_4,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.

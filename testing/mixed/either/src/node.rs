@@ -13,7 +13,7 @@ use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
 use crate::state::{Batch, Snapshot};
-use crate::{v0_1, v0_2, v0_3};
+use crate::{v0_1, v0_2, v0_3, v0_4};
 
 /// A node of today, or one of a release.
 #[derive(Debug, Clone)]
@@ -22,6 +22,7 @@ pub enum Node {
     V0_1(Box<v0_1::Old>),
     V0_2(Box<v0_2::Old>),
     V0_3(Box<v0_3::Old>),
+    V0_4(Box<v0_4::Old>),
 }
 
 /// Evaluates the first expression for a node of today, and the second for one of a release.
@@ -35,6 +36,8 @@ macro_rules! split {
             Node::V0_2($node) => $old,
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_3($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_4($node) => $old,
         }
     };
 }
@@ -45,6 +48,7 @@ macro_rules! since_0_3 {
         match $of {
             Node::Today($node) => $new,
             Node::V0_3($node) => $new,
+            Node::V0_4($node) => $new,
             Node::V0_1(_) | Node::V0_2(_) => $older,
         }
     };
@@ -83,6 +87,9 @@ impl Node {
             Version::V0_3 if v0_3::Old::reads(&setup.durable) => {
                 Self::V0_3(Box::new(v0_3::Old::new(now, &setup)))
             }
+            Version::V0_4 if v0_4::Old::reads(&setup.durable) => {
+                Self::V0_4(Box::new(v0_4::Old::new(now, &setup)))
+            }
             _ => {
                 setup.identity.boot = Minor::announce(random);
                 Self::Today(Box::new(today::core::Node::new(now, setup)))
@@ -98,13 +105,17 @@ impl Node {
         };
         let v0_3 =
             |setup, previous| Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, previous)));
+        let v0_4 =
+            |setup, previous| Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, previous)));
         match previous {
             Some(Self::Today(previous)) => today(setup, Some(&**previous)),
             Some(Self::V0_3(previous)) => v0_3(setup, Some(&**previous)),
-            _ if mix::choose(mix::random_part(setup.identity.boot)) == Version::V0_3 => {
-                v0_3(setup, None)
-            }
-            _ => today(setup, None),
+            Some(Self::V0_4(previous)) => v0_4(setup, Some(&**previous)),
+            _ => match mix::choose(mix::random_part(setup.identity.boot)) {
+                Version::V0_3 => v0_3(setup, None),
+                Version::V0_4 => v0_4(setup, None),
+                Version::Today | Version::V0_1 | Version::V0_2 => today(setup, None),
+            },
         }
     }
 
@@ -122,6 +133,7 @@ impl Node {
             Self::V0_1(_) => Version::V0_1,
             Self::V0_2(_) => Version::V0_2,
             Self::V0_3(_) => Version::V0_3,
+            Self::V0_4(_) => Version::V0_4,
         }
     }
 
@@ -289,13 +301,18 @@ impl Node {
                 node.write_state(now, &batch.into()).map_err(|error| error.to_string())
             }
             Self::V0_3(node) => node.write_state(now, batch),
+            Self::V0_4(node) => node.write_state(now, batch),
             Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
         }
     }
 
-    /// A release flushes nothing.
+    /// A release before 0.4.0 flushes nothing.
     pub fn flush_state(&mut self, now: Now) -> u64 {
-        split!(self, node => node.flush_state(now), 0)
+        match self {
+            Self::Today(node) => node.flush_state(now),
+            Self::V0_4(node) => node.flush_state(now),
+            Self::V0_1(_) | Self::V0_2(_) | Self::V0_3(_) => 0,
+        }
     }
 
     pub fn state(&self) -> Option<&Snapshot> {
@@ -306,6 +323,7 @@ impl Node {
         match (self, previous) {
             (Self::Today(node), Self::Today(previous)) => node.inherit_state(previous),
             (Self::V0_3(node), Self::V0_3(previous)) => node.inherit_state(previous),
+            (Self::V0_4(node), Self::V0_4(previous)) => node.inherit_state(previous),
             _ => {}
         }
     }
