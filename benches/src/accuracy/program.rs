@@ -1,7 +1,7 @@
 //! The command line, and the steps of a run.
 
 use std::io::{self, Write as _};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::{Duration, SystemTime};
 
@@ -118,20 +118,9 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
     if arguments.asking {
         return compare_asking(arguments, &specs, crashes);
     }
-    let mut replays = Vec::new();
-    for Source { trace, named, time_zero } in sources(arguments)? {
-        let prepare = if named { Replay::of_recording } else { Replay::new };
-        let mut replay = prepare(&trace, crashes, arguments.seed)?;
-        replay.time_zero = time_zero;
-        let interval = Duration::from_nanos(trace.interval_ns()).max(Duration::from_micros(1));
-        if let Some(max) = arguments.timeout_max.filter(|max| *max <= interval) {
-            bail!(
-                "--timeout-max {max:?}: {} has a heartbeat only every {interval:?}; give a longer time",
-                replay.name
-            );
-        }
-        replays.push(replay);
-    }
+    let sources = sources(arguments)?.into_iter();
+    let replays = sources.map(|source| replay(source, arguments, crashes));
+    let replays = replays.collect::<anyhow::Result<Vec<Replay>>>()?;
     let context = report::Context {
         command: command(added),
         seed: arguments.seed,
@@ -230,25 +219,57 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
 /// A trace, and where it is from.
 struct Source {
     trace: Trace,
-    /// Whether the user has named its file with `--trace`.
-    named: bool,
+    /// How its file was read, if the user has named it with `--trace`.
+    read_as: Option<String>,
     time_zero: Option<SystemTime>,
 }
 
+/// Prepares a trace, and checks that it can be judged.
+fn replay(source: Source, arguments: &Arguments, crashes: usize) -> anyhow::Result<Replay> {
+    let Source { trace, read_as, time_zero } = source;
+    let prepare = if read_as.is_some() { Replay::of_recording } else { Replay::new };
+    let mut replay = prepare(&trace, crashes, arguments.seed)?;
+    (replay.read_as, replay.time_zero) = (read_as, time_zero);
+    let name = &replay.name;
+    let interval = Duration::from_nanos(trace.interval_ns()).max(Duration::from_micros(1));
+    if let Some(max) = arguments.timeout_max.filter(|max| *max <= interval) {
+        bail!(
+            "--timeout-max {max:?}: {name} has a heartbeat only every {interval:?}; give a longer time"
+        );
+    }
+    if replay.judged_length() < replay.interval() {
+        bail!("{name}: nearly all heartbeats arrive within one interval; check the arrival times");
+    }
+    Ok(replay)
+}
+
+fn read(file: &Path, arguments: &Arguments) -> anyhow::Result<Source> {
+    let hints = Hints { interval: arguments.interval, unit: arguments.unit };
+    let trace::Recording { mut trace, mut how, zero_unix_ns, .. } = trace::recording(file, &hints)?;
+    let found = Duration::from_nanos(trace.interval_ns());
+    if let Some(given) = hints.interval.filter(|given| given.abs_diff(found) > found / 4) {
+        how += &format!("; --interval {given:?} is not used, as the file shows another");
+    }
+    let has_namesake =
+        arguments.trace.iter().any(|other| other != file && other.file_name() == file.file_name());
+    if let Some(folder) = file.parent().and_then(Path::file_name).filter(|_| has_namesake) {
+        trace.name = format!("{}/{}", folder.to_string_lossy(), trace.name);
+    }
+    let path = file.to_string_lossy().replace(char::is_control, "\u{fffd}");
+    // The report repeats this, so it does not matter if nobody reads it.
+    let _ = writeln!(io::stderr(), "{path}: {how}; {}", trace.outline());
+    let time_zero = zero_unix_ns.map(|ns| SystemTime::UNIX_EPOCH + Duration::from_nanos(ns));
+    Ok(Source { trace, read_as: Some(how), time_zero })
+}
+
 fn sources(arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
-    let unnamed = |trace| Source { trace, named: false, time_zero: None };
+    let unnamed = |trace| Source { trace, read_as: None, time_zero: None };
     let mut sources = Vec::new();
     for directory in &arguments.traces {
         sources.extend(trace::directory(directory)?.into_iter().map(unnamed));
     }
-    let hints = Hints { interval: arguments.interval, unit: arguments.unit };
     for file in &arguments.trace {
-        let trace::Recording { trace, how, zero_unix_ns, .. } = trace::recording(file, &hints)?;
-        let time_zero = zero_unix_ns.map(|ns| SystemTime::UNIX_EPOCH + Duration::from_nanos(ns));
-        let file = file.to_string_lossy().replace(char::is_control, "\u{fffd}");
-        // The report does not depend on anybody reading this.
-        let _ = writeln!(io::stderr(), "{file}: {how}; {}", trace.outline());
-        sources.push(Source { trace, named: true, time_zero });
+        sources.push(read(file, arguments)?);
     }
     if sources.is_empty() {
         sources.extend(trace::own().into_iter().map(unnamed));
@@ -306,7 +327,7 @@ fn choose(names: &[String], ablations: bool, added: &[Spec]) -> anyhow::Result<V
 fn budget(text: &str) -> Result<f64, String> {
     match text.parse::<f64>() {
         Ok(rate) if (1e-9..=0.5).contains(&rate) => Ok(rate),
-        _ => Err("give mistakes per gap between 1e-9 and 0.5, such as 1e-4".into()),
+        _ => Err("give false suspicions per heartbeat between 1e-9 and 0.5, such as 1e-4".into()),
     }
 }
 

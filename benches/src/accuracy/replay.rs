@@ -52,6 +52,8 @@ pub struct Replay {
     pub span_ns: Range<u64>,
     /// The date of the trace's time zero, if the file had dates.
     pub time_zero: Option<SystemTime>,
+    /// How the file was read, if the user has named it.
+    pub read_as: Option<String>,
     /// Fresh arrivals in order.
     pub arrivals: Vec<Heartbeat>,
     /// Crash moments, evenly spread over the judged time, in order of `last_arrival`.
@@ -129,6 +131,7 @@ impl Replay {
             name,
             span_ns: trace.rows[0].sent_ns..end_ns,
             time_zero: None,
+            read_as: None,
             nature: trace.nature,
             link: Link { interval_ns: trace.interval_ns() as f64 },
             rows: trace.rows.len(),

@@ -105,6 +105,30 @@ fn the_report_is_written_when_nobody_reads_the_output() {
 }
 
 #[test]
+fn the_report_names_what_it_has_not_used_of_a_file() {
+    let directory = tempfile::tempdir().unwrap();
+    let row = |at: u32| {
+        let status = if at.is_multiple_of(50) { 503 } else { 200 };
+        format!("{},{status},{},7\n", 1_760_000_000 + at, 20 + at % 7)
+    };
+    let table =
+        format!("timestamp,status,latency_ms,jitter\n{}", (0..200).map(row).collect::<String>());
+    for folder in ["east", "west"] {
+        std::fs::create_dir(directory.path().join(folder)).unwrap();
+        std::fs::write(directory.path().join(folder).join("ping.csv"), &table).unwrap();
+    }
+    let output = Command::new(env!("CARGO_BIN_EXE_accuracy"))
+        .args(["--trace", "east/ping.csv", "--trace", "west/ping.csv", "--detectors", "fixed"])
+        .current_dir(&directory)
+        .output()
+        .unwrap();
+    let told = String::from_utf8_lossy(&output.stdout).replace('\n', " ");
+    for wanted in ["## east/ping", "'200' (196), '503' (4)", "columns not used: jitter"] {
+        assert!(told.contains(wanted), "{wanted}: {output:?}");
+    }
+}
+
+#[test]
 fn the_same_seed_writes_the_same_numbers() {
     let directory = scratch("seed");
     let trace = directory.join("mine.csv");

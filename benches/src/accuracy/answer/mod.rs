@@ -101,6 +101,12 @@ impl Comparison {
         }
     }
 
+    /// Whether the fixed timeout would have made more false suspicions in the short warm-up than in
+    /// all the judged time. φ has learnt from those silences, so the comparison is unfair to it.
+    pub fn is_skewed_by_warm_up(&self) -> bool {
+        self.fixed.longer_in_warm_up as u64 > self.phi.mistakes
+    }
+
     /// The winner, and how many times as long the other's timeout is.
     pub fn winner(&self) -> (Winner, f64) {
         let ratio = self.fixed.timeout / self.phi.timeout;
@@ -135,6 +141,8 @@ pub struct Advice {
     pub basis: Basis,
     /// The longest timeout. Unless the user has set it, it is long enough for the budget.
     pub timeout_max: f64,
+    /// The longest timeout that the budget needs, if the user's is shorter.
+    pub timeout_max_needed: Option<f64>,
 }
 
 /// Everything that the report says about one recording.
@@ -175,14 +183,15 @@ impl Answer {
             let place = trials.partition_point(|trial| trial.setting < threshold);
             Comparison::new(trials[place], &ranking)
         };
+        let default = compare(&unbounded, ours::THRESHOLD);
         Self {
             timeout_max,
-            default: compare(&unbounded, ours::THRESHOLD),
+            default,
             default_bounded: compare(&bounded, ours::THRESHOLD),
             table: COMPARED.iter().map(|threshold| compare(&unbounded, *threshold)).collect(),
             silences: silences::longest(replay, SILENCES_LISTED),
             advice: advice(replay, question, &ranking, draws),
-            fixed: fixed_trials(replay, &ranking, draws),
+            fixed: fixed_trials(replay, &ranking, round_up(default.fixed.timeout), draws),
             unbounded,
             bounded,
         }
@@ -205,13 +214,15 @@ fn advice(replay: &Replay, question: &Question, ranking: &Ranking, draws: &Draws
         _ => (promised, Basis::Cautious),
     };
     let threshold = (threshold.max(1.0) * 10.0).round() / 10.0;
+    // With a shorter longest timeout, no threshold could keep the budget.
+    let needed = round_up(ranking.needed(allowed as u64).timeout);
     let timeout_max = match question.timeout_max {
         Some(max) => max.as_secs_f64(),
-        // With a shorter one, no threshold could keep the budget.
-        None => default_timeout_max(replay).max(round_up(ranking.needed(allowed as u64).timeout)),
+        None => default_timeout_max(replay).max(needed),
     };
+    let timeout_max_needed = (ranking.mistakes(timeout_max) > allowed as u64).then_some(needed);
     let trial = phi_trials(replay, Some(timeout_max), &[threshold], draws)[0];
-    Advice { comparison: Comparison::new(trial, ranking), basis, timeout_max }
+    Advice { comparison: Comparison::new(trial, ranking), basis, timeout_max, timeout_max_needed }
 }
 
 fn phi_trials(
@@ -224,8 +235,8 @@ fn phi_trials(
     trials(&mut *detector, |threshold| threshold, replay, thresholds, draws)
 }
 
-/// Tries round timeouts, from the interval to the first that makes no false suspicion.
-fn fixed_trials(replay: &Replay, ranking: &Ranking, draws: &Draws) -> Vec<Trial> {
+/// Tries round timeouts, from the interval to the first that makes no false suspicion, and `also`.
+fn fixed_trials(replay: &Replay, ranking: &Ranking, also: f64, draws: &Draws) -> Vec<Trial> {
     const STEPS: [f64; 14] = [1.0, 1.1, 1.2, 1.3, 1.5, 1.7, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0];
     let round = (-6..8).flat_map(|exponent| STEPS.map(|step| step * 10f64.powi(exponent)));
     let mut timeouts = Vec::new();
@@ -235,6 +246,8 @@ fn fixed_trials(replay: &Replay, ranking: &Ranking, draws: &Draws) -> Vec<Trial>
             break;
         }
     }
+    timeouts.insert(timeouts.partition_point(|timeout| *timeout < also), also);
+    timeouts.dedup_by(|a, b| (*a / *b - 1.0).abs() < 1e-9);
     let mut detector = (fixed::SPEC.build)(&replay.link, 0.0);
     trials(&mut *detector, |timeout| timeout / replay.interval(), replay, &timeouts, draws)
 }

@@ -77,31 +77,52 @@ pub struct Needed {
     pub timeout: f64,
     /// The timeouts for one false suspicion more and one less, if either is very different.
     pub uncertain: Option<(f64, f64)>,
+    /// How many silences of the warm-up, which is not judged, are longer than the timeout.
+    pub longer_in_warm_up: usize,
 }
 
-/// The lengths of the judged silences in seconds, the longest first. There is at least one.
+/// The lengths of a recording's silences in seconds, the longest first.
 #[derive(Debug)]
-pub(super) struct Ranking(Vec<f64>);
+pub(super) struct Ranking {
+    /// There is at least one.
+    judged: Vec<f64>,
+    warm_up: Vec<f64>,
+    interval: f64,
+}
 
 impl Ranking {
     pub(super) fn of(replay: &Replay) -> Self {
-        let judged = all(replay).filter(|silence| silence.place == Place::Judged);
-        let mut lengths: Vec<f64> = judged.map(|silence| silence.length).collect();
-        lengths.sort_unstable_by(|a, b| b.total_cmp(a));
-        Self(lengths)
+        let ranked = |place| {
+            let silences = all(replay).filter(|silence| silence.place == place);
+            let mut lengths: Vec<f64> = silences.map(|silence| silence.length).collect();
+            lengths.sort_unstable_by(|a, b| b.total_cmp(a));
+            lengths
+        };
+        Self {
+            judged: ranked(Place::Judged),
+            warm_up: ranked(Place::WarmUp),
+            interval: replay.interval(),
+        }
     }
 
     /// How many false suspicions a fixed timeout of this many seconds makes.
     pub(super) fn mistakes(&self, timeout: f64) -> u64 {
-        self.0.partition_point(|length| *length > timeout) as u64
+        self.judged.partition_point(|length| *length > timeout) as u64
     }
 
     pub(super) fn needed(&self, mistakes: u64) -> Needed {
-        let at = |mistakes: u64| self.0[(mistakes as usize).min(self.0.len() - 1)];
+        // Nobody sets a timeout below the interval, even if heartbeats arrive in bursts.
+        let at = |mistakes: u64| {
+            self.judged[(mistakes as usize).min(self.judged.len() - 1)].max(self.interval)
+        };
         let timeout = at(mistakes);
         let (shorter, longer) = (at(mistakes + 1), at(mistakes.saturating_sub(1)));
         let decisive = timeout > DECISIVE * shorter || longer > DECISIVE * timeout;
-        Needed { timeout, uncertain: decisive.then_some((shorter, longer)) }
+        Needed {
+            timeout,
+            uncertain: decisive.then_some((shorter, longer)),
+            longer_in_warm_up: self.warm_up.partition_point(|length| *length > timeout),
+        }
     }
 }
 
@@ -132,13 +153,17 @@ mod tests {
 
     #[test]
     fn a_timeout_that_one_silence_decides_is_uncertain() {
-        let ranking = Ranking(vec![0.7, 0.68, 0.67, 0.05, 0.04, 0.03]);
-        let needed = |mistakes| ranking.needed(mistakes);
-        assert_eq!(needed(1), Needed { timeout: 0.68, uncertain: None });
-        assert_eq!(needed(2), Needed { timeout: 0.67, uncertain: Some((0.05, 0.68)) });
-        assert_eq!(needed(3), Needed { timeout: 0.05, uncertain: Some((0.04, 0.67)) });
-        assert_eq!(needed(4), Needed { timeout: 0.04, uncertain: None });
-        assert_eq!(needed(99).timeout, 0.03);
+        let judged = vec![0.7, 0.68, 0.67, 0.05, 0.04, 0.03, 0.0];
+        let ranking = Ranking { judged, warm_up: vec![0.5, 0.3], interval: 0.02 };
+        let needed = |mistakes| {
+            let needed = ranking.needed(mistakes);
+            (needed.timeout, needed.uncertain, needed.longer_in_warm_up)
+        };
+        assert_eq!(needed(1), (0.68, None, 0));
+        assert_eq!(needed(2), (0.67, Some((0.05, 0.68)), 0));
+        assert_eq!(needed(3), (0.05, Some((0.04, 0.67)), 2));
+        assert_eq!(needed(4), (0.04, None, 2));
+        assert_eq!(needed(99), (0.02, None, 2));
         assert_eq!([0.05, 0.049].map(|timeout| ranking.mistakes(timeout)), [3, 4]);
     }
 }

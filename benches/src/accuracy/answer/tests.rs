@@ -35,8 +35,8 @@ fn a_fixed_timeout_wins_where_outages_inflate_the_timeout_of_phi() {
     // Each outage after the warm-up is longer than the longest timeout.
     assert_eq!(answer.timeout_max, 5.0);
     assert_eq!(answer.default_bounded.phi.mistakes, 4);
-    let timeouts = [answer.default_bounded, answer.default].map(|at| at.phi.timeout.round());
-    assert!(timeouts[0] == 5.0 && timeouts[1] > 20.0, "{timeouts:?}");
+    let [bounded, unbounded] = [answer.default_bounded, answer.default].map(|at| at.phi.timeout);
+    assert!(bounded < answer.timeout_max && unbounded > answer.timeout_max, "{answer:?}");
 }
 
 #[test]

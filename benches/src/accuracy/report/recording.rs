@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use super::phrases::{MISTAKES_ENOUGH, decided_by_one_silence, suspicions};
+use super::phrases::{MISTAKES_ENOUGH, as_few, decided_by_one_silence, doubts, suspicions};
 use super::settings;
 use super::text::{escaped, item, listed, paragraph, table};
 use crate::accuracy::answer::silences::{Needed, Place, Silence};
@@ -13,8 +13,13 @@ use crate::accuracy::replay::Replay;
 use crate::number::{grouped, seconds, short};
 
 /// Why the default threshold waits long on a [short](is_short) recording.
-const SHORT: &str = "The default threshold aims at one false suspicion in 100,000 heartbeats, so on a \
-                     shorter recording it also allows for silences that did not occur.";
+const SHORT: &str = "The default threshold aims at one false suspicion in 100,000 heartbeats. With \
+                     fewer to learn from, it has to guess how long such rare silences are.";
+
+/// The words of the report.
+pub(super) const TERMS: &str = "A peer is suspected when the suspicion level φ reaches a threshold, \
+                                or when a fixed timeout ends. The suspicion is false if another \
+                                heartbeat arrives.";
 
 fn is_short(replay: &Replay) -> bool {
     (replay.gaps().len() as f64) < 10f64.powf(THRESHOLD)
@@ -52,8 +57,11 @@ pub(super) fn overview(answers: &[(&Replay, &Answer)]) -> String {
 /// The whole section on one recording.
 pub(super) fn section(replay: &Replay, answer: &Answer, budget: f64) -> String {
     let mut text = format!("\n## {}\n", escaped(&replay.name));
-    text += &paragraph(&format!("**{}** {}", headline(answer), other_thresholds(answer)));
-    text += &paragraph(&outline(replay));
+    text += &paragraph(&format!("**{}** {}", headline(answer), qualifications(answer)));
+    text += &paragraph(&format!("{TERMS} {}", outline(replay)));
+    if let Some(how) = &replay.read_as {
+        text += &paragraph(&format!("The file was read as a {}.", escaped(&how.replace('`', "'"))));
+    }
     text += &default_threshold(replay, answer);
     text += &thresholds(replay, answer);
     text += &silences(replay, &answer.silences);
@@ -71,19 +79,20 @@ pub(super) fn headline(answer: &Answer) -> String {
     };
     format!(
         "At the default threshold of {THRESHOLD}, {verdict}: φ waited {} on average and made {}, \
-         and a fixed timeout of {} makes no more.",
+         and a fixed timeout of {} {}.",
         seconds(phi.timeout),
         suspicions(phi.mistakes),
         seconds(round_up(fixed.timeout)),
+        as_few(phi.mistakes),
     )
 }
 
-/// Which did better at the other thresholds of the table.
-pub(super) fn other_thresholds(answer: &Answer) -> String {
+/// How far the headline holds, and which did better at the other thresholds of the table.
+pub(super) fn qualifications(answer: &Answer) -> String {
     let outcomes = [
         (Winner::Phi, "φ did better"),
         (Winner::Fixed, "a fixed timeout did better"),
-        (Winner::Neither, "they did equally well"),
+        (Winner::Neither, "there was a tie"),
     ];
     let mut parts = Vec::new();
     for (winner, words) in outcomes {
@@ -91,12 +100,12 @@ pub(super) fn other_thresholds(answer: &Answer) -> String {
         let thresholds = won.map(|row| row.phi.setting).filter(|threshold| *threshold != THRESHOLD);
         let thresholds: Vec<String> = thresholds.map(|threshold| threshold.to_string()).collect();
         if !thresholds.is_empty() {
-            parts.push(format!("{words} at {}", listed(&thresholds)));
+            parts.push(format!("{words} at threshold {}", listed(&thresholds)));
         }
     }
+    let doubts: String = doubts(&answer.default).map(|doubt| doubt + " ").collect();
     format!(
-        "Among the other thresholds, {}. The fixed timeout is chosen in hindsight, and φ knows only \
-         the past.",
+        "{doubts}Otherwise, {}. The fixed timeout is chosen in hindsight, and φ knows only the past.",
         parts.join("; ")
     )
 }
@@ -135,7 +144,13 @@ fn default_threshold(replay: &Replay, answer: &Answer) -> String {
         "detection time, mean / p99",
         "false suspicions per hour (count)",
     ];
-    format!("\n### What the default threshold costs\n{}", table(names, &rows))
+    let mut text = format!("\n### What the default threshold costs\n{}", table(names, &rows));
+    text += &paragraph(
+        "The timeout runs from the last heartbeat, and the detection time from a crash at a random \
+         moment; 99 % of crashes are detected within p99. In an outage, the peer may be suspected \
+         already, so that a crash is detected at once.",
+    );
+    text
 }
 
 fn thresholds(replay: &Replay, answer: &Answer) -> String {
@@ -156,18 +171,18 @@ fn thresholds(replay: &Replay, answer: &Answer) -> String {
     text += "\n";
     text += &item(
         "Each row is a threshold φ with its mean timeout, and a fixed timeout of the same length. \
-         Then follows the shortest fixed timeout that makes no more false suspicions than φ.",
+         Then follow the shortest fixed timeout that makes as few false suspicions as φ, and which \
+         of the two timeouts is shorter.",
     );
     text += &item(&format!(
         "In brackets is the number of false suspicions that a rate rests on. A rate from fewer \
          than {MISTAKES_ENOUGH} is uncertain by a factor of two or more."
     ));
-    let mut warned = Vec::new();
-    for Needed { timeout, uncertain } in answer.table.iter().map(|row| row.fixed) {
-        if let Some(range) = uncertain.filter(|_| !warned.contains(&timeout)) {
-            text += &item(&format!("† {}", decided_by_one_silence(timeout, range)));
-            warned.push(timeout);
-        }
+    let mut warnings: Vec<String> =
+        answer.table.iter().filter_map(|row| decided_by_one_silence(&row.fixed)).collect();
+    warnings.dedup();
+    for warning in warnings {
+        text += &item(&format!("† {warning}"));
     }
     text
 }
@@ -179,7 +194,7 @@ fn silences(replay: &Replay, silences: &[Silence]) -> String {
             Place::Judged => "",
             Place::End => "not judged: it lasts to the end",
         };
-        [seconds(silence.length), began(replay, silence.from_ns), note.to_owned()]
+        [seconds(round_up(silence.length)), began(replay, silence.from_ns), note.to_owned()]
     };
     let rows: Vec<_> = silences.iter().map(row).collect();
     format!("\n### The longest silences\n{}", table(["length", "began", "note"], &rows))
@@ -231,6 +246,13 @@ mod tests {
         let replay = replay_losing(5_000, |seq| (3_000..3_100).contains(&seq));
         let text = thresholds(&replay, &answer(&replay, 1e-3)).replace("\n  ", " ");
         assert!(text.contains("one silence decides it") && text.contains("to 10.1 s"), "{text}");
+    }
+
+    #[test]
+    fn the_headline_is_qualified_by_an_outage_in_the_warm_up() {
+        let replay = replay_losing(5_000, |seq| (300..400).contains(&seq));
+        let said = qualifications(&answer(&replay, 1e-3));
+        assert!(said.contains("also have made 1 false suspicion at the start"), "{said}");
     }
 
     #[test]

@@ -3,10 +3,10 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use super::phrases::{MISTAKES_ENOUGH, decided_by_one_silence, suspicions};
+use super::phrases::{MISTAKES_ENOUGH, as_few, doubts, suspicions};
 use super::text::{item, paragraph};
 use crate::accuracy::answer::{Advice, Basis, Winner, default_timeout_max, round_up};
-use crate::accuracy::replay::Replay;
+use crate::accuracy::replay::{Replay, WARM_UP};
 use crate::number::{grouped, seconds, short};
 
 /// The intervals that `gossip` accepts.
@@ -28,7 +28,8 @@ pub(super) fn section(replay: &Replay, advice: &Advice, budget: f64) -> String {
 pub(super) fn purpose(replay: &Replay, budget: f64) -> String {
     let between = replay.judged_length() / (budget * replay.gaps().len() as f64);
     format!(
-        "For one false suspicion in {} heartbeats, which is one in {}. `--budget` sets another rate.",
+        "These are for one false suspicion in {} heartbeats that arrive, which here is one in {}. \
+         `--budget` sets another rate; the default threshold corresponds to `1e-5`.",
         grouped((1.0 / budget).round() as usize),
         seconds(between)
     )
@@ -54,16 +55,25 @@ pub(super) fn notes(replay: &Replay, advice: &Advice, budget: f64) -> Vec<String
         short(replay.per_hour(phi.mistakes))
     )];
     let timeout = seconds(round_up(fixed.timeout));
+    let as_few = as_few(phi.mistakes);
     notes.push(match advice.comparison.winner().0 {
-        Winner::Phi => format!("A fixed timeout needs {timeout} to make no more."),
-        Winner::Neither => format!("A fixed timeout of {timeout} does as well."),
-        Winner::Fixed => format!(
-            "A fixed timeout of {timeout} makes no more, so it is the better choice as long as \
-             the link stays as recorded."
+        Winner::Phi => format!("A fixed timeout that {as_few} is longer: {timeout}."),
+        Winner::Fixed if !advice.comparison.is_skewed_by_warm_up() => format!(
+            "A fixed timeout of {timeout} {as_few}, so it is the better choice as long as the link \
+             stays as recorded."
         ),
+        _ => format!("A fixed timeout of {timeout} {as_few}."),
     });
-    notes.extend(fixed.uncertain.map(|range| decided_by_one_silence(fixed.timeout, range)));
+    notes.extend(doubts(&advice.comparison));
+    if let Some(needed) = advice.timeout_max_needed {
+        notes.push(format!(
+            "With this longest timeout, no threshold keeps the rate. That needs `--timeout-max` of \
+             at least {}.",
+            seconds(needed)
+        ));
+    }
     match advice.basis {
+        _ if advice.timeout_max_needed.is_some() => {}
         Basis::Measured => {}
         Basis::Cautious => notes.push(
             "The threshold is calculated from the rate. A lower one was enough here, but the link \
@@ -76,18 +86,20 @@ pub(super) fn notes(replay: &Replay, advice: &Advice, budget: f64) -> Vec<String
                 .into(),
         ),
     }
-    let expected = budget * replay.gaps().len() as f64;
-    if expected < MISTAKES_ENOUGH as f64 {
-        let longer = MISTAKES_ENOUGH as f64 / expected;
+    if budget * (replay.gaps().len() as f64) < MISTAKES_ENOUGH as f64 {
+        let heartbeats = MISTAKES_ENOUGH as f64 / budget + WARM_UP as f64;
         notes.push(format!(
-            "To see {MISTAKES_ENOUGH} false suspicions at this rate, record for {}.",
-            seconds(replay.length() * longer)
+            "To see {MISTAKES_ENOUGH} false suspicions at this rate, record for at least {}.",
+            seconds(heartbeats * replay.interval())
         ));
     }
-    notes.push(format!(
-        "So that a single lost heartbeat never raises a suspicion, add `.timeout_min({})`.",
-        duration(2.5 * replay.nominal_interval().as_secs_f64())
-    ));
+    let timeout_min = 2.5 * replay.nominal_interval().as_secs_f64();
+    if timeout_min <= advice.timeout_max {
+        notes.push(format!(
+            "So that a single lost heartbeat never raises a suspicion, add `.timeout_min({})`.",
+            duration(timeout_min)
+        ));
+    }
     notes.push(for_gossip(replay, advice));
     notes
 }
@@ -126,6 +138,8 @@ fn duration(time: f64) -> String {
 mod tests {
     use super::*;
     use crate::accuracy::answer::tests::{answer, replay_losing};
+    use crate::accuracy::answer::{Answer, Question};
+    use crate::accuracy::bootstrap::Draws;
 
     #[test]
     fn the_code_has_the_interval_the_bound_and_the_threshold() {
@@ -135,7 +149,22 @@ mod tests {
                       .timeout_max(Duration::from_secs(5));\nlet threshold = 4.0;\n";
         assert_eq!(code(&replay, &advice), wanted);
         let notes = notes(&replay, &advice, 1e-4).join("\n");
-        assert!(notes.contains("too short") && notes.contains("record for 3.46 h"), "{notes}");
+        assert!(
+            notes.contains("too short") && notes.contains("record for at least 2.83 h"),
+            "{notes}"
+        );
         assert_eq!(duration(0.0167), "Duration::from_micros(16700)");
+    }
+
+    #[test]
+    fn a_longest_timeout_that_breaks_the_budget_is_named() {
+        let replay = replay_losing(5_000, |seq| seq % 100 < 3);
+        let question = Question { budget: 1e-3, timeout_max: Some(Duration::from_millis(200)) };
+        let advice = Answer::new(&replay, &question, &Draws::new(1)).advice;
+        let notes = notes(&replay, &advice, 1e-3).join("\n");
+        assert!(
+            notes.contains("no threshold keeps the rate") && !notes.contains("timeout_min"),
+            "{notes}"
+        );
     }
 }

@@ -18,6 +18,11 @@ function time(seconds) {
   return `${short(seconds / 3600)} h`
 }
 
+// A round time on an axis stays round only in seconds.
+function tickTime(seconds) {
+  return seconds < 1 ? time(seconds) : `${short(seconds)} s`
+}
+
 function perHour(recording, mistakes) {
   return mistakes * 3600 / recording.judgedLength
 }
@@ -72,7 +77,7 @@ function drawTimeline(svg, recording, lines) {
   const y = logScale(least, Math.max(10 * least, 1.2 * Math.max(...lengths)), bottom, top)
   const learning = recording.firstJudgedBin * binWidth
   shape(svg, 'rect', { class: 'panel', x: x(0), y: top, width: learning, height: bottom - top })
-  for (const tick of y.ticks) horizontalTick(svg, y(tick), width, time(tick))
+  for (const tick of y.ticks) horizontalTick(svg, y(tick), width, tickTime(tick))
   const outline = recording.silences.map((length, bin) =>
     `V${y(Math.max(length, least))}H${x(bin + 1)}`)
   shape(svg, 'path', { class: 'silence', d: `M${x(0)},${bottom}${outline.join('')}V${bottom}Z` })
@@ -82,7 +87,8 @@ function drawTimeline(svg, recording, lines) {
   const step = steps.find(step => span * step / recording.length > 70) ?? recording.length
   for (let at = 0; span * (1 - at / recording.length) > 10; at += step) {
     const place = { x: x(0) + span * at / recording.length, y: bottom + 16, 'text-anchor': 'middle' }
-    const label = step < 60 ? `${at} s` : step < 3600 ? `${at / 60} min` : `${short(at / 3600)} h`
+    const [length, unit] = step < 60 ? [1, 's'] : step < 3600 ? [60, 'min'] : [3600, 'h']
+    const label = `${short(at / length)} ${unit}`
     shape(svg, 'text', place, label)
   }
 
@@ -125,7 +131,7 @@ function drawCurves(svg, recording, lines) {
   x.ticks.forEach((tick, index) => {
     shape(svg, 'line', { class: 'grid', x1: x(tick), x2: x(tick), y1: top, y2: none })
     if (index % labelEvery === 0) {
-      shape(svg, 'text', { x: x(tick), y: none + 20, 'text-anchor': 'middle' }, time(tick))
+      shape(svg, 'text', { x: x(tick), y: none + 20, 'text-anchor': 'middle' }, tickTime(tick))
     }
   })
   shape(svg, 'text', { x: width / 2, y: none + 40, 'text-anchor': 'middle' }, 'mean detection time')
@@ -136,7 +142,9 @@ function drawCurves(svg, recording, lines) {
     group.style.setProperty('--colour', line.colour)
     shape(group, 'title', {}, line.detector.label)
     const points = drawn(line).map(trial => `${x(trial.detection)},${y(trial)}`)
-    shape(group, 'polyline', { class: 'curve', points: points.join(' ') })
+    // It is also the thinnest, so that lines which coincide can all be seen.
+    const strokeWidth = 2 + 1.5 * Math.min(lines.indexOf(line), 1)
+    shape(group, 'polyline', { class: 'curve', points: points.join(' '), 'stroke-width': strokeWidth })
     if (finite(line.trial)) {
       shape(group, 'circle', { class: 'dot', cx: x(line.trial.detection), cy: y(line.trial), r: 6 })
     }

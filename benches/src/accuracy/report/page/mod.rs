@@ -53,7 +53,9 @@ fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) ->
     json!({
         "name": replay.name,
         "headline": recording::headline(answer),
-        "details": [recording::other_thresholds(answer), recording::outline(replay)],
+        "details": recording::qualifications(answer),
+        "outline": format!("{} {}", recording::TERMS, recording::outline(replay)),
+        "readAs": replay.read_as,
         "purpose": settings::purpose(replay, context.budget),
         "code": settings::code(replay, &answer.advice),
         "notes": settings::notes(replay, &answer.advice, context.budget),

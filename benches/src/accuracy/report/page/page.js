@@ -80,7 +80,9 @@ function draw() {
 function showRecording() {
   recording = data.recordings[byId('recording').selectedIndex]
   byId('headline').textContent = recording.headline
-  byId('details').textContent = recording.details.join(' ')
+  byId('details').textContent = recording.details
+  const readAs = recording.readAs ? ` The file was read as a ${recording.readAs}.` : ''
+  writeSentence(byId('outline'), recording.outline + readAs)
   byId('code').textContent = recording.code
   writeSentence(byId('purpose'), recording.purpose)
   byId('notes').replaceChildren()

@@ -4,6 +4,8 @@
 mod cell;
 mod layout;
 
+use std::collections::BTreeMap;
+
 use self::cell::{Cell, names_failure};
 pub(super) use self::layout::Layout;
 use self::layout::Outcome;
@@ -20,6 +22,8 @@ use super::{Fault, Hints, ParseError, quoted};
 use crate::number::{grouped, seconds};
 
 const MILLISECOND_NS: i64 = 1_000_000;
+/// How many different outcomes of replies a remark lists.
+const OUTCOMES_LISTED: usize = 5;
 
 /// The probes of a table, and how its columns were read.
 pub(super) fn read(
@@ -57,6 +61,7 @@ pub(super) fn read(
         return Err(ParseError::Malformed(lines.number(), Fault::NoArrivals));
     };
     find_marked_losses(&mut list, notes);
+    table.remark_on_columns(notes);
     if table.layout.width == 1 {
         let between = list.windows(2).map(|pair| pair[1].line.saturating_sub(pair[0].line + 1));
         let what = "lines without a value, which are not losses (write `timeout` for one)";
@@ -108,6 +113,8 @@ struct Table {
     time_format: Option<(Style, Unit)>,
     clock: Clock,
     host: Option<String>,
+    /// How many replies have each of the first few outcomes.
+    reply_outcomes: BTreeMap<String, usize>,
 }
 
 impl Table {
@@ -156,7 +163,15 @@ impl Table {
                 || Fault::TimeUnitNeeded { column: column.name.clone(), found: quoted(first) };
             time_format = Some((style, unit.ok_or_else(|| ParseError::Malformed(line, fault()))?));
         }
-        Ok(Self { layout, rtt_style, rtt_unit, time_format, clock: Clock::default(), host: None })
+        Ok(Self {
+            layout,
+            rtt_style,
+            rtt_unit,
+            time_format,
+            clock: Clock::default(),
+            host: None,
+            reply_outcomes: BTreeMap::new(),
+        })
     }
 
     /// The probe of a row, with the number that the file gives it. `None` for a comment, an empty
@@ -191,6 +206,14 @@ impl Table {
             .as_ref()
             .is_some_and(|(column, outcome)| has_failed(cell(column), *outcome));
         let rtt_ns = if has_failed || has_words { None } else { self.rtt_ns(cell(&layout.rtt))? };
+        if let Some((column, _)) = layout.outcome.as_ref().filter(|_| rtt_ns.is_some()) {
+            let has_room = self.reply_outcomes.len() < OUTCOMES_LISTED;
+            match self.reply_outcomes.get_mut(cell(column)) {
+                Some(count) => *count += 1,
+                None if has_room => _ = self.reply_outcomes.insert(cell(column).into(), 1),
+                None => {}
+            }
+        }
         if let Some(host) = layout.host.as_ref().map(cell).filter(|_| rtt_ns.is_some()) {
             let first = self.host.get_or_insert_with(|| host.into());
             if first != host {
@@ -243,6 +266,32 @@ impl Table {
             .filter(|ns| *ns <= RTT_MAX_NS)
             .ok_or_else(|| wrong(&self.layout.rtt, cell, wanted))?;
         Ok((ns >= 0).then_some(if is_bound { ns / 2 } else { ns }))
+    }
+
+    /// Names what the table may say about losses and round trips beyond what was read. A code such
+    /// as 0 or 1 means success in one file and failure in the next, so it is not interpreted.
+    fn remark_on_columns(&self, notes: &mut Notes) {
+        let Layout { separator, header, rtt, time, date, seq, outcome, host, .. } = &self.layout;
+        if self.reply_outcomes.len() > 1 {
+            let counts = self.reply_outcomes.iter();
+            let counts = counts.map(|(code, count)| format!("`{}` ({count})", quoted(code)));
+            notes.add(format!(
+                "outcomes that are all read as replies: {} (empty the round trips of failures)",
+                counts.collect::<Vec<_>>().join(", ")
+            ));
+        }
+        let Some((_, header)) = header.as_ref().filter(|_| *separator != Separator::Space) else {
+            return;
+        };
+        let others = [time, date, seq, host].into_iter().flatten();
+        let used = others.chain([rtt]).chain(outcome.iter().map(|(column, _)| column));
+        let used: Vec<usize> = used.map(|column| column.place).collect();
+        let names = separator.cells(header).enumerate();
+        let unused = names.filter(|(place, name)| !used.contains(place) && !name.is_empty());
+        let unused: Vec<&str> = unused.map(|(_, name)| name).collect();
+        if !unused.is_empty() {
+            notes.add(format!("columns not used: {}", quoted(&unused.join(", "))));
+        }
     }
 
     fn how(&self, stamped: Stamped) -> String {
