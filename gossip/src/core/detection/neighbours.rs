@@ -79,7 +79,11 @@ impl Detection {
     /// Applies a newer record of the same incarnation.
     pub(crate) fn update_peer(&mut self, cx: &Context, before: &Record, record: &Record) {
         let Some(peer) = self.peers.get_mut(record.identity.id.key()) else { return };
-        if before.addr != record.addr {
+        // A peer that is heard at a network address may be on another host, where loopback leads
+        // to somebody else.
+        let is_worse =
+            record.addr.ip().is_loopback() && !peer.addr.ip().is_loopback() && peer.is_heard();
+        if before.addr != record.addr && !is_worse {
             peer.addr = record.addr;
         }
         if before.status != record.status {

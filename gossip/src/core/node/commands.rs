@@ -104,6 +104,13 @@ impl Node {
         self.own_address.follow_peers();
     }
 
+    /// Like [`set_address_learnt`](Self::set_address_learnt), if `previous` learnt its address. It
+    /// also keeps who observed that address, so that a peer on the same host does not replace one
+    /// that other hosts use.
+    pub fn inherit_address(&mut self, previous: &Self) {
+        self.own_address = previous.own_address.clone();
+    }
+
     /// Whether this node has learnt its address from other nodes.
     pub fn is_address_learnt(&self) -> bool {
         self.own_address.is_learnt()

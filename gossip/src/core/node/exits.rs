@@ -27,6 +27,7 @@ impl Node {
             .filter(|peer| peer.reads >= Minor::REACHABILITY)
             .map(|peer| peer.addr)
             .chain(other_voters)
+            .filter(|addr| !addr.ip().is_unspecified())
     }
 
     /// Handles a notice that did not come in a datagram, such as that about this node's previous

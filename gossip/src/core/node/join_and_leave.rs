@@ -290,56 +290,6 @@ impl Node {
         }
     }
 
-    /// Adopts a changed observed address, and tells the sender at once, because no other node may
-    /// know it yet.
-    fn handle_observed_addr(&mut self, from: SocketAddr, frame: &Frame, observed: SocketAddr) {
-        let own = self.record().addr;
-        let trusted = self.detection.trusted().count();
-        let time = (self.cx.now.boot, self.cx.config.interval);
-        if let Some(addr) = self.own_address.on_observed((frame.from, observed), own, trusted, time)
-        {
-            self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
-            self.identify_to(from, frame, None);
-        }
-    }
-
-    /// Moves an untrusted peer to its join request's address. That may be a replay, so only
-    /// heartbeats (ordered) move a trusted peer, and an unreachable member has to answer a probe.
-    fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
-        if let Some(key) = self.membership.members.by_instance(instance) {
-            let (tracker, mut env) = self.reachability_and_surroundings();
-            tracker.check_at(&mut env, key, from);
-        }
-        let Some(at) = self.detection.peers().position(instance) else { return };
-        let peer = &self.detection.peers()[at];
-        if !peer.is_heard() || peer.is_trusted() {
-            return;
-        }
-        let key = peer.key;
-        let has_moved = self.detection.move_peer(at, from);
-        if has_moved {
-            self.report_move(key, from);
-        }
-    }
-
-    /// Reports that a peer is now heard at another address.
-    pub(super) fn report_move(&mut self, key: Key, addr: SocketAddr) {
-        if let Some(identity) = self.membership.identity(key) {
-            self.cx.events.push(Event::AddrChanged { id: identity.id.clone(), addr });
-        }
-    }
-
-    /// Tells a peer its observed address if its record differs.
-    pub(super) fn send_observed_addr(&mut self, at: usize) {
-        let Peer { key, addr, instance, reads, .. } = self.detection.peers()[at];
-        let differs =
-            self.membership.members.of(key).is_some_and(|slot| slot.record.addr.ip() != addr.ip());
-        let is_due = self.detection.notes_mut(at).surveys.note_addr(differs);
-        if is_due {
-            self.membership.send_observed_addr(&mut self.cx, addr, (instance, reads));
-        }
-    }
-
     pub(super) fn on_refused(&mut self, by: SocketAddr, frame: &Frame, reason: Refusal) {
         if !self.is_addressee(frame) {
             return;

@@ -1,6 +1,7 @@
 //! The [`Node`] with its state, its inputs and its periodic work. It owns the core's components,
 //! and only it routes between them.
 
+mod addresses;
 mod auto_voters;
 mod commands;
 mod datagrams;
@@ -276,6 +277,7 @@ impl Node {
                 Timer::Join => {
                     let absent = !self.absent_voters().is_empty();
                     self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
+                    self.confirm_own_addr();
                 }
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_quorum(),

@@ -11,25 +11,34 @@ use crate::wire::{
 impl Node {
     /// Writes the next datagram to send into `buf`.
     pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
-        let transmit = loop {
+        let mut transmit = self.write_datagram(buf)?;
+        // A member that has yet to learn its address is listed with an unspecified one, which the
+        // system would take to mean this host.
+        while transmit.to.ip().is_unspecified() {
+            transmit = self.write_datagram(buf)?;
+        }
+        self.cx.counters.sent += 1;
+        self.cx.counters.sent_bytes += transmit.len as u64;
+        Some(transmit)
+    }
+
+    fn write_datagram(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+        loop {
             // State goes last, so that it delays no heartbeat, probe or ballot.
-            let Some(outgoing) = self.cx.outbox.pop() else { break self.write_state_message(buf)? };
+            let Some(outgoing) = self.cx.outbox.pop() else { return self.write_state_message(buf) };
             match outgoing {
                 Outgoing::Heartbeat(instance, seq) => {
                     if let Some(transmit) = self.write_heartbeat(instance, seq, buf) {
-                        break transmit;
+                        return Some(transmit);
                     }
                 }
                 Outgoing::Written(to, bytes) => {
                     self.last_exchange = self.cx.now.boot;
                     buf[..bytes.len()].copy_from_slice(&bytes);
-                    break Transmit { to, len: bytes.len() };
+                    return Some(Transmit { to, len: bytes.len() });
                 }
             }
-        };
-        self.cx.counters.sent += 1;
-        self.cx.counters.sent_bytes += transmit.len as u64;
-        Some(transmit)
+        }
     }
 
     /// Encodes a heartbeat for one peer. `None` if the peer was removed after the heartbeat was

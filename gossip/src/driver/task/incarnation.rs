@@ -46,7 +46,6 @@ impl Task {
         // the next one starts.
         self.leases.invalidate_all();
         let counters = self.core.counters();
-        let address_learnt = self.core.is_address_learnt();
         let core = match self.store {
             Some(_) => Core::with_store(self.clocks.now(), setup, Some(&self.core)),
             None => Core::new(self.clocks.now(), setup),
@@ -55,9 +54,7 @@ impl Task {
         self.core.inherit_state(&mut previous);
         self.core.inherit_counters(counters);
         self.network.handle_rejoin(self.core.identity());
-        if address_learnt {
-            self.core.set_address_learnt();
-        }
+        self.core.inherit_address(&previous);
         self.leases.handle_rejoin(&mut self.core);
         self.feeds.handle_rejoin(&self.core, self.clocks.boot());
         self.publisher.handle_rejoin(incarnation);

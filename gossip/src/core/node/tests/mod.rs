@@ -1,6 +1,7 @@
 //! Tests that need several components. Each component also has its own.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
+mod addresses;
 mod ends;
 mod handover;
 mod names;

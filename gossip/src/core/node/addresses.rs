@@ -1,0 +1,108 @@
+//! Addresses: learning this node's own, and following those of its peers.
+
+use std::collections::BTreeMap;
+use std::net::{IpAddr, SocketAddr};
+
+use super::Node;
+use crate::core::detection::peer::Peer;
+use crate::core::events::event::Event;
+use crate::core::lifecycle::own_address::{Observation, Trusted};
+use crate::core::types::identity::{InstanceId, Key};
+use crate::wire::Frame;
+
+impl Node {
+    /// Adopts a changed observed address, and tells the sender at once, because no other node may
+    /// know it yet.
+    pub(super) fn handle_observed_addr(
+        &mut self,
+        from: SocketAddr,
+        frame: &Frame,
+        observed: SocketAddr,
+    ) {
+        let own = self.record().addr;
+        let seen = Observation::new(frame.from, from.ip(), observed.ip(), self.cx.now.boot);
+        let trusted = self.count_trusted([own.ip(), observed.ip()]);
+        let adopted = self.own_address.on_observed(seen, own, trusted, self.cx.config.interval);
+        if let Some(addr) = adopted {
+            self.membership.rewrite(&mut self.cx, |record| record.addr = addr);
+            self.identify_to(from, frame, None);
+        }
+    }
+
+    /// Counts the trusted peers. One is on this host if it is heard on loopback, or if it is heard
+    /// or listed at one of `own_ips`.
+    fn count_trusted(&self, own_ips: [IpAddr; 2]) -> Trusted {
+        let mut trusted = Trusted::default();
+        for peer in self.detection.trusted() {
+            let listed = self.membership.members.record(peer.key);
+            let is_local = peer.addr.ip().is_loopback()
+                || own_ips.contains(&peer.addr.ip())
+                || listed.is_some_and(|record| own_ips.contains(&record.addr.ip()));
+            trusted.all += 1;
+            if !is_local {
+                trusted.on_other_hosts += 1;
+            }
+        }
+        trusted
+    }
+
+    /// Asks a member at another IP address where it sees this node, until another host has said so.
+    /// In a large cluster, all of this node's neighbours may be on its own host.
+    pub(super) fn confirm_own_addr(&mut self) {
+        if !self.own_address.is_unconfirmed() {
+            return;
+        }
+        let own = self.record().addr.ip();
+        // Each IP address counts once, however many members a host has.
+        let mut by_ip = BTreeMap::new();
+        for key in self.membership.members.keys() {
+            let Some(record) = self.membership.members.record(key) else { continue };
+            let ip = record.addr.ip();
+            if ip != own && !ip.is_loopback() && !ip.is_unspecified() {
+                by_ip.insert(ip, (record.addr, key));
+            }
+        }
+        let members: Vec<_> = by_ip.into_values().collect();
+        if !members.is_empty() {
+            let member = members[self.cx.rng.below(members.len())];
+            self.seeds.contact_member(&mut self.cx, &self.membership, member);
+        }
+    }
+
+    /// Moves an untrusted peer to its join request's address. That may be a replay, so only
+    /// heartbeats (ordered) move a trusted peer, and an unreachable member has to answer a probe.
+    pub(super) fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
+        if let Some(key) = self.membership.members.by_instance(instance) {
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.check_at(&mut env, key, from);
+        }
+        let Some(at) = self.detection.peers().position(instance) else { return };
+        let peer = &self.detection.peers()[at];
+        if !peer.is_heard() || peer.is_trusted() {
+            return;
+        }
+        let key = peer.key;
+        let has_moved = self.detection.move_peer(at, from);
+        if has_moved {
+            self.report_move(key, from);
+        }
+    }
+
+    /// Reports that a peer is now heard at another address.
+    pub(super) fn report_move(&mut self, key: Key, addr: SocketAddr) {
+        if let Some(identity) = self.membership.identity(key) {
+            self.cx.events.push(Event::AddrChanged { id: identity.id.clone(), addr });
+        }
+    }
+
+    /// Tells a peer its observed address if its record differs.
+    pub(super) fn send_observed_addr(&mut self, at: usize) {
+        let Peer { key, addr, instance, reads, .. } = self.detection.peers()[at];
+        let differs =
+            self.membership.members.of(key).is_some_and(|slot| slot.record.addr.ip() != addr.ip());
+        let is_due = self.detection.notes_mut(at).surveys.note_addr(differs);
+        if is_due {
+            self.membership.send_observed_addr(&mut self.cx, addr, (instance, reads));
+        }
+    }
+}
