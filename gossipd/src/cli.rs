@@ -65,8 +65,8 @@ pub(crate) enum Command {
     /// Remove a crashed member from a cluster without voters now, instead of after --forget-after.
     /// If it is alive, it rejoins
     Forget(members::Forget),
-    /// Check seeds, store, voters, disk, CPU, clocks and keys, and say how to fix problems. Status
-    /// 1 if there are any
+    /// Check seeds, addresses, store, voters, disk, CPU, clocks and keys, and say how to fix
+    /// problems. Status 1 if there are any
     Doctor,
     /// Print events as they happen
     Watch(watch::Watch),

@@ -1,5 +1,8 @@
 //! The input of the checks.
 
+use std::net::SocketAddr;
+
+use gossip::NodeId;
 use gossip::report::Report;
 
 use crate::answer::{EventRecord, Members, Own, StateSize, StateSizes, Store};
@@ -12,8 +15,8 @@ use crate::settings::Settings;
 pub(super) struct AgentState {
     pub(super) own: Own,
     pub(super) settings: Settings,
-    /// How many members there are, including this one.
-    pub(super) members: usize,
+    /// The name and address of each member, including this one.
+    pub(super) addrs: Vec<(NodeId, SocketAddr)>,
     /// All events that the agent still has, the oldest first.
     pub(super) events: Vec<EventRecord>,
     pub(super) counters: gossip::report::Counters,
@@ -30,10 +33,11 @@ impl AgentState {
     pub(super) async fn read(agent: &mut Client) -> Result<Self, Failure> {
         let events = agent.get("/v1/events?past").await?;
         let events = events.0.split(|&byte| byte == b'\n').filter(|line| !line.is_empty());
+        let Members { members } = agent.get("/v1/members").await?.parse()?;
         Ok(Self {
             own: agent.get("/v1/self").await?.parse()?,
             settings: agent.get("/v1/settings").await?.parse()?,
-            members: agent.get("/v1/members").await?.parse::<Members>()?.members.len(),
+            addrs: members.into_iter().map(|it| (it.member.node, it.member.addr)).collect(),
             events: events.filter_map(|line| serde_json::from_slice(line).ok()).collect(),
             counters: agent.get("/v1/counters").await?.parse()?,
             votes: if_any(agent.get("/v1/votes").await)?,
@@ -47,7 +51,7 @@ impl AgentState {
         })
     }
 
-    /// The value of an option that the agent was started with.
+    /// The value of an option of the agent.
     pub(super) fn setting(&self, name: &str) -> Option<&str> {
         self.settings.value(name)
     }

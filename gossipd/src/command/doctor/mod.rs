@@ -1,5 +1,6 @@
 //! `gossipd doctor`: one line for each thing that was looked at, the worst first, with what to do.
 
+mod addresses;
 mod cluster;
 mod disk;
 mod finding;
@@ -23,6 +24,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     let mut agent = shell.agent().await?;
     let state = AgentState::read(&mut agent).await?;
     let mut findings = seeds::check(&state).await;
+    findings.extend(addresses::check(&state));
     findings.extend(host::check(&state));
     findings.push(sends::check(&state));
     findings.extend(cluster::check(&state));
@@ -30,7 +32,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     if let Some(store) = &state.store {
         findings.extend(store::check(
             store,
-            state.members,
+            state.addrs.len(),
             state.view.as_ref().map(|view| view.lease),
         ));
     }

@@ -12,7 +12,7 @@ const CHECK_PATH: &str = "check that UDP datagrams of 1,200 bytes pass in both d
 pub(super) fn check(state: &AgentState) -> Option<Finding> {
     match &state.copies {
         Some(copies) => judge(copies),
-        None if state.members > 1 => {
+        None if state.addrs.len() > 1 => {
             let message = format!(
                 "the state of other members has not arrived yet: if that lasts, {CHECK_PATH}"
             );

@@ -1,0 +1,68 @@
+//! Checks that the members' addresses lead to them from other hosts.
+
+use std::net::SocketAddr;
+
+use gossip::NodeId;
+use gossip::report::Report;
+
+use super::finding::Finding;
+use super::input::AgentState;
+
+pub(super) fn check(state: &AgentState) -> Option<Finding> {
+    let heard: Vec<_> = (state.events.iter())
+        .filter_map(|event| match &event.line.report {
+            Report::Moved { node, addr, .. } => Some((node, *addr)),
+            _ => None,
+        })
+        .collect();
+    let listed: Vec<_> = state.addrs.iter().map(|(node, addr)| (node, *addr)).collect();
+    on_loopback(&listed, &heard)
+}
+
+/// Names the members that are `listed` with a loopback address, unless the whole cluster is on
+/// loopback. `heard` has the addresses to which members have moved, the oldest first.
+fn on_loopback(
+    listed: &[(&NodeId, SocketAddr)],
+    heard: &[(&NodeId, SocketAddr)],
+) -> Option<Finding> {
+    let is_network = |addr: SocketAddr| !addr.ip().is_loopback() && !addr.ip().is_unspecified();
+    let mut uses_network = false;
+    let mut names = Vec::new();
+    for &(node, addr) in listed {
+        let last_heard = heard.iter().rfind(|(moved, _)| *moved == node);
+        uses_network |= is_network(addr) || last_heard.is_some_and(|(_, at)| is_network(*at));
+        if addr.ip().is_loopback() {
+            names.push(format!("{node} at {addr}"));
+        }
+    }
+    if !uses_network || names.is_empty() {
+        return None;
+    }
+    let message = format!(
+        "other hosts cannot reach {}: start each with a --bind or --advertise that is no loopback \
+         address",
+        names.join(", ")
+    );
+    Some(Finding::wrong("addresses", message))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_loopback_address_is_wrong_once_the_cluster_uses_the_network() {
+        let [n1, n2] = ["n1", "n2"].map(|name| NodeId::new(name).expect("a name"));
+        let [local, remote, unknown] =
+            [[127, 0, 0, 1], [10, 0, 0, 2], [0; 4]].map(|ip| SocketAddr::from((ip, 7001)));
+        let found = on_loopback(&[(&n1, remote), (&n2, local)], &[]).expect("a finding");
+        assert!(found.message.starts_with("other hosts cannot reach n2 at 127.0.0.1:7001: "));
+
+        let all_local = [(&n1, local), (&n2, local)];
+        assert!(on_loopback(&all_local, &[]).is_none());
+        assert!(on_loopback(&all_local, &[(&n2, remote)]).is_some());
+        assert!(on_loopback(&all_local, &[(&n2, remote), (&n2, local)]).is_none());
+        assert!(on_loopback(&[(&n1, unknown), (&n2, local)], &[]).is_none());
+        assert!(on_loopback(&[(&n1, remote)], &[]).is_none());
+    }
+}
