@@ -100,12 +100,12 @@ pub(super) fn qualifications(answer: &Answer) -> String {
         let thresholds = won.map(|row| row.phi.setting).filter(|threshold| *threshold != THRESHOLD);
         let thresholds: Vec<String> = thresholds.map(|threshold| threshold.to_string()).collect();
         if !thresholds.is_empty() {
-            parts.push(format!("{words} at threshold {}", listed(&thresholds)));
+            parts.push(format!("{words} at {}", listed(&thresholds)));
         }
     }
     let doubts: String = doubts(&answer.default).map(|doubt| doubt + " ").collect();
     format!(
-        "{doubts}Otherwise, {}. The fixed timeout is chosen in hindsight, and φ knows only the past.",
+        "{doubts}Of the other thresholds, {}. The fixed timeout is chosen in hindsight, and φ knows only the past.",
         parts.join("; ")
     )
 }
@@ -147,7 +147,7 @@ fn default_threshold(replay: &Replay, answer: &Answer) -> String {
     let mut text = format!("\n### What the default threshold costs\n{}", table(names, &rows));
     text += &paragraph(
         "The timeout runs from the last heartbeat, and the detection time from a crash at a random \
-         moment; 99 % of crashes are detected within p99. In an outage, the peer may be suspected \
+         moment; p99 is its 99th percentile. In an outage, the peer may be suspected \
          already, so that a crash is detected at once.",
     );
     text
