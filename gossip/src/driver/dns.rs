@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio::sync::watch;
 
@@ -23,6 +23,10 @@ const THREADS_MAX: usize = 8;
 /// far faster. With less, a server that has moved would first be tried at its old address. With
 /// more, a silent name server would delay every connection.
 const FRESH_ANSWER_WAIT: Duration = Duration::from_millis(250);
+
+/// How often the error of one name is logged at most. A name that fails is looked up again within
+/// seconds, and the error seldom changes.
+const ERROR_LOG_INTERVAL: Duration = Duration::from_secs(600);
 
 type LookUp = fn(&str) -> Vec<SocketAddr>;
 
@@ -54,7 +58,41 @@ struct Queue {
 
 impl Default for Names {
     fn default() -> Self {
-        Self::with(|name| name.to_socket_addrs().map(Vec::from_iter).unwrap_or_default())
+        Self::with(ask_system)
+    }
+}
+
+/// Asks the system's resolver. Its error is logged, because only that tells an unknown name from a
+/// silent server.
+fn ask_system(name: &str) -> Vec<SocketAddr> {
+    static LOGGED: Mutex<LoggedNames> = Mutex::new(LoggedNames(BTreeMap::new()));
+    match name.to_socket_addrs() {
+        Ok(addrs) => addrs.collect(),
+        Err(error) => {
+            let mut logged = LOGGED.lock().unwrap_or_else(PoisonError::into_inner);
+            let is_due = logged.insert(name, Instant::now());
+            drop(logged);
+            if is_due {
+                tracing::warn!(name, %error, "gossip.lookup_failed");
+            }
+            Vec::new()
+        }
+    }
+}
+
+/// The names whose error was logged in the last [`ERROR_LOG_INTERVAL`], and when.
+#[derive(Debug, Default)]
+struct LoggedNames(BTreeMap<String, Instant>);
+
+impl LoggedNames {
+    /// Adds a name. False if it is there already.
+    fn insert(&mut self, name: &str, now: Instant) -> bool {
+        self.0.retain(|_, logged| now.duration_since(*logged) < ERROR_LOG_INTERVAL);
+        if self.0.contains_key(name) {
+            return false;
+        }
+        self.0.insert(name.to_owned(), now);
+        true
     }
 }
 
@@ -188,6 +226,15 @@ mod tests {
 
     fn found(name: &str) -> Vec<SocketAddr> {
         vec![SocketAddr::from(([127, 0, 0, 1], name.len() as u16))]
+    }
+
+    #[test]
+    fn the_error_of_each_name_is_logged_at_once_and_then_seldom() {
+        let (mut logged, start) = (LoggedNames::default(), Instant::now());
+        assert!(logged.insert("a:1", start) && logged.insert("b:1", start));
+        let later = (1..3600).map(|second| start + Duration::from_secs(second));
+        assert_eq!(later.filter(|now| logged.insert("a:1", *now)).count(), 5);
+        assert_eq!(logged.0.len(), 1, "a name that works again is forgotten");
     }
 
     #[test]
