@@ -6,7 +6,7 @@ use gossip::member::HeldOpinion;
 use gossip::report::Report;
 use gossip::{Node, NodeId, Opinion};
 
-use super::request::Params;
+use super::request::{Params, metadata_filter};
 use crate::access::ToRead;
 use crate::answer::{Member, Members, Problem};
 
@@ -21,8 +21,8 @@ pub(super) async fn members(
 ) -> Result<Json<Members>, Problem> {
     let mut members: Vec<Member> = agent.node().members().await?.iter().map(Member::from).collect();
     for (name, value) in &params {
-        match (name.strip_prefix("meta."), &**name, &**value) {
-            (Some(key), ..) => {
+        match (metadata_filter(name, value)?, &**name, &**value) {
+            (Some((key, value)), ..) => {
                 members
                     .retain(|member| member.member.metadata.get(key).is_some_and(|is| is == value));
             }

@@ -10,7 +10,7 @@ use gossip::lease::LeaseName;
 use gossip::pool::{self, Filter, Snapshot};
 use serde::Deserialize;
 
-use super::request::{Flag, Named, Params};
+use super::request::{Flag, Named, Params, metadata_filter};
 use super::status::is_ready;
 use super::watch::Watcher;
 use crate::access::ToRead;
@@ -133,7 +133,7 @@ fn filter(mut params: Pairs, others: &str) -> Result<Filter, Problem> {
         filter = filter.in_zone(zone);
     }
     for (name, value) in params {
-        let Some(key) = name.strip_prefix("meta.") else {
+        let Some((key, value)) = metadata_filter(&name, &value)? else {
             let known = "meta.KEY=VALUE, zone=ZONE, include-unready";
             return Err(Problem::invalid(format!(
                 "there is no parameter {name:?}: write {known}, {others}"

@@ -46,6 +46,21 @@ pub(super) fn positive_duration(name: &str, text: &str) -> Result<Duration, Prob
     }
 }
 
+/// The key and the value of a filter on metadata, if the parameter is one: `meta.KEY=VALUE`, or
+/// `meta=KEY=VALUE` for generated clients, whose parameters have fixed names.
+pub(super) fn metadata_filter<'a>(
+    name: &'a str,
+    value: &'a str,
+) -> Result<Option<(&'a str, &'a str)>, Problem> {
+    if name != "meta" {
+        return Ok(name.strip_prefix("meta.").map(|key| (key, value)));
+    }
+    match value.split_once('=') {
+        Some((key, value)) if !key.is_empty() => Ok(Some((key, value))),
+        _ => Err(Problem::invalid(format!("meta is {value:?}: write meta=KEY=VALUE"))),
+    }
+}
+
 /// A parameter that is there or not: `?usable`, or `?usable=true`.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Flag(pub(super) bool);

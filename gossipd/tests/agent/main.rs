@@ -17,6 +17,7 @@ mod limits;
 mod links;
 mod metadata;
 mod openapi;
+mod openapi_schemas;
 mod page;
 mod pool;
 mod proxies;

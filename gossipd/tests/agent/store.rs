@@ -1,5 +1,6 @@
 //! Agents whose views are in a real etcd, and agents that choose their voters.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
 
@@ -8,6 +9,7 @@ use servers::{Authority, EtcdCluster, installed, loopback};
 
 use crate::agents::{Agent, eventually, gossipd};
 use crate::doctor::Findings;
+use crate::openapi_schemas::undeclared;
 
 /// The token with which a command gets the lease.
 fn token(agent: &Agent) -> u64 {
@@ -87,6 +89,7 @@ fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
     assert!(String::from_utf8_lossy(&refused.stderr).contains("hears a majority"), "{refused:?}");
     first.kill();
     second.until(&["store"], "run `gossipd store take-over`");
+    assert_eq!(undeclared("get", "/v1/store", &second.get("/v1/store")), BTreeSet::new());
     assert!(headline(&second).contains("waits for an operator"));
     second.ask(&take_over);
     assert!(token(&second) > before);
