@@ -37,6 +37,8 @@ mod command;
 mod escape;
 #[cfg(unix)]
 mod event_log;
+#[cfg(target_os = "linux")]
+mod exec;
 #[cfg(unix)]
 mod failure;
 #[cfg(target_os = "linux")]

@@ -7,7 +7,10 @@ use std::io::{self, ErrorKind};
 use std::os::unix::process::CommandExt as _;
 use std::process::{self, Command, ExitCode};
 
-use rustix::process::{Pid, Signal, getppid, set_parent_process_death_signal};
+use rustix::fs::fstat;
+use rustix::process::{
+    Pid, PidfdFlags, Signal, getpid, getppid, pidfd_open, set_parent_process_death_signal,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::failure::Failure;
@@ -18,6 +21,8 @@ const VARIABLE: &str = "GOSSIPD_WRAP";
 
 /// With these, a supervisor says which process is to feed its watchdog, and to take its sockets.
 const PID_VARIABLES: [&str; 2] = ["WATCHDOG_PID", "LISTEN_PID"];
+/// Since version 259, systemd also names the owner of the sockets by its [`pidfd_id`].
+const PIDFD_VARIABLE: &str = "LISTEN_PIDFDID";
 
 /// What the wrapper tells the process that becomes the program.
 #[derive(Debug, Serialize, Deserialize)]
@@ -60,10 +65,21 @@ impl Start {
                 command.env(name, process::id().to_string());
             }
         }
+        if let Some((wrapper, own)) = getppid().and_then(pidfd_id).zip(pidfd_id(getpid()))
+            && env::var(PIDFD_VARIABLE).is_ok_and(|id| id == wrapper)
+        {
+            command.env(PIDFD_VARIABLE, own);
+        }
         self.blocked.restore().map_err(Failure::system("cannot unblock signals"))?;
-        let error = command.exec();
+        let error = crate::exec::exec(&mut command);
         let status = if error.kind() == ErrorKind::NotFound { 127 } else { 126 };
         Failure::system(format!("cannot start {}", program.display()))(error).tell();
         Ok(status.into())
     }
+}
+
+/// The inode number of a pidfd, which identifies a process since Linux 6.9.
+fn pidfd_id(process: Pid) -> Option<String> {
+    let pidfd = pidfd_open(process, PidfdFlags::empty()).ok()?;
+    Some(fstat(pidfd).ok()?.st_ino.to_string())
 }

@@ -1,16 +1,18 @@
 //! Exit notices, and leases that end with a control group. All leases here last longer than any
 //! test waits.
 
+use std::io::Write as _;
 use std::os::unix::process::ExitStatusExt as _;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{env, fs};
 
 use gossip::{Builder, Node};
-use rustix::process::Signal;
+use rustix::process::{PidfdFlags, Signal, pidfd_open};
 use serde_json::Value;
 
+use crate::agents::lines_of;
 use crate::leases::cluster::{Agent, gossipd, soon};
 use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
@@ -152,6 +154,39 @@ fn the_program_gets_the_watchdog_and_the_sockets_of_its_wrapper_and_no_others() 
     let mut command = Command::new("sh");
     let output = run(command.args(["-c", supervisor, env!("CARGO_BIN_EXE_gossipd"), program]));
     assert_eq!(text(&output.stdout).trim(), "1 1");
+}
+
+#[test]
+fn the_program_gets_the_sockets_that_were_passed_to_the_pidfd_of_its_wrapper() {
+    let id = |pid| {
+        let pidfd = pidfd_open(pid, PidfdFlags::empty()).expect("Linux 5.3 or later");
+        rustix::fs::fstat(pidfd).expect("it is open").st_ino.to_string()
+    };
+    let supervisor = r#"read -r id; LISTEN_PIDFDID=$id exec "$0" wrap -- sh -c "$1""#;
+    for is_for_wrapper in [true, false] {
+        let mut command = Command::new("sh");
+        command.args(["-c", supervisor, env!("CARGO_BIN_EXE_gossipd")]);
+        command.arg("echo $LISTEN_PIDFDID; read -r end").stderr(Stdio::null());
+        let mut wrapper = Process::spawn(command.stdin(Stdio::piped()).stdout(Stdio::piped()));
+        let given = if is_for_wrapper { id(wrapper.pid()) } else { "0".to_owned() };
+        writeln!(wrapper.0.stdin.as_ref().expect("piped"), "{given}").expect("it reads");
+        let got = lines_of(&mut wrapper.0).next().expect("a line");
+        let program = child_of(wrapper.pid()).expect("it runs");
+        assert_eq!(got, if is_for_wrapper { id(program) } else { given });
+        // Waiting closes its input, so the wrapper ends by itself and removes its directory.
+        wrapper.0.wait().expect("a child");
+    }
+}
+
+/// With musl, this needs the agent's own fallback to the shell.
+#[tokio::test]
+async fn a_script_without_an_interpreter_line_is_run_by_the_shell() {
+    let agent = Agent::start().await;
+    let script = agent.dir.path().join("script");
+    run(Command::new("sh").args(["-c", r#"echo 'exit $1' > "$0"; chmod +x "$0""#]).arg(&script));
+    for mut command in [wrap(), agent.lease(&["hold", "a", "--"])] {
+        assert_eq!(status(&run(command.arg(&script).arg("7"))), 7);
+    }
 }
 
 #[tokio::test]
