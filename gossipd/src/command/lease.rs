@@ -1,8 +1,8 @@
 //! `gossipd lease …`
 
+mod check;
 mod length;
 
-use std::env;
 use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -12,10 +12,9 @@ use clap::Subcommand;
 use gossip::lease::LeaseName;
 
 use super::{Shell, period};
-use crate::answer::{self, Held, Leases, Released};
+use crate::answer::{Leases, Released};
 use crate::args::value::duration;
 use crate::client::{Deadline, in_path};
-use crate::clock::Moment;
 use crate::failure::Failure;
 use crate::print::Table;
 
@@ -30,6 +29,7 @@ pub(crate) enum Lease {
     ///
     /// In a command that runs under the lease, only its own grant counts, and not that of a later
     /// command. There it also waits for an agent that is being restarted, and feeds the --watchdog.
+    /// If the command ends after its last check has failed, `lease hold` takes the lease as lost.
     Check {
         /// Name of the lease
         #[arg(value_parser = lease)]
@@ -59,8 +59,8 @@ pub(crate) enum Lease {
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Exit status: that of the command, or 128 and the signal that ended it; \
                         124 if it was ended because the lease was lost or wanted back, or by the \
-                        watchdog; 126 or 127 if it cannot be started; 69 the agent could not be \
-                        asked, 75 out of time.")]
+                        watchdog, or if its last `lease check` has failed; 126 or 127 if it cannot \
+                        be started; 69 the agent could not be asked, 75 out of time.")]
 pub(crate) struct Hold {
     /// Name of the lease
     #[arg(value_parser = lease)]
@@ -77,8 +77,8 @@ pub(crate) struct Hold {
     /// this often, counted from its start
     #[arg(long, value_name = "DURATION", value_parser = period)]
     watchdog: Option<Duration>,
-    /// If the command was ended because the lease was lost or wanted back, or by the watchdog, wait
-    /// for the lease and run it again instead of exiting
+    /// If the command was ended because the lease was lost or wanted back, or by the watchdog, or
+    /// if its last `lease check` has failed, wait for the lease and run it again instead of exiting
     #[arg(long)]
     again: bool,
     /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and
@@ -120,7 +120,7 @@ impl Lease {
                 let answer = shell.agent().await?.get("/v1/leases").await?;
                 shell.print(&answer, |leases| table(&leases).to_string())?;
             }
-            Self::Check { name } => return check(shell, &name).await,
+            Self::Check { name } => return check::run(shell, &name).await,
             Self::Release { name, wait } => release(shell, &name, wait).await?,
             Self::Length(length) => length.run(shell).await?,
         }
@@ -134,41 +134,6 @@ fn table(Leases { leases, .. }: &Leases) -> Table {
         table.row([&lease.lease as &dyn std::fmt::Display, &lease.owner, &lease.token]);
     }
     table
-}
-
-async fn check(shell: &Shell, name: &LeaseName) -> Result<ExitCode, Failure> {
-    // A command that runs under the lease has the token of its own grant.
-    let own = env::var("GOSSIP_LEASE").is_ok_and(|lease| lease == name.as_str());
-    let variable = |name| env::var(name).ok().filter(|_| own);
-    let token = variable("GOSSIP_TOKEN");
-    // If the agent is not back within a lease length, the guard has ended the command.
-    let deadline =
-        Deadline::after(variable(Held::LENGTH_VARIABLE).and_then(|length| duration(&length).ok()));
-    let mut path = format!("/v1/leases/{}", in_path(name.as_str()));
-    if let Some(token) = token.as_ref().and_then(|token| token.parse::<u64>().ok()) {
-        // This feeds the watchdog.
-        path = format!("{path}?token={token}");
-    }
-    let ask = async || Ok((Moment::now(), shell.agent().await?.get(&path).await?));
-    let (asked, lease) = match deadline.retry(ask).await {
-        Ok((asked, answer)) => (asked, Some(answer.parse::<answer::Lease>()?)),
-        Err(Failure::Refused(problem)) if problem.is_not_found() => (Moment::now(), None),
-        Err(failure) => return Err(failure),
-    };
-    let held = |lease: &answer::Lease| {
-        let good_for =
-            Duration::try_from_secs_f64(lease.good_for.unwrap_or_default()).unwrap_or_default();
-        let until = asked.plus(good_for);
-        token.is_none_or(|token| token == lease.token.to_string())
-            && !until.until_first(Moment::now()).is_zero()
-    };
-    let is_held = lease.as_ref().is_some_and(held);
-    if shell.json {
-        let json =
-            serde_json::to_vec(&lease).map_err(Failure::system("the answer cannot be written"))?;
-        crate::print::line(json)?;
-    }
-    Ok(if is_held { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 async fn release(shell: &Shell, name: &LeaseName, wait: Option<Duration>) -> Result<(), Failure> {

@@ -1,4 +1,4 @@
-//! `--again`: how the inner guard tells the relay that it has ended the command. The exit status
+//! `--again`: how the inner guard tells the relay that the lease was lost. The exit status
 //! cannot say that, because a command may exit with the same.
 
 use std::fs::File;

@@ -10,6 +10,7 @@ use tokio::task::yield_now;
 use super::again::LossReporter;
 use super::alarm::Alarm;
 use super::args::Task;
+use super::checks::{Check, Checks};
 use super::kill_schedule::{Plan, Step};
 use super::log::Log;
 use super::pipe::Receiver;
@@ -22,7 +23,7 @@ use crate::client::Deadline;
 use crate::clock::Moment;
 use crate::failure::Failure;
 
-/// The exit status if the guard has ended the command, as that of `timeout`.
+/// The exit status if the command has lost its lease, as that of `timeout`.
 const EXIT_LOST: u8 = 124;
 /// A process that survives so many rounds of SIGKILL is reported.
 const KILL_ROUNDS_MAX: u32 = 200;
@@ -34,26 +35,36 @@ pub(super) async fn run(task: &Task, context: &Context, pipe: RawFd) -> Result<E
     let mut job = Job::new(context, pipe).map_err(cannot_guard())?;
     let losses = context.losses.map(LossReporter::inherit).transpose().map_err(cannot_guard())?;
     let alarm = Alarm::new().map_err(cannot_guard())?;
+    let checks = Checks::listen().map_err(cannot_guard())?;
     let mut log = Log::default();
     let session = match acquire(task, context, &mut job, &mut log).await? {
         Ok(session) => session,
         Err(status) => return Ok(status.into()),
     };
 
-    let tree = ProcessTree::start(&mut start::command(task, context, &session.granted))
+    let tree = ProcessTree::start(&mut start::command(task, context, &session.granted, &checks))
         .map_err(cannot_guard())?;
     // A process group of its own would not do: as the command's parent, it would keep an orphaned
     // group from counting as one.
     setsid().map_err(cannot_guard())?;
     let plan = Plan::new(session.granted.until, session.granted.length, task.grace);
-    let mut guard =
-        Guard { job, session, tree, plan, alarm, has_ended: false, why: "was lost", kills: 0, log };
+    let mut guard = Guard {
+        job,
+        session,
+        tree,
+        plan,
+        alarm,
+        checks,
+        last_check_failed: false,
+        has_ended: false,
+        why: "was lost",
+        kills: 0,
+        log,
+    };
     guard.run().await.map_err(cannot_guard())?;
     session::release(task, &context.id).await;
-    if guard.has_ended {
-        guard
-            .log
-            .write(&format!("lease \"{}\" {}, so the command was ended", task.lease, guard.why));
+    if let Some(loss) = guard.loss() {
+        guard.log.write(&format!("lease \"{}\" {loss}", task.lease));
         losses.into_iter().for_each(LossReporter::report);
         return Ok(EXIT_LOST.into());
     }
@@ -180,6 +191,9 @@ struct Guard {
     tree: ProcessTree,
     plan: Plan,
     alarm: Alarm,
+    checks: Checks,
+    /// Whether the latest check has failed, among those made while the command ran.
+    last_check_failed: bool,
     /// Whether this guard has ended the command.
     has_ended: bool,
     /// What has happened to the lease in that case.
@@ -192,6 +206,7 @@ struct Guard {
 impl Guard {
     /// Returns once the command and all its descendants have ended.
     async fn run(&mut self) -> io::Result<()> {
+        let granted = self.session.granted.clone();
         while self.tree.reap()? {
             if let Some(stopped) = self.tree.take_stop_change() {
                 self.job.set_stopped(stopped);
@@ -226,8 +241,30 @@ impl Guard {
                     self.job.forward(received, &self.tree);
                 },
                 Some(renewal) = self.session.next() => self.apply(&renewal),
+                check = self.checks.next(&granted) => self.note(&check?)?,
             }
         }
+        Ok(())
+    }
+
+    /// How the command has lost the lease. `None` if it has finished its work.
+    fn loss(&self) -> Option<String> {
+        if self.has_ended {
+            Some(format!("{}, so the command was ended", self.why))
+        } else if self.last_check_failed {
+            Some("counts as lost: the command has ended after a failed check".to_owned())
+        } else {
+            None
+        }
+    }
+
+    fn note(&mut self, check: &Check) -> io::Result<()> {
+        // A check by a process that the command has left behind says nothing about why it ended.
+        self.tree.reap()?;
+        if self.tree.status().is_none() {
+            self.last_check_failed = !check.passed;
+        }
+        self.checks.confirm(check);
         Ok(())
     }
 

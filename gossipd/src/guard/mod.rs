@@ -15,7 +15,8 @@
 //! - The **inner guard** acquires the lease and starts the command. The agent tells it when the
 //!   lease expires, on two clocks of the host, and renews that four times per lease length. When
 //!   only the grace period is left, all processes get SIGTERM, and before the expiry SIGKILL
-//!   ([`plan`]). An agent that is silent, for whatever reason, renews nothing.
+//!   ([`plan`]). An agent that is silent, for whatever reason, renews nothing. A command that ends
+//!   by itself has lost the lease too if its last `lease check` has failed ([`checks`]).
 //! - The **outer guard** kills what is left if the inner one dies.
 //! - Both guards are child subreapers ([`process_tree`]), so they also find a daemon that has left
 //!   its parent, group and session.
@@ -66,6 +67,7 @@
 mod again;
 mod alarm;
 mod args;
+mod checks;
 mod inner;
 mod kill_schedule;
 mod log;
@@ -80,6 +82,7 @@ mod start;
 use std::process::ExitCode;
 
 pub(crate) use self::args::Task;
+pub(crate) use self::checks::report_check;
 use self::start::{Context, Role};
 use crate::failure::Failure;
 

@@ -48,6 +48,10 @@ impl Session {
     ) -> Result<Self, Failure> {
         // Without a time limit, a wrong --socket must not make the command wait for ever.
         let mut expects_agent = task.wait.is_some() || context.is_repeat;
+        if context.is_repeat {
+            // A command whose checks always fail must not keep the voters busy without a pause.
+            deadline.pause_before_retry().await;
+        }
         loop {
             let failure = match Self::try_acquire(task, &context.id, deadline, log).await {
                 Ok(session) => return Ok(session),

@@ -16,6 +16,7 @@ use rustix::process::{
 use serde::{Deserialize, Serialize};
 
 use super::args::Task;
+use super::checks::{self, Checks};
 use crate::answer::Held;
 use crate::failure::Failure;
 use crate::print;
@@ -91,7 +92,7 @@ pub(super) fn become_guard() -> io::Result<()> {
 }
 
 /// The process that becomes the command.
-pub(super) fn command(task: &Task, context: &Context, granted: &Held) -> Command {
+pub(super) fn command(task: &Task, context: &Context, granted: &Held, checks: &Checks) -> Command {
     let mut command =
         context.with(Role::Command { guard: getpid().as_raw_nonzero().get() }).command();
     command
@@ -99,6 +100,7 @@ pub(super) fn command(task: &Task, context: &Context, granted: &Held) -> Command
         .env("GOSSIP_TOKEN", granted.token.to_string())
         .env("GOSSIP_GENESIS", &granted.genesis)
         .env(Held::LENGTH_VARIABLE, format!("{}ms", granted.length.as_millis()))
+        .env(checks::VARIABLE, checks.variable())
         // The command may change its directory.
         .env("GOSSIP_SOCKET", path::absolute(&task.socket).unwrap_or_else(|_| task.socket.clone()));
     command
@@ -114,7 +116,7 @@ pub(super) fn exec(task: &Task, context: &Context, guard: i32) -> Result<ExitCod
     }
     context.blocked.restore().map_err(cannot_guard())?;
     let Some((program, args)) = task.command.split_first() else { return Ok(ExitCode::FAILURE) };
-    let error = Command::new(program).args(args).env_remove(VARIABLE).exec();
+    let error = crate::exec::exec(Command::new(program).args(args).env_remove(VARIABLE));
     let program = print::plain(&program.to_string_lossy());
     _ = writeln!(io::stderr(), "gossipd: cannot start {program}: {error}");
     Ok(ExitCode::from(if error.kind() == ErrorKind::NotFound { 127 } else { 126 }))

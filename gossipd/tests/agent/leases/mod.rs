@@ -1,5 +1,6 @@
 //! Leases, with the program itself and agents on loopback.
 
+mod checks;
 mod cluster;
 mod commands;
 mod deadlines;
