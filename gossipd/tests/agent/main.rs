@@ -23,5 +23,6 @@ mod pool;
 mod proxies;
 mod recipes;
 mod released;
+mod resolver;
 mod state;
 mod store;

@@ -32,7 +32,8 @@ fn resolve(schema: &Value) -> &Value {
 fn find_undeclared(schema: &Value, value: &Value, place: &str, found: &mut BTreeSet<String>) {
     let schema = resolve(schema);
     let fits = match value {
-        _ if *schema == true => true,
+        // A schema without a type allows any value.
+        _ if schema.is_object() && schema["type"].is_null() => true,
         Value::Null => schema.is_object(),
         Value::Bool(_) => has_type(schema, "boolean"),
         Value::String(_) => has_type(schema, "string"),
@@ -95,6 +96,23 @@ fn every_counter_is_declared() {
     assert_eq!(undeclared("get", "/v1/counters", &answer), BTreeSet::new());
 }
 
+/// Most events are rare, so their fields come from the manual, which is tested against the types.
+#[test]
+fn every_field_of_every_event_is_declared() {
+    let events = include_str!("../../../docs/reference/events.md");
+    let (events, _) = events.split_once("## Answers to queries").expect("a heading");
+    let pages = [events, include_str!("../../../docs/reference/voter-events.md")];
+    let blocks = pages.into_iter().flat_map(|page| page.split("\n\n"));
+    let rows = blocks.filter(|block| block.starts_with("| event |")).flat_map(str::lines);
+    let cells = rows.filter_map(|row| row.split('|').nth(3));
+    let mut fields: BTreeSet<_> =
+        cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
+    assert!(fields.contains("phi") && fields.contains("token"), "{fields:?}");
+    let declared = &DOCUMENT["components"]["schemas"]["Event"]["properties"];
+    fields.retain(|field| declared[field].is_null());
+    assert_eq!(fields, BTreeSet::new());
+}
+
 #[test]
 fn every_field_that_an_agent_returns_is_declared() {
     let dir = tempfile::tempdir().expect("a directory");
@@ -104,6 +122,9 @@ fn every_field_that_an_agent_returns_is_declared() {
     let options = ["--voters", "n1", "--lease-length", "30s", "--keys", keys.to_str().unwrap()];
     let agent = Agent::start("n1", None, &[&options[..], &["--meta", "role=db"]].concat());
     let [_stays, leaves] = ["n2", "n3"].map(|name| Agent::start(name, Some(&agent), &options));
+    for agent in [&agent, &leaves] {
+        agent.ask(&["wait", "quorum", "--timeout", "60s"]);
+    }
     leaves.ask(&["leave"]);
     eventually("n3 has left", || agent.get("/v1/view")["left"] != json!([]));
     eventually("n2 has a clock", || !agent.get("/v1/members/n2")["clock"].is_null());
