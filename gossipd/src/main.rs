@@ -6,6 +6,7 @@
 //! | options of `run`, and their variables | `args`, `settings` |
 //! | a command | `cli`; `command`, a file each; `client` calls the agent, `print` writes for people |
 //! | what the agent answers | `http`, a file for each group of routes; `answer` has the JSON that both sides share |
+//! | what is logged, and how often | `event_log`, `log` |
 //! | who may do what | `access` |
 //! | leases: their commands, and what the agent does for them | `guard`, `client_leases`, `cgroup` |
 //! | how the process starts and ends | `run`, `socket`, `systemd`, `signals` |
@@ -47,6 +48,8 @@ mod guard;
 mod http;
 #[cfg(unix)]
 mod liveness;
+#[cfg(unix)]
+mod log;
 #[cfg(unix)]
 mod metadata;
 #[cfg(unix)]

@@ -1,7 +1,6 @@
 //! `gossipd run`: from the first signal handler to the last answer.
 
 use std::future::ready;
-use std::io;
 use std::net::SocketAddr;
 use std::os::unix::net::UnixListener;
 use std::path::{Path, PathBuf};
@@ -14,9 +13,6 @@ use gossip::report::Report;
 use gossip::{Builder, Node};
 use tokio::net::TcpListener;
 use tokio::time::{sleep, timeout};
-use tracing_subscriber::filter::Targets;
-use tracing_subscriber::layer::SubscriberExt as _;
-use tracing_subscriber::util::SubscriberInitExt as _;
 
 use crate::access::{AppState, Caller};
 use crate::agent::Agent;
@@ -26,6 +22,7 @@ use crate::event_log::Read;
 use crate::failure::Failure;
 use crate::http::router;
 use crate::http::serve::{Listener, Server};
+use crate::log;
 use crate::metadata::OwnMetadata;
 use crate::settings::{self, Settings};
 use crate::signals::{self, Request, Signals};
@@ -47,7 +44,7 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     settings::refuse_unknown()?;
     let (config, mut builder) = (args.config()?, args.builder()?);
-    init_log(&args.log)?;
+    let _log = log::init(&args.log)?;
     let mut signals = Signals::new()?;
     signals::reap_orphans()?;
     let systemd = Arc::new(Systemd::from_env());
@@ -100,17 +97,6 @@ pub(crate) async fn run(
         StopReason::Left { .. } | StopReason::Shutdown => Ok(()),
         other => Err(Failure::Failed(Stopped(other).to_string())),
     }
-}
-
-/// Logs on standard error what the filter lets through.
-fn init_log(filter: &str) -> Result<(), Failure> {
-    let filter: Targets = filter.parse().map_err(|error| {
-        let advice = "write a level (warn, info, debug) or for instance gossip=debug";
-        Failure::Arguments(format!("--log {filter}: {error}: {advice}"))
-    })?;
-    let lines = tracing_subscriber::fmt::layer().with_writer(io::stderr).with_ansi(false);
-    tracing_subscriber::registry().with(lines).with(filter).init();
-    Ok(())
 }
 
 async fn listeners(
