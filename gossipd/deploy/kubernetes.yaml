@@ -101,9 +101,9 @@ spec:
         - {name: GOSSIP_CLUSTER, value: orders}
         - {name: GOSSIP_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-        # With IPv6: "[$(POD_IP)]:7001"
-        - {name: GOSSIP_BIND, value: "$(POD_IP):7001"}
-        - {name: GOSSIP_HTTP, value: "$(POD_IP):7002"}
+        # The brackets suit both IPv4 and IPv6.
+        - {name: GOSSIP_BIND, value: "[$(POD_IP)]:7001"}
+        - {name: GOSSIP_HTTP, value: "[$(POD_IP)]:7002"}
         - {name: GOSSIP_KEYS, value: /run/keys/ring}
         # Virtual machines stall. A crashed leader is replaced after this time; on hosts of your
         # own, 1s is enough.

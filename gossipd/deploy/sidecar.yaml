@@ -37,8 +37,9 @@ spec:
         - {name: GOSSIP_CLUSTER, value: orders}
         - {name: GOSSIP_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-        - {name: GOSSIP_BIND, value: "$(POD_IP):7001"}
-        - {name: GOSSIP_HTTP, value: "$(POD_IP):7002"}
+        # The brackets suit both IPv4 and IPv6.
+        - {name: GOSSIP_BIND, value: "[$(POD_IP)]:7001"}
+        - {name: GOSSIP_HTTP, value: "[$(POD_IP)]:7002"}
         - {name: GOSSIP_SEEDS, value: "gossip-voters:7001"}
         - {name: GOSSIP_KEYS, value: /keys/ring}
         - {name: GOSSIP_META, value: role=web}

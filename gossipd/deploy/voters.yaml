@@ -82,9 +82,9 @@ spec:
         - {name: GOSSIP_CLUSTER, value: orders}
         - {name: GOSSIP_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-        # With IPv6: "[$(POD_IP)]:7001"
-        - {name: GOSSIP_BIND, value: "$(POD_IP):7001"}
-        - {name: GOSSIP_HTTP, value: "$(POD_IP):7002"}
+        # The brackets suit both IPv4 and IPv6.
+        - {name: GOSSIP_BIND, value: "[$(POD_IP)]:7001"}
+        - {name: GOSSIP_HTTP, value: "[$(POD_IP)]:7002"}
         - name: GOSSIP_SEEDS
           value: gossip-voters-0.gossip-voters:7001,gossip-voters-1.gossip-voters:7001,gossip-voters-2.gossip-voters:7001
         # For the first start only: take it out once `gossipd voters` lists them.

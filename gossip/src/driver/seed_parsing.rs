@@ -25,7 +25,10 @@ impl FromStr for Seed {
     type Err = StartError;
 
     fn from_str(seed: &str) -> Result<Self, StartError> {
-        match seed.parse::<SocketAddr>() {
+        // A template puts brackets around an address of either family.
+        let unbracketed = seed.strip_prefix('[').and_then(|rest| rest.split_once("]:"));
+        let ipv4 = unbracketed.and_then(|(ip, port)| format!("{ip}:{port}").parse().ok());
+        match ipv4.map_or_else(|| seed.parse(), |addr| Ok(SocketAddr::V4(addr))) {
             Ok(addr) if addr.port() != 0 && !addr.ip().is_unspecified() => Ok(Self::Addr(addr)),
             Err(_) if is_host_and_port(seed) => Ok(Self::Name(seed.to_owned())),
             _ => Err(StartError::Seed { seed: seed.to_owned() }),
@@ -39,4 +42,19 @@ fn is_host_and_port(seed: &str) -> bool {
     !host.is_empty()
         && !host.contains(|c: char| c == ':' || c == '[' || c.is_whitespace() || c.is_control())
         && port.parse::<u16>().is_ok_and(|port| port != 0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn brackets_are_for_addresses_of_both_families() {
+        let parse = |seed: &str| seed.parse::<Seed>().ok();
+        assert_eq!(parse("[10.0.0.1]:7001"), Some(Seed::Addr(([10, 0, 0, 1], 7001).into())));
+        assert!(matches!(parse("[fd00::1]:7001"), Some(Seed::Addr(SocketAddr::V6(_)))));
+        for wrong in ["[0.0.0.0]:7001", "[10.0.0.1]:0", "[10.0.0.1]", "[db]:7001", "[[::1]]:7001"] {
+            assert_eq!(parse(wrong), None, "{wrong}");
+        }
+    }
 }

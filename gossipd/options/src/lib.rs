@@ -1,8 +1,8 @@
 //! The command-line options of a node, which `gossipd run` and the `node` example share.
 
+mod host;
 pub mod value;
 
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -13,7 +13,8 @@ use gossip::lease::ClusterId;
 use gossip::voters::OnEviction;
 use gossip::{Builder, Config, ConfigBuilder, Node};
 
-use self::value::{addr, duration, duration_or_never, names, part};
+use self::host::HostAddrs;
+use self::value::{duration, duration_or_never, names, part};
 
 /// The options that describe a node. Each program rejects `--fast` with `--economy`, and has its
 /// own `--meta` and `--log`.
@@ -25,13 +26,18 @@ pub struct NodeOptions {
     /// Name of this member, unique in the cluster, and the same after a restart
     #[arg(long)]
     name: String,
-    /// IP address and UDP port to listen on. Port 0 lets the system choose one. Addresses that
-    /// other hosts can reach also need --keys or --insecure
-    #[arg(long, value_name = "IP:PORT", default_value = "127.0.0.1:7001", value_parser = addr)]
-    bind: SocketAddr,
+    /// IP address or host name, and UDP port, to listen on. Port 0 lets the system choose one.
+    /// Addresses that other hosts can reach also need --keys or --insecure
+    #[arg(
+        long,
+        value_name = "HOST:PORT",
+        default_value = "127.0.0.1:7001",
+        value_parser = HostAddrs::resolve
+    )]
+    bind: HostAddrs,
     /// Address that other members send to, if it differs from --bind, for example behind NAT
-    #[arg(long, value_name = "IP:PORT", value_parser = addr)]
-    advertise: Option<SocketAddr>,
+    #[arg(long, value_name = "HOST:PORT", value_parser = HostAddrs::resolve)]
+    advertise: Option<HostAddrs>,
     /// Members to contact when joining, the same list for all. The first member needs none
     #[arg(
         long,
@@ -225,9 +231,10 @@ impl NodeOptions {
 
     /// Describes the member, without its metadata.
     pub fn builder(&self) -> Builder {
+        let (bind, advertise) = host::choose(&self.bind, self.advertise.as_ref());
         let mut builder = Node::builder(&self.cluster, &self.name)
             .configure(|config| self.configure(config))
-            .bind(self.bind)
+            .bind(bind)
             .seeds(names(&self.seeds))
             .socket_buffer(self.socket_buffer)
             .insecure(self.insecure)
@@ -239,7 +246,7 @@ impl NodeOptions {
                 WrongClock::Report => OnWrongClock::Report,
                 WrongClock::StepDown => OnWrongClock::StepDown,
             });
-        if let Some(addr) = self.advertise {
+        if let Some(addr) = advertise {
             builder = builder.advertise(addr);
         }
         if let Some(dir) = &self.data {

@@ -1,10 +1,16 @@
 //! Parsers of option values. Each error says what to write instead.
 
-use std::net::SocketAddr;
+use std::net::{SocketAddr, SocketAddrV4};
 use std::time::Duration;
 
-/// An IP address with a port.
+/// An IP address with a port. An IPv4 address may be in brackets too, so that one template serves
+/// both families.
 pub fn addr(text: &str) -> Result<SocketAddr, String> {
+    if let Some((ip, port)) = text.strip_prefix('[').and_then(|rest| rest.split_once("]:"))
+        && let Ok(addr) = format!("{ip}:{port}").parse::<SocketAddrV4>()
+    {
+        return Ok(addr.into());
+    }
     text.parse()
         .map_err(|_| "write an IP and a port, for instance 127.0.0.1:7001 or [::1]:7001".to_owned())
 }

@@ -1,0 +1,95 @@
+//! The values of `--bind` and `--advertise`: an address, or a name that is resolved once.
+
+use std::net::{SocketAddr, ToSocketAddrs as _};
+
+use crate::value;
+
+/// The addresses of a host, in the resolver's order of preference.
+#[derive(Debug, Clone)]
+pub(crate) struct HostAddrs {
+    first: SocketAddr,
+    others: Vec<SocketAddr>,
+}
+
+impl HostAddrs {
+    /// Parses `IP:PORT`, or resolves `NAME:PORT`.
+    pub(crate) fn resolve(text: &str) -> Result<Self, String> {
+        let advice = match value::addr(text) {
+            Ok(first) => return Ok(Self { first, others: Vec::new() }),
+            Err(advice) => advice,
+        };
+        let Some((name, port)) = name_and_port(text) else {
+            return Err(format!("{advice}, or a host name and a port"));
+        };
+        let unresolved =
+            |why: String| format!("{name} has no address ({why}): correct it, or see DNS");
+        let mut found =
+            (name, port).to_socket_addrs().map_err(|error| unresolved(error.to_string()))?;
+        let first = found.next().ok_or_else(|| unresolved("the answer is empty".to_owned()))?;
+        Ok(Self { first, others: found.collect() })
+    }
+
+    fn iter(&self) -> impl Iterator<Item = SocketAddr> {
+        [self.first].into_iter().chain(self.others.iter().copied())
+    }
+}
+
+fn name_and_port(text: &str) -> Option<(&str, u16)> {
+    let (name, port) = text.split_once(':')?;
+    let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+    // The resolver would take a mistyped address such as 10.0.1 for another one, 10.0.0.1.
+    let is_numeric = name.chars().all(|c| c.is_ascii_digit() || c == '.');
+    (is_name && !is_numeric).then_some((name, port.parse().ok()?))
+}
+
+/// The addresses to bind and to advertise: the first two of one IP family. If there are none, the
+/// node refuses to start and says why.
+pub(crate) fn choose(
+    bind: &HostAddrs,
+    advertise: Option<&HostAddrs>,
+) -> (SocketAddr, Option<SocketAddr>) {
+    let Some(advertise) = advertise else { return (bind.first, None) };
+    for bound in bind.iter() {
+        if let Some(addr) = advertise.iter().find(|addr| addr.is_ipv4() == bound.is_ipv4()) {
+            return (bound, Some(addr));
+        }
+    }
+    (bind.first, Some(advertise.first))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::Ipv6Addr;
+
+    use super::*;
+
+    #[test]
+    fn brackets_and_names_are_accepted_but_no_mistyped_address() {
+        let first = |text| HostAddrs::resolve(text).map(|found| found.first);
+        assert_eq!(first("[10.0.0.1]:7001"), Ok(([10, 0, 0, 1], 7001).into()));
+        assert_eq!(first("[::1]:7001"), Ok((Ipv6Addr::LOCALHOST, 7001).into()));
+        assert!(first("localhost:7001").is_ok_and(|at| at.ip().is_loopback() && at.port() == 7001));
+        for wrong in [
+            "10.0.1:7001",
+            "0:7001",
+            ":7001",
+            "[]:7001",
+            "[db]:7001",
+            "fd00::7:7001",
+            "db",
+            "db:70000",
+        ] {
+            assert!(first(wrong).is_err_and(|said| said.starts_with("write an IP")), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn a_name_with_both_families_takes_that_of_the_other_option() {
+        let (v4, v6) = (([10, 0, 0, 1], 7001).into(), (Ipv6Addr::LOCALHOST, 7001).into());
+        let both = HostAddrs { first: v6, others: vec![v4] };
+        let only_v4 = HostAddrs { first: v4, others: Vec::new() };
+        assert_eq!(choose(&both, None), (v6, None));
+        assert_eq!(choose(&both, Some(&only_v4)), (v4, Some(v4)));
+        assert_eq!(choose(&only_v4, Some(&both)), (v4, Some(v4)));
+    }
+}
