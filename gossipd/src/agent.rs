@@ -1,11 +1,12 @@
 //! What all requests share: the member, and what has happened to it.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use gossip::error::NodeError;
 use gossip::{Node, Pool};
-use tokio::sync::{OnceCell, watch};
+use tokio::sync::{Mutex, OnceCell, watch};
 
 use crate::answer::Problem;
 use crate::client_leases::ClientLeases;
@@ -25,6 +26,8 @@ struct Parts {
     node: Node,
     event_log: EventLog,
     settings: Settings,
+    /// The seeds that have replaced those of the settings, if any.
+    seeds: Mutex<Option<Vec<String>>>,
     started: Instant,
     metadata: OwnMetadata,
     pool: OnceCell<Pool>,
@@ -45,6 +48,7 @@ impl Agent {
             event_log: EventLog::follow(&node),
             node,
             settings,
+            seeds: Mutex::default(),
             started: Instant::now(),
             metadata,
             pool: OnceCell::new(),
@@ -77,6 +81,30 @@ impl Agent {
     /// What the agent was started with.
     pub(crate) fn settings(&self) -> &Settings {
         &self.0.settings
+    }
+
+    /// The settings, with the seeds that are in use.
+    pub(crate) async fn current_settings(&self) -> Settings {
+        let mut settings = self.0.settings.clone();
+        if let Some(seeds) = &*self.0.seeds.lock().await {
+            settings.replace_seeds(seeds);
+        }
+        settings
+    }
+
+    /// Replaces the seeds. True if they differ from those in use, in more than their order.
+    pub(crate) async fn set_seeds(&self, seeds: Vec<String>) -> Result<bool, Problem> {
+        self.refuse_if_leaving()?;
+        // Held during the call, so that the member and the settings end up with the same list.
+        let mut current = self.0.seeds.lock().await;
+        self.node().set_seeds(seeds.clone()).await?;
+        let before: BTreeSet<&str> = match &*current {
+            Some(current) => current.iter().map(String::as_str).collect(),
+            None => self.0.settings.seeds().collect(),
+        };
+        let changed = before != seeds.iter().map(String::as_str).collect();
+        *current = Some(seeds);
+        Ok(changed)
     }
 
     /// When the agent was started.

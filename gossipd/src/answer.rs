@@ -214,6 +214,13 @@ pub(crate) struct Voters {
     pub(crate) voters: Vec<String>,
 }
 
+/// The new seeds, each as `HOST:PORT`.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Seeds {
+    pub(crate) seeds: Vec<String>,
+}
+
 /// A duration, with its unit: `{"length":"15s"}`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -99,6 +99,8 @@ pub(crate) enum Command {
     Drain,
     /// End draining
     Undrain,
+    /// Replace this member's seeds, until the agent restarts. No member is removed
+    Seeds(own::SetSeeds),
     /// Tell the others that this member will be silent on purpose
     Pause(own::Pause),
     /// End such a pause
@@ -192,6 +194,7 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::SetReady(ready) => ready.run(&shell).await?,
             Command::Drain => own::switch(&shell, "/v1/drain", true).await?,
             Command::Undrain => own::switch(&shell, "/v1/drain", false).await?,
+            Command::Seeds(seeds) => seeds.run(&shell).await?,
             Command::Pause(pause) => pause.run(&shell).await?,
             Command::Resume => own::resume(&shell).await?,
             Command::Leave => own::leave(&shell).await?,

@@ -32,7 +32,8 @@ pub(crate) struct Setting {
     pub(crate) name: String,
     /// As it was written. Null if there is none.
     pub(crate) value: Option<String>,
-    /// `option`, `default`, or the name of a variable.
+    /// `option`, `default`, the name of a variable, or `request` if it was changed while the agent
+    /// runs.
     pub(crate) from: String,
 }
 
@@ -82,6 +83,19 @@ impl Settings {
     /// The value of an option.
     pub(crate) fn value(&self, name: &str) -> Option<&str> {
         self.settings.iter().find(|setting| setting.name == name)?.value.as_deref()
+    }
+
+    /// The seeds, which may be separated by commas or blanks.
+    pub(crate) fn seeds(&self) -> impl Iterator<Item = &str> {
+        self.value("seeds").unwrap_or_default().split(',').flat_map(str::split_whitespace)
+    }
+
+    /// Records the seeds that a request has set.
+    pub(crate) fn replace_seeds(&mut self, seeds: &[String]) {
+        if let Some(setting) = self.settings.iter_mut().find(|setting| setting.name == "seeds") {
+            setting.value = (!seeds.is_empty()).then(|| seeds.join(","));
+            setting.from = "request".to_owned();
+        }
     }
 
     /// Records a value that the system has chosen, such as a port.

@@ -1,5 +1,5 @@
-//! Commands that change the agent's own member: `meta`, `set-ready`, `drain`, `pause`, `resume`,
-//! `leave`.
+//! Commands that change the agent's own member: `meta`, `set-ready`, `drain`, `seeds`, `pause`,
+//! `resume`, `leave`.
 
 use std::time::Duration;
 
@@ -9,8 +9,8 @@ use gossip::report::Report;
 use serde_json::{Map, Value};
 
 use super::{Shell, period};
-use crate::answer::{Changed, Leases, Length};
-use crate::args::value::duration;
+use crate::answer::{Changed, Leases, Length, Seeds};
+use crate::args::value::{duration, names, part};
 use crate::client::{Answer, in_path, in_query};
 use crate::failure::Failure;
 use crate::print::{self, plain};
@@ -75,6 +75,26 @@ fn print_changed(shell: &Shell, answer: &Answer) -> Result<(), Failure> {
     shell.print(answer, |Changed { changed }| {
         (if changed { "changed" } else { "it is so already" }).to_owned()
     })
+}
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct SetSeeds {
+    /// The new seeds, separated by commas or blanks
+    #[arg(required = true, value_name = "HOST:PORT", value_delimiter = ',', value_parser = part)]
+    seeds: Vec<String>,
+}
+
+impl SetSeeds {
+    pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
+        let seeds = Seeds { seeds: names(&self.seeds) };
+        match shell.agent().await?.call(Method::PUT, "/v1/seeds", Some(&seeds)).await {
+            Err(Failure::Refused(problem)) if problem.is_not_found() => Err(Failure::Failed(
+                "the agent is of an earlier release, which cannot change its seeds: upgrade it"
+                    .to_owned(),
+            )),
+            answer => print_changed(shell, &answer?),
+        }
+    }
 }
 
 #[derive(Debug, clap::Args)]

@@ -13,7 +13,7 @@ use serde::Deserialize;
 use super::request::{JsonBody, Named, Params, Text, positive_duration};
 use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;
-use crate::answer::{Changed, Length, Problem, Voters};
+use crate::answer::{Changed, Length, Problem, Seeds, Voters};
 use crate::args::value::duration;
 
 /// It has been asked for, and may take a while.
@@ -82,6 +82,13 @@ pub(super) async fn forget(ToManage(agent): ToManage, Named(name): Named) -> Don
     agent.refuse_if_leaving()?;
     agent.node().forget(name).await?;
     Ok(Json(Changed { changed: true }))
+}
+
+pub(super) async fn set_seeds(
+    ToManage(agent): ToManage,
+    JsonBody(Seeds { seeds }): JsonBody<Seeds>,
+) -> Done {
+    Ok(Json(Changed { changed: agent.set_seeds(seeds).await? }))
 }
 
 pub(super) async fn change_voters(

@@ -56,6 +56,7 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
             put(changes::set_ready).post(changes::set_ready_for).delete(changes::set_ready),
         ),
         ("v1/drain", put(changes::set_draining).delete(changes::set_draining)),
+        ("v1/seeds", put(changes::set_seeds)),
         ("v1/voters", put(changes::change_voters)),
         ("v1/lease-length", put(changes::change_lease_length)),
         ("v1/level", get(changes::level).put(changes::raise_level)),

@@ -110,5 +110,5 @@ pub(super) async fn counters(ToRead(agent): ToRead) -> Result<Json<Report>, Prob
 }
 
 pub(super) async fn settings(ToRead(agent): ToRead) -> Json<Settings> {
-    Json(agent.settings().clone())
+    Json(agent.current_settings().await)
 }

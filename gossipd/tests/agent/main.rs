@@ -24,5 +24,6 @@ mod proxies;
 mod recipes;
 mod released;
 mod resolver;
+mod seeds;
 mod state;
 mod store;

@@ -21,6 +21,7 @@ use tokio::time::timeout;
 
 use super::finding::Finding;
 use super::input::AgentState;
+use crate::args::value;
 
 const CHECK: &str = "seeds";
 /// How many probes a seed gets, and the timeout of each: a datagram may be lost.
@@ -28,9 +29,7 @@ const ATTEMPTS: usize = 3;
 const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 
 pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
-    let seeds = state.setting("seeds").unwrap_or_default();
-    let seeds: Vec<&str> =
-        seeds.split(',').map(str::trim).filter(|seed| !seed.is_empty()).collect();
+    let seeds: Vec<&str> = state.settings.seeds().collect();
     // The record in a store has the voters' addresses.
     if seeds.is_empty() && state.store.is_none() {
         return vec![Finding::note(
@@ -88,7 +87,9 @@ impl Prober {
 
     async fn probe(&self, seed: &str) -> Option<Finding> {
         let own = self.own;
-        let found = match lookup_host(seed).await {
+        // The resolver does not accept an IPv4 address in brackets.
+        let target = value::addr(seed).map_or_else(|_| seed.to_owned(), |addr| addr.to_string());
+        let found = match lookup_host(target).await {
             Ok(found) => found.filter(|addr| addr.is_ipv4() == own.is_ipv4()).collect::<Vec<_>>(),
             Err(error) => {
                 return Some(Finding::wrong(

@@ -4,3 +4,9 @@ recipe 'gossipd wait quorum' > voters.out
 [[ $(grep -c '^n[123] ' voters.out) == 3 ]]
 eventually prints '"may_fail":1' gossipd voters --json
 (($(token) > 0))
+
+# A member without seeds finds the others in SRV records, which are listed as `dig` prints them.
+dig() { printf '%s\n' ';; communications error to 10.0.0.53#53: timed out' '1 1 7001 members.shop'; }
+agent 4
+GOSSIP_SOCKET=n4.sock recipe 'dig +short' 2> seeds.log &
+on n4 wait member n1

@@ -1,0 +1,24 @@
+//! The seeds of a running agent can be replaced.
+
+use crate::agents::Agent;
+
+#[test]
+fn agents_that_started_apart_meet_through_a_new_seed() {
+    let [n1, n2] = ["n1", "n2"].map(|name| Agent::start(name, None, &[]));
+    let addr = n1.get("/v1/self")["addr"].as_str().unwrap().to_owned();
+    let seed = format!("[{}", addr.replace(':', "]:"));
+    assert_eq!(n2.ask(&["seeds", &seed]).trim(), "changed");
+    n2.ask(&["wait", "member", "n1", "--timeout", "60s"]);
+    assert_eq!(n2.ask(&["seeds", &seed]).trim(), "it is so already");
+
+    let refused = n2.run(&["seeds", "127.0.0.1:1,no-port"]);
+    assert_eq!(refused.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("no-port"), "{refused:?}");
+    assert_eq!(n2.run(&["seeds", ""]).status.code(), Some(2));
+
+    let settings = n2.ask(&["settings"]);
+    let line = settings.lines().find(|line| line.starts_with("seeds")).unwrap();
+    assert_eq!(line.split_whitespace().collect::<Vec<_>>(), ["seeds", &seed, "request"]);
+    let doctor = String::from_utf8(n2.run(&["doctor"]).stdout).unwrap();
+    assert!(doctor.contains(&format!("✓ seeds: {seed}")), "{doctor}");
+}
