@@ -1,8 +1,13 @@
-//! The values of `--bind` and `--advertise`: an address, or a name that is resolved once.
+//! Options that name this host: by an address, or by a name that is resolved once.
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
 
 use crate::value;
+
+/// Parses `IP:PORT`, or resolves `NAME:PORT` to its first address.
+pub fn first_addr(text: &str) -> Result<SocketAddr, String> {
+    HostAddrs::resolve(text).map(|found| found.first)
+}
 
 /// The addresses of a host, in the resolver's order of preference.
 #[derive(Debug, Clone)]
@@ -65,10 +70,11 @@ mod tests {
 
     #[test]
     fn brackets_and_names_are_accepted_but_no_mistyped_address() {
-        let first = |text| HostAddrs::resolve(text).map(|found| found.first);
-        assert_eq!(first("[10.0.0.1]:7001"), Ok(([10, 0, 0, 1], 7001).into()));
-        assert_eq!(first("[::1]:7001"), Ok((Ipv6Addr::LOCALHOST, 7001).into()));
-        assert!(first("localhost:7001").is_ok_and(|at| at.ip().is_loopback() && at.port() == 7001));
+        assert_eq!(first_addr("[10.0.0.1]:7001"), Ok(([10, 0, 0, 1], 7001).into()));
+        assert_eq!(first_addr("[::1]:7001"), Ok((Ipv6Addr::LOCALHOST, 7001).into()));
+        assert!(
+            first_addr("localhost:7001").is_ok_and(|at| at.ip().is_loopback() && at.port() == 7001)
+        );
         for wrong in [
             "10.0.1:7001",
             "0:7001",
@@ -79,7 +85,10 @@ mod tests {
             "db",
             "db:70000",
         ] {
-            assert!(first(wrong).is_err_and(|said| said.starts_with("write an IP")), "{wrong}");
+            assert!(
+                first_addr(wrong).is_err_and(|said| said.starts_with("write an IP")),
+                "{wrong}"
+            );
         }
     }
 

@@ -1,6 +1,6 @@
 //! The command-line options of a node, which `gossipd run` and the `node` example share.
 
-mod host;
+pub mod host;
 pub mod value;
 
 use std::path::PathBuf;

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use gossip::exit::DIR_VARIABLE;
 use gossip::{Builder, Config, Metadata};
-use gossip_options::NodeOptions;
+use gossip_options::{NodeOptions, host};
 
 use super::StoreOptions;
-use super::value::{addr, duration, pair};
+use super::value::{duration, pair};
 use crate::failure::Failure;
 
 /// Each option can be a variable instead: --lease-length is GOSSIP_LEASE_LENGTH. Options override
@@ -22,7 +22,7 @@ pub(crate) struct Run {
     store: StoreOptions,
     /// Address for HTTP: on loopback the page, all that can be read, and metrics; elsewhere only
     /// health and metrics [default: none]
-    #[arg(long, value_name = "IP:PORT", value_parser = addr)]
+    #[arg(long, value_name = "HOST:PORT", value_parser = host::first_addr)]
     pub(crate) http: Option<SocketAddr>,
     /// Metadata of this member that all others can read, for example role=db. Later changes are
     /// kept in --data
