@@ -35,8 +35,8 @@
 //! [`core::Node::state`](crate::core::Node::state) and a [`Cursor`].
 
 pub use crate::core::state::{
-    Batch, Change, Cursor, KEY_MAX, KEY_OVERHEAD, MemberState, Snapshot, Stats, Status, VALUE_MAX,
-    WriteError,
+    Batch, Change, Cursor, FlushOutcome, KEY_MAX, KEY_OVERHEAD, MemberState, Snapshot, Stats,
+    Status, VALUE_MAX, WriteError,
 };
 #[cfg(feature = "tokio")]
 pub use crate::handle::state::{State, Subscription};

@@ -41,6 +41,7 @@ pub(crate) struct Problem {
 impl Problem {
     /// The time that the request gave has run out.
     pub(crate) const LATE: &str = "late";
+    pub(crate) const PEERS_LOST: &str = "peers_lost";
     const NOT_FOUND: &str = "not_found";
     const NO_VOTERS: &str = "no_voters";
 

@@ -88,6 +88,7 @@ impl Failure {
         ExitCode::from(match self {
             Self::Unread => 0,
             Self::Refused(problem) if problem.error == Problem::LATE => 75,
+            Self::Refused(problem) if problem.error == Problem::PEERS_LOST => 75,
             Self::Refused(problem) if problem.is_temporary() => 69,
             Self::Failed(_) | Self::Refused(_) | Self::System { .. } => 1,
             Self::Arguments(_) => 2,

@@ -3,15 +3,15 @@
 use tokio::sync::watch;
 
 use crate::core::Node as Core;
-use crate::core::state::{Snapshot, Status};
+use crate::core::state::{Flushed, Snapshot, Status};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Published {
     pub(crate) snapshot: Snapshot,
     /// Whether the core has caught up.
     pub(crate) caught_up: bool,
-    /// The version of this node's state that other members have confirmed.
-    pub(crate) flushed: u64,
+    /// How far the latest flush has come.
+    pub(crate) flushed: Flushed,
 }
 
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ impl StateFeed {
         let old = self.0.borrow();
         let changed = core.state().filter(|snapshot| !snapshot.is_same(&old.snapshot));
         let caught_up = core.is_state_caught_up();
-        let flushed = core.flushed_state_version();
+        let flushed = core.flushed();
         if changed.is_none() && caught_up == old.caught_up && flushed == old.flushed {
             return;
         }

@@ -6,9 +6,9 @@ use tokio::sync::watch;
 
 use super::{Node, NodeError};
 use crate::NodeId;
-use crate::core::state::{Batch, Change, Cursor, MemberState, Snapshot, Stats};
+use crate::core::state::{Batch, Change, Cursor, FlushOutcome, MemberState, Snapshot, Stats};
 use crate::driver::Command;
-use crate::driver::error::Stopped;
+use crate::driver::error::{StopReason, Stopped};
 use crate::driver::state_feed::Published;
 
 /// # State and broadcasts
@@ -137,9 +137,31 @@ impl State {
     /// crash of this node: at least half of the neighbours that it trusts, and at least one. They
     /// pass it on to the rest.
     ///
-    /// The only member of a cluster has nobody to wait for. A node that is cut off waits until it
-    /// is not, so use a timeout. [`Node::leave`] flushes by itself.
+    /// The [only member](FlushOutcome::OnlyMember) of a cluster succeeds without a copy. A node
+    /// waits while it lists peers that do not answer, or has not reached its seeds, so use a
+    /// timeout. [`Node::leave`] flushes by itself.
+    ///
+    /// Members that are cut off from those with a copy may never get it, if this node restarts or
+    /// is forgotten first. `docs/reference/state.md` has the details.
+    ///
+    /// # Errors
+    ///
+    /// [`StopReason::PeersLost`] once the node's last peers are declared dead or forgotten, or have
+    /// been unreachable for [`forget_after`](crate::ConfigBuilder::forget_after). The node then
+    /// keeps running, and keeps its state. Any other reason means that it has stopped.
     pub async fn flush(&self) -> Result<(), Stopped> {
+        match self.flush_with_outcome().await? {
+            FlushOutcome::Copied | FlushOutcome::OnlyMember => Ok(()),
+            FlushOutcome::PeersLost => Err(Stopped(StopReason::PeersLost)),
+        }
+    }
+
+    /// Waits like [`flush`](Self::flush), and returns whether there is a copy, or why not.
+    ///
+    /// # Errors
+    ///
+    /// [`Stopped`] only if the node has stopped.
+    pub async fn flush_with_outcome(&self) -> Result<FlushOutcome, Stopped> {
         let shared = self.node.shared.shared_status.clone();
         let begun = self.node.ask(move |core, now| {
             let version = core.flush_state(now);
@@ -148,7 +170,14 @@ impl State {
             version
         });
         let version = begun.await?;
-        self.wait(|published| published.flushed >= version).await.map(drop)
+        let mut published = self.published();
+        loop {
+            let flushed = published.borrow_and_update().flushed;
+            if let Some(outcome) = flushed.outcome_of(version) {
+                return Ok(outcome);
+            }
+            changed(&self.node, &mut published).await?;
+        }
     }
 
     /// The state of all members at this moment. This does not allocate.

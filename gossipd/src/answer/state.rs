@@ -10,6 +10,10 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Written {
     /// The version of this member's state after the write.
     pub(crate) version: u64,
+    /// If the write has waited: whether other members have it. The only member of a cluster has no
+    /// copy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) copied: Option<bool>,
 }
 
 /// All members that have state, sorted by name.

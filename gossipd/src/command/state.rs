@@ -14,7 +14,7 @@ use gossip::NodeId;
 use gossip::state::VALUE_MAX;
 
 use super::Shell;
-use crate::answer::{Entries, Entry, StateChange, StateSizes, Value};
+use crate::answer::{Entries, Entry, StateChange, StateSizes, Value, Written};
 use crate::args::value::duration;
 use crate::client::{Answer, Deadline, in_path};
 use crate::failure::Failure;
@@ -95,7 +95,11 @@ impl StateCommand {
                 if let Some(wait) = wait {
                     agent = agent.until(Deadline::after(Some(wait.saturating_add(ANSWER_MARGIN))));
                 }
-                shell.done(&agent.put_bytes(&path, value).await?)
+                let answer = agent.put_bytes(&path, value).await?;
+                if answer.parse::<Written>()?.copied == Some(false) {
+                    eprintln!("warning: the key has no copy, because this is the only member");
+                }
+                shell.done(&answer)
             }
             Self::Remove { key } => {
                 let path = format!("/v1/state/{}", in_path(&key));

@@ -10,7 +10,7 @@ use axum::extract::{FromRequest, Path, Request};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response};
 use gossip::NodeId;
-use gossip::state::{Batch, Change, MemberState, Subscription, VALUE_MAX};
+use gossip::state::{Batch, Change, FlushOutcome, MemberState, Subscription, VALUE_MAX};
 use http_body_util::{BodyExt as _, LengthLimitError, Limited};
 use hyper::body::Body as _;
 use serde::Deserialize;
@@ -76,11 +76,23 @@ pub(super) async fn set(
     };
     let wait = wait.as_deref().map(duration).transpose();
     let wait = wait.map_err(|problem| Problem::invalid(format!("wait: {problem}")))?;
-    let written = write(&agent, batch).await?;
+    let mut written = write(&agent, batch).await?;
     if let Some(wait) = wait {
-        timeout(wait, agent.node().state().flush()).await.map_err(|_| unconfirmed(wait))??;
+        let flushed = timeout(wait, agent.node().state().flush_with_outcome()).await;
+        let outcome = flushed.map_err(|_| unconfirmed(wait))??;
+        if outcome == FlushOutcome::PeersLost {
+            return Err(peers_lost());
+        }
+        written.copied = Some(outcome == FlushOutcome::Copied);
     }
     Ok(written)
+}
+
+fn peers_lost() -> Problem {
+    let message = "the key is set here, but has no copy, because this member's last peers were \
+                   lost without leaving: set it again once a member has joined, or run `gossipd \
+                   doctor`";
+    Problem::new(StatusCode::GATEWAY_TIMEOUT, Problem::PEERS_LOST, message)
 }
 
 fn unconfirmed(wait: Duration) -> Problem {
@@ -99,7 +111,7 @@ pub(super) async fn remove(
 }
 
 async fn write(agent: &Agent, batch: Batch) -> Result<Json<Written>, Problem> {
-    Ok(Json(Written { version: agent.node().state().write(batch).await? }))
+    Ok(Json(Written { version: agent.node().state().write(batch).await?, copied: None }))
 }
 
 #[derive(Debug, Deserialize)]

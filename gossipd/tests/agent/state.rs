@@ -142,3 +142,21 @@ fn a_write_that_waits_says_whether_another_member_has_it() {
         String::from_utf8_lossy(&n1.run(&["doctor"]).stdout).contains("✕ state: 1 of 1 copies")
     });
 }
+
+#[test]
+fn a_write_that_waits_says_why_it_has_no_copy() {
+    let n1 = Agent::start("n1", None, &[]);
+    let alone = n1.run(&["--json", "state", "set", "--wait", "position", "7"]);
+    assert!(alone.status.success());
+    assert!(String::from_utf8_lossy(&alone.stdout).contains(r#""copied":false"#));
+    assert!(String::from_utf8_lossy(&alone.stderr).contains("the key has no copy"));
+
+    let n2 = Agent::start("n2", Some(&n1), &[]);
+    eventually("n1 lists n2", || n1.ask(&["members"]).contains("n2"));
+    assert!(n1.ask(&["--json", "state", "set", "--wait", "position", "8"]).contains("true"));
+
+    drop(n2);
+    n1.ask(&["forget", "n2"]);
+    let (status, said) = error(&n1, &["state", "set", "--wait", "position", "9"]);
+    assert!(status == Some(75) && said.contains("lost without leaving"), "{status:?}: {said}");
+}

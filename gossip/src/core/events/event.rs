@@ -431,7 +431,8 @@ pub enum Event {
         lost: u64,
     },
     /// This node is leaving, and too few of its neighbours have confirmed its last
-    /// [state](crate::state) in time. Its last writes may be lost.
+    /// [state](crate::state) in time, or its last peers were lost without leaving. Its last writes
+    /// may be lost.
     StateNotHandedOver {
         /// The version that was not confirmed.
         version: u64,

@@ -123,6 +123,11 @@ impl Seeds {
         self.addrs.contains(&addr)
     }
 
+    /// Whether there is a seed at another address than `own`.
+    pub(crate) fn has_other_than(&self, own: SocketAddr) -> bool {
+        self.addrs.iter().any(|&addr| addr != own)
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.addrs.is_empty()
     }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::Membership;
 use super::members::Merged;
 use super::retransmit_queue::{Kind, Topic};
+use super::{Membership, Removal};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::Key;
@@ -46,6 +46,7 @@ impl Membership {
                     incarnation: identity.incarnation,
                 });
                 self.leave_rings(key);
+                self.note_removal(Removal::Left);
             }
             Merged::Collision => cx.counters.conflicts += 1,
             Merged::Full => cx.counters.members_refused += 1,

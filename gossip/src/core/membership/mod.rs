@@ -54,6 +54,15 @@ const SUPERSEDED_MAX: usize = 64;
 /// few, a scan of the members for each is cheaper.
 const BULK_TARGETS_MIN: usize = 16;
 
+/// Why a member was removed from the list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Removal {
+    /// It has left gracefully.
+    Left,
+    /// It was declared dead or forgotten, and may still run beyond a partition.
+    Lost,
+}
+
 #[derive(Debug, Clone)]
 pub(crate) struct Membership {
     own: Key,
@@ -72,6 +81,7 @@ pub(crate) struct Membership {
     cluster_id: Option<ClusterId>,
     /// Until when a new node joins only the cluster of its seeds. Zero once it has met one of them.
     seeds_awaited_until: Duration,
+    last_removal: Option<Removal>,
 }
 
 impl Membership {
@@ -93,6 +103,7 @@ impl Membership {
             voter_addrs: VoterAddrs::default(),
             cluster_id: None,
             seeds_awaited_until: Duration::ZERO,
+            last_removal: None,
         }
     }
 
@@ -251,6 +262,15 @@ impl Membership {
         self.note_voter_storage(view, &record.identity);
         self.leave_rings(key);
         Some(record)
+    }
+
+    /// Why the latest member was removed. `None` if this incarnation has removed none.
+    pub(crate) fn last_removal(&self) -> Option<Removal> {
+        self.last_removal
+    }
+
+    pub(crate) fn note_removal(&mut self, removal: Removal) {
+        self.last_removal = Some(removal);
     }
 
     fn leave_rings(&mut self, key: Key) {

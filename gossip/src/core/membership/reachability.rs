@@ -3,8 +3,8 @@
 
 use std::net::SocketAddr;
 
-use super::Membership;
 use super::retransmit_queue::{Kind, Topic};
+use super::{Membership, Removal};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::{Identity, Key, Version};
@@ -47,6 +47,7 @@ impl Membership {
     pub(crate) fn forget(&mut self, cx: &mut Context, key: Key, requested: bool) {
         let Some(record) = self.members.forget(key) else { return };
         let Identity { id, incarnation, .. } = record.identity.clone();
+        self.note_removal(Removal::Lost);
         cx.events.push(Event::Forgotten { id, incarnation });
         cx.note_change();
         if requested {

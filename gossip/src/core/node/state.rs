@@ -10,7 +10,8 @@ use crate::core::context::{Context, is_same_addr};
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
 use crate::core::state::{
-    Batch, CatchUp, Cluster, Departures, Members, Replicator, Snapshot, Stats, WriteError, cookie,
+    Batch, CatchUp, Cluster, Departures, Flushed, Members, Replicator, Snapshot, Stats, WriteError,
+    cookie,
 };
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
@@ -28,8 +29,10 @@ const UNHEARD_INTERVALS: u32 = 10;
 pub(super) struct Replication {
     pub(super) replicator: Option<Box<Replicator>>,
     pub(super) catch_up: CatchUp,
-    /// See [`Node::flushed_state_version`].
-    pub(super) flushed: u64,
+    /// How far the latest flush has come.
+    pub(super) flushed: Flushed,
+    /// Whether a rejoin has cost this process its peers.
+    pub(super) has_lost_peers_in_rejoin: bool,
     /// The key for cookies.
     secret: [u64; 2],
     /// How many datagrams the socket's receive buffer holds, if the driver has said.
@@ -144,7 +147,9 @@ impl Node {
     /// sent again. Call it right after [`new`](Self::new). It does nothing but drop that state if
     /// `previous` has another name or boot id.
     pub fn inherit_state(&mut self, previous: &mut Self) {
+        let had_peers = previous.has_or_has_lost_peers();
         self.state = std::mem::take(&mut previous.state);
+        self.state.has_lost_peers_in_rejoin = had_peers;
         // Any member may have left while this node was cut off, and it will not hear of that now.
         self.departures = std::mem::take(&mut previous.departures);
         for (_, slot) in previous.membership.members.iter_listed() {
@@ -163,7 +168,8 @@ impl Node {
         }
         if previous.identity().id != own.id || previous.identity().boot != own.boot {
             state.catch_up = CatchUp::default();
-            state.flushed = 0;
+            state.flushed = Flushed::default();
+            state.has_lost_peers_in_rejoin = false;
         }
     }
 

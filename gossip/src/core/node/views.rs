@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::Node;
 use crate::core::events::event::Event;
+use crate::core::membership::Removal;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Cause, View};
 use crate::core::types::identity::{Identity, Key, NodeId};
@@ -61,6 +62,10 @@ impl Node {
         for (&key, &left) in &removed {
             self.remove_member(key, left);
         }
+        // A leave in the same view must not hide a loss.
+        if removed.values().any(|left| !left) {
+            self.membership.note_removal(Removal::Lost);
+        }
         // The neighbours are chosen once, since a view may evict hundreds.
         if !removed.is_empty() {
             self.update_neighbours();
@@ -98,6 +103,7 @@ impl Node {
         let view = self.quorum.view().map(Arc::as_ref);
         let Some(record) = self.membership.remove_ended(key, view) else { return };
         self.departures.insert(&record.identity);
+        self.membership.note_removal(if left { Removal::Left } else { Removal::Lost });
         let Identity { id, incarnation, storage, .. } = &record.identity;
         if left {
             self.cx.events.push(Event::Left { id: id.clone(), incarnation: *incarnation });

@@ -43,6 +43,8 @@ pub(crate) use self::caught_up::CatchUp;
 pub use self::changes::{Change, Cursor};
 pub(crate) use self::copies::Members;
 pub(crate) use self::departures::Departures;
+pub use self::flush::FlushOutcome;
+pub(crate) use self::flush::Flushed;
 pub(crate) use self::replicator::{Cluster, Replicator};
 pub(crate) use self::return_path::cookie;
 pub use self::size_limits::{KEY_MAX, VALUE_MAX};

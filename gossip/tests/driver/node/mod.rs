@@ -1,6 +1,7 @@
 //! Membership, metadata and events.
 
 mod detector;
+mod flush;
 mod pool;
 mod state;
 mod store;
