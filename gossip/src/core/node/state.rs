@@ -1,6 +1,7 @@
 //! Connects the replication of [state](crate::state) to the node. Until some member has state,
 //! there is no replicator.
 
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::Duration;
 
@@ -10,8 +11,8 @@ use crate::core::context::{Context, is_same_addr};
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
 use crate::core::state::{
-    Batch, CatchUp, Cluster, Departures, Flushed, Members, Replicator, Snapshot, Stats, WriteError,
-    cookie,
+    Batch, CatchUp, Cluster, Departures, Flushed, Members, Replicator, Snapshot, Stats, Topology,
+    WriteError, Zone, cookie,
 };
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
@@ -77,7 +78,44 @@ impl Members for Surroundings<'_> {
     }
 }
 
+impl Topology for Surroundings<'_> {
+    fn own(&self) -> Key {
+        self.cx.key
+    }
+
+    fn own_zone(&self) -> BTreeMap<Key, Vec<Key>> {
+        let zone = self.membership.own().metadata.zone();
+        let mut keys = Vec::new();
+        for (key, slot) in self.membership.members.iter() {
+            let passes_on_state =
+                slot.suspected_by == 0 && Minor::announced(slot.record.identity.boot) >= SINCE;
+            if key == self.cx.key || (passes_on_state && slot.record.metadata.zone() == zone) {
+                keys.push(key);
+            }
+        }
+        let neighbours = self.membership.observers_of_each(&keys);
+        keys.into_iter().zip(neighbours).collect()
+    }
+
+    fn neighbours_of(&self, member: Key) -> Option<Vec<Key>> {
+        self.membership.members.of(member)?;
+        Some(self.membership.observers_of(member))
+    }
+}
+
 impl Cluster for Surroundings<'_> {
+    fn zone(&self, neighbour: InstanceId) -> Zone {
+        if let Some(own) = self.membership.own().metadata.zone()
+            && let Some(peer) = self.detection.peers().by_instance(neighbour)
+            && let Some(slot) = self.membership.members.listed(peer.key)
+            && let Some(zone) = slot.record.metadata.zone()
+            && peer.is_trusted()
+        {
+            return if zone == own { Zone::Same } else { Zone::Other };
+        }
+        Zone::Unknown
+    }
+
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
         let peers =
             self.detection.peers().iter().filter(|peer| peer.reads >= SINCE && peer.is_heard());

@@ -21,8 +21,19 @@ use crate::wire::state::{Lane, Message, Offer, Offered};
 
 pub(super) type Links = BTreeMap<InstanceId, Link>;
 
+/// Where a neighbour is, seen from this node. Sources are preferred in this order.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Zone {
+    Same,
+    /// One of the two has no zone, or this node does not trust the neighbour.
+    #[default]
+    Unknown,
+    Other,
+}
+
 #[derive(Debug, Clone, Default)]
 pub(super) struct Link {
+    pub(super) zone: Zone,
     /// This node knows of all the neighbour's changes up to this number.
     cursor: u64,
     list_due: bool,

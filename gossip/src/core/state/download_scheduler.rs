@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::announcements::{Link, Links};
+use super::announcements::{Link, Links, Zone};
 use super::congestion::{Steps, Window};
 use super::copies::{Members, Need, Store};
 use super::download::{Download, Incoming, Progress, Received};
@@ -12,6 +12,7 @@ use super::lag::Lags;
 use super::replica::{Header, Replica};
 use super::stats::Stats;
 use super::upload::{DELTA_PREFIX_LEN, EXPRESS_MAX, OMITTED, REPLY_TARGET};
+use super::zones::{Topology, ZoneWaits};
 use crate::config::Config;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::state::{Lane, Message, Offered, Piece, Position};
@@ -35,6 +36,7 @@ const LANES: [Lane; 2] = [Lane::Express, Lane::Main];
 #[derive(Debug, Clone)]
 pub(super) struct Puller {
     pub(super) window: Window,
+    pub(super) waits: ZoneWaits,
     next_transfer: u32,
     plain_max: usize,
 }
@@ -44,11 +46,16 @@ impl Puller {
         // A reply that is just below its target takes one more delta.
         let plain_max =
             REPLY_TARGET + DELTA_PREFIX_LEN + Replica::delta_max(config.state_member_max);
-        Self { window: Window::new(config.interval), next_transfer: first_transfer, plain_max }
+        Self {
+            window: Window::new(config.interval),
+            waits: ZoneWaits::default(),
+            next_transfer: first_transfer,
+            plain_max,
+        }
     }
 
-    /// Starts transfers from idle neighbours, the nearest first. Each owner's state comes from one
-    /// neighbour at a time.
+    /// Starts transfers from idle neighbours, first those in this node's zone and then the nearest.
+    /// Each owner's state comes from one neighbour at a time.
     ///
     /// Missing copies go first, and then those that changed longest ago. Members that keep writing
     /// could otherwise fill all transfers.
@@ -57,13 +64,18 @@ impl Puller {
         now: Duration,
         links: &mut Links,
         store: &mut Store,
-        members: &impl Members,
+        members: &impl Topology,
     ) {
         let main = links.values().map(|link| &link.lanes[Lane::Main as usize]);
         let mut pulled: BTreeSet<Key> =
             main.flat_map(Incoming::pulled).map(|at| at.owner).collect();
+        self.waits.update(now, links, store, members);
+        let awaited = self.waits.awaited(now);
         self.start_in(now, Lane::Main, links, |link| {
-            choose_copies(link, &mut pulled, store, members)
+            let offers = link
+                .offers()
+                .filter(|copy| link.zone != Zone::Other || !awaited.contains(&copy.at.owner));
+            choose_copies(offers, &mut pulled, store, members)
         });
     }
 
@@ -112,7 +124,7 @@ impl Puller {
         let mut free = max.saturating_sub(busy);
         let mut idle: Vec<&mut Link> =
             links.values_mut().filter(|link| link.can_pull(now, lane)).collect();
-        idle.sort_by_key(|link| link.round_trip.mean());
+        idle.sort_by_key(|link| (link.zone, link.round_trip.mean()));
         for link in idle {
             if free == 0 {
                 break;
@@ -221,13 +233,12 @@ fn growth(copy: Offered, store: &Store) -> usize {
 /// Chooses the positions to pull from one neighbour, and adds their owners to `pulled`. Marks the
 /// copies that do not fit as stale.
 fn choose_copies(
-    link: &Link,
+    offers: impl Iterator<Item = Offered>,
     pulled: &mut BTreeSet<Key>,
     store: &mut Store,
     members: &impl Members,
 ) -> Vec<Position> {
-    let mut wanted: Vec<Offered> = link
-        .offers()
+    let mut wanted: Vec<Offered> = offers
         .filter(|copy| {
             !pulled.contains(&copy.at.owner) && store.need(*copy, members) != Need::Nothing
         })

@@ -12,6 +12,7 @@
 //! | `lag` | which copies are behind, and whether they make progress |
 //! | `caught_up` | whether a node that has joined has the state of the cluster |
 //! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
+//! | `zones` | waiting for a source in the same zone |
 //! | `replicator` | the state machine that `Node` drives |
 
 mod announcements;
@@ -36,9 +37,11 @@ mod sorted_map;
 mod stats;
 mod upload;
 mod write_batch;
+mod zones;
 
 use std::time::Duration;
 
+pub(crate) use self::announcements::Zone;
 pub(crate) use self::caught_up::CatchUp;
 pub use self::changes::{Change, Cursor};
 pub(crate) use self::copies::Members;
@@ -52,6 +55,7 @@ pub use self::snapshot::{MemberState, Snapshot, Status};
 pub use self::sorted_map::KEY_OVERHEAD;
 pub use self::stats::Stats;
 pub use self::write_batch::{Batch, WriteError};
+pub(crate) use self::zones::Topology;
 
 /// The earlier of two deadlines, either of which may be absent.
 fn earliest(a: Option<Duration>, b: Option<Duration>) -> Option<Duration> {

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use super::announcements::{Link, Links};
+use super::announcements::{Link, Links, Zone};
 use super::congestion::Steps;
-use super::copies::{Members, Need, Store};
+use super::copies::{Need, Store};
 use super::download_scheduler::{self, Puller};
 use super::flush::Flush;
 use super::key_expiry::Expiry;
@@ -13,6 +13,7 @@ use super::snapshot::Snapshot;
 use super::stats::Stats;
 use super::upload::Uploads;
 use super::write_batch::{Batch, WriteError};
+use super::zones::Topology;
 use crate::config::Config;
 use crate::core::context::rng::Rng;
 use crate::core::types::identity::{Identity, InstanceId};
@@ -37,7 +38,9 @@ const LOST_VERSIONS_MAX: u64 = 1 << 32;
 const PUSHES_PER_INTERVAL: u32 = 2;
 
 /// The cluster as replication sees it.
-pub(crate) trait Cluster: Members {
+pub(crate) trait Cluster: Topology {
+    /// Where a neighbour is.
+    fn zone(&self, neighbour: InstanceId) -> Zone;
     /// The neighbours that replicate state, each with the round trip of its heartbeats.
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)>;
     /// The [cookie](super::cookie) for a neighbour at its present address.
@@ -296,6 +299,7 @@ impl Replicator {
         // due.
         if is_due && now >= self.rejoining_until {
             self.reviewed = Some(cluster.revision());
+            self.puller.waits.on_members_changed();
             self.review_at = self.store.review(now, self.kept, cluster);
         }
         for link in self.links.values_mut() {
@@ -318,6 +322,7 @@ impl Replicator {
         self.links.retain(|known, _| cluster.neighbours().any(|(instance, _)| instance == *known));
         for (instance, round_trip) in cluster.neighbours() {
             let link = self.links.entry(instance).or_insert_with(|| Link::new(self.store.latest()));
+            link.zone = cluster.zone(instance);
             // Heartbeats give the first estimate, so that the first pull has a fitting timeout.
             if !link.round_trip.is_known()
                 && let Some(sample) = round_trip
@@ -385,6 +390,7 @@ impl Replicator {
             push,
             has_work.then_some(self.steps.ready_at()),
             self.uploads.next_poll(),
+            self.puller.waits.next_end(),
             self.expiry.next(),
             self.flush.as_ref().map(Flush::ask_at),
         ];
@@ -396,7 +402,8 @@ impl Replicator {
         let Self { links, store, steps, stats, .. } = self;
         let has_ended = download_scheduler::apply(now, steps, links, store, cluster, stats);
         self.uploads.encode(now, steps, store);
-        if self.may_pull || has_ended {
+        let has_waited = self.puller.waits.next_end().is_some_and(|end| end <= now);
+        if self.may_pull || has_ended || has_waited {
             self.may_pull = false;
             self.puller.start(now, links, store, cluster);
         }
@@ -443,23 +450,27 @@ impl Replicator {
     }
 
     /// Chooses the neighbours that are offered the latest changes: all if this node has written,
-    /// and otherwise a few.
+    /// and otherwise a few in its own zone and a few of the others.
     fn push(&mut self, now: Duration) {
         let has_written = self.pushed_version < self.store.own_version();
         self.pushed_change = self.store.latest();
         self.pushed_version = self.store.own_version();
         self.push_at = now + self.interval / PUSHES_PER_INTERVAL;
-        let mut lacking = Vec::new();
+        let (mut local, mut others) = (Vec::new(), Vec::new());
         for link in self.links.values_mut() {
             let may_lack = link.skip_unless_lacking(&self.store);
-            if may_lack {
-                lacking.push(link);
+            if may_lack && link.zone == Zone::Same {
+                local.push(link);
+            } else if may_lack {
+                others.push(link);
             }
         }
-        let count = if has_written { lacking.len() } else { lacking.len().min(FANOUT) };
-        for _ in 0..count {
-            let chosen = self.rng.below(lacking.len());
-            lacking.swap_remove(chosen).schedule_push();
+        for mut lacking in [local, others] {
+            let count = if has_written { lacking.len() } else { lacking.len().min(FANOUT) };
+            for _ in 0..count {
+                let chosen = self.rng.below(lacking.len());
+                lacking.swap_remove(chosen).schedule_push();
+            }
         }
     }
 }

@@ -7,6 +7,7 @@ mod handover;
 mod names;
 mod rosters;
 mod votes;
+mod zones;
 
 use crate::config::ConfigBuilder;
 use crate::core::Setup;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::super::{Batch, Cluster, MemberState, Members, Replicator, Snapshot};
+use super::super::{Batch, Cluster, MemberState, Members, Replicator, Snapshot, Topology, Zone};
 use super::Rng;
 use crate::core::context::tests::identity;
 use crate::wire::state::{Lane, Message};
@@ -33,7 +33,26 @@ impl Members for View {
     }
 }
 
+/// These nodes have no zones.
+impl Topology for View {
+    fn own(&self) -> Key {
+        unreachable!("only a node with a zone asks")
+    }
+
+    fn own_zone(&self) -> BTreeMap<Key, Vec<Key>> {
+        unreachable!("only a node with a zone asks")
+    }
+
+    fn neighbours_of(&self, _: Key) -> Option<Vec<Key>> {
+        unreachable!("only a node with a zone asks")
+    }
+}
+
 impl Cluster for View {
+    fn zone(&self, _: InstanceId) -> Zone {
+        Zone::Unknown
+    }
+
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
         self.neighbours.iter().map(|&index| (InstanceId(index as u64), Some(self.round_trip)))
     }
