@@ -13,6 +13,7 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import api
+import repeats
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
@@ -46,11 +47,12 @@ def document(source, flags=""):
 def write_api(source, out):
     modules = api.modules(document(source), document(source, "--document-hidden-items"))
     (out / "api").mkdir()
+    checked = repeats.checked_by(HERE.parent.glob("[0-9]*"))
     declarations = ""
     for module, code in sorted(modules.items()):
         # With one underscore, `gossip::store` and the crate `gossip_store` would share a file.
         name = module.replace("::", "__")
-        (out / "api" / f"{name}.rs").write_text(code)
+        (out / "api" / f"{name}.rs").write_text(repeats.without(checked, code))
         declarations += f"mod {name};\n"
     (out / "api/mod.rs").write_text(f"//! Every public item of the libraries.\n\n{declarations}\nfn send<T: Send>(it: T) -> T {{ it }}\n")
 

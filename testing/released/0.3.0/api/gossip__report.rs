@@ -1,119 +1,7 @@
 //! Each public item of `gossip::report`, used as programs may use it.
 
 fn counters_fields(it: &gossip::report::Counters) { let _: &u64 = &it.conflicts; let _: &u64 = &it.heartbeats; let _: &u64 = &it.heartbeats_stale; let _: &u64 = &it.members_refused; let _: &u64 = &it.news_dropped; let _: &u64 = &it.paused_us; let _: &u64 = &it.pauses; let _: &u64 = &it.probes; let _: &u64 = &it.received; let _: &u64 = &it.received_bytes; let _: &u64 = &it.rejected; let _: &u64 = &it.sends_dropped; let _: &u64 = &it.senseless; let _: &u64 = &it.sent; let _: &u64 = &it.sent_bytes; let _: &u64 = &it.strangers; let _: &u64 = &it.syncs; let _: &u64 = &it.suspicions; let _: &u64 = &it.evictions; let _: &u64 = &it.leases_lost; let _: &u64 = &it.send_errors; let _: &u64 = &it.sends_throttled; let _: &u64 = &it.refusals; let _: &u64 = &it.refusals_wrong; let _: &u64 = &it.refusals_unmatched; }
-fn counters_traits() where for<'any> gossip::report::Counters: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::convert::From<&'any gossip::Counters> + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn counters_traits_2<'de>() where gossip::report::Counters: std::default::Default { fn has<'de>() where gossip::report::Counters: std::default::Default, gossip::report::Counters: serde::de::Deserialize<'de> {} has(); }
 
-fn denial_reason_build_full() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::Full }; }
-fn denial_reason_build_earlier_life() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::EarlierLife }; }
-fn denial_reason_build_voters() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::Voters }; }
-fn denial_reason_build_unchanged() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::Unchanged }; }
-fn denial_reason_build_overtaken() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::Overtaken }; }
-fn denial_reason_build_lapsed() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::Lapsed }; }
-fn denial_reason_build_other() { let _ = || -> gossip::report::DenialReason { gossip::report::DenialReason::Other }; }
-fn denial_reason_match(it: &gossip::report::DenialReason) { match it {
-    gossip::report::DenialReason::Full { .. } => {}
-    gossip::report::DenialReason::EarlierLife { .. } => {}
-    gossip::report::DenialReason::Voters { .. } => {}
-    gossip::report::DenialReason::Unchanged { .. } => {}
-    gossip::report::DenialReason::Overtaken { .. } => {}
-    gossip::report::DenialReason::Lapsed { .. } => {}
-    gossip::report::DenialReason::Other { .. } => {}
-    _ => {}
-} }
-fn denial_reason_traits() where gossip::report::DenialReason: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::Denial> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn denial_reason_traits_2<'de>() { fn has<'de>() where gossip::report::DenialReason: serde::de::Deserialize<'de> {} has(); }
-
-fn grant_fields(it: &gossip::report::Grant) { let _: &gossip::LeaseName = &it.name; let _: &gossip::NodeId = &it.owner; let _: &gossip::Incarnation = &it.incarnation; let _: &gossip::Epoch = &it.token; }
-fn grant_traits() where gossip::report::Grant: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn grant_traits_2<'de>() { fn has<'de>() where gossip::report::Grant: serde::de::Deserialize<'de> {} has(); }
-
-fn key_use_fields(it: &gossip::report::KeyUse) { let _: &std::string::String = &it.key; let _: &std::vec::Vec<gossip::NodeId> = &it.members; }
-fn key_use_traits() where gossip::report::KeyUse: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn key_use_traits_2<'de>() { fn has<'de>() where gossip::report::KeyUse: serde::de::Deserialize<'de> {} has(); }
-
-fn lease_state_build_granted() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Granted }; }
-fn lease_state_build_endangered() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Endangered }; }
-fn lease_state_build_safe() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Safe }; }
-fn lease_state_build_expired() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Expired }; }
-fn lease_state_build_lost() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Lost }; }
-fn lease_state_build_released() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Released }; }
-fn lease_state_build_denied() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Denied }; }
-fn lease_state_build_other() { let _ = || -> gossip::report::LeaseState { gossip::report::LeaseState::Other }; }
-fn lease_state_match(it: &gossip::report::LeaseState) { match it {
-    gossip::report::LeaseState::Granted { .. } => {}
-    gossip::report::LeaseState::Endangered { .. } => {}
-    gossip::report::LeaseState::Safe { .. } => {}
-    gossip::report::LeaseState::Expired { .. } => {}
-    gossip::report::LeaseState::Lost { .. } => {}
-    gossip::report::LeaseState::Released { .. } => {}
-    gossip::report::LeaseState::Denied { .. } => {}
-    gossip::report::LeaseState::Other { .. } => {}
-    _ => {}
-} }
-fn lease_state_traits() where gossip::report::LeaseState: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::LeaseState> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn lease_state_traits_2<'de>() { fn has<'de>() where gossip::report::LeaseState: serde::de::Deserialize<'de> {} has(); }
-
-fn life_fields(it: &gossip::report::Life) { let _: &gossip::NodeId = &it.node; let _: &gossip::Incarnation = &it.incarnation; let _: &gossip::Epoch = &it.epoch; }
-fn life_traits() where gossip::report::Life: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn life_traits_2<'de>() { fn has<'de>() where gossip::report::Life: serde::de::Deserialize<'de> {} has(); }
-
-fn line_fields(it: &gossip::report::Line) { let _: &f64 = &it.t; let _: &gossip::report::Report = &it.report; }
-fn line_new(since_start: std::time::Duration, report: gossip::report::Report) -> gossip::report::Line { <gossip::report::Line>::new(since_start, report) }
-fn line_traits() where gossip::report::Line: serde::ser::Serialize + std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn line_traits_2<'de>() { fn has<'de>() where gossip::report::Line: serde::de::Deserialize<'de> {} has(); }
-
-fn member_fields(it: &gossip::report::Member) { let _: &gossip::NodeId = &it.node; let _: &gossip::Incarnation = &it.incarnation; let _: &std::net::SocketAddr = &it.addr; let _: &gossip::report::Status = &it.status; let _: &std::option::Option<gossip::report::Opinion> = &it.opinion; let _: &usize = &it.accusers; let _: &gossip::report::Verdict = &it.verdict; let _: &std::collections::BTreeMap<std::string::String, std::string::String> = &it.metadata; }
-fn member_traits() where for<'any> gossip::report::Member: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::convert::From<&'any gossip::Member> + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn member_traits_2<'de>() { fn has<'de>() where gossip::report::Member: serde::de::Deserialize<'de> {} has(); }
-
-fn member_clock_fields(it: &gossip::report::MemberClock) { let _: &gossip::NodeId = &it.node; let _: &[f64; 2] = &it.ahead; let _: &std::option::Option<[f64; 2]> = &it.off; let _: &f64 = &it.age; }
-fn member_clock_traits() where for<'any> gossip::report::MemberClock: serde::ser::Serialize + std::clone::Clone + std::cmp::PartialEq + std::convert::From<&'any gossip::MemberClock> + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn member_clock_traits_2<'de>() { fn has<'de>() where gossip::report::MemberClock: serde::de::Deserialize<'de> {} has(); }
-
-fn metadata_change_fields(it: &gossip::report::MetadataChange) { let _: &std::string::String = &it.key; let _: &std::option::Option<std::string::String> = &it.before; let _: &std::option::Option<std::string::String> = &it.after; }
-fn metadata_change_traits() where for<'any> gossip::report::MetadataChange: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::convert::From<&'any gossip::MetadataChange> + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn metadata_change_traits_2<'de>() { fn has<'de>() where gossip::report::MetadataChange: serde::de::Deserialize<'de> {} has(); }
-
-fn opinion_build_trust() { let _ = || -> gossip::report::Opinion { gossip::report::Opinion::Trust }; }
-fn opinion_build_suspect() { let _ = || -> gossip::report::Opinion { gossip::report::Opinion::Suspect }; }
-fn opinion_build_unsure() { let _ = || -> gossip::report::Opinion { gossip::report::Opinion::Unsure }; }
-fn opinion_build_other() { let _ = || -> gossip::report::Opinion { gossip::report::Opinion::Other }; }
-fn opinion_match(it: &gossip::report::Opinion) { match it {
-    gossip::report::Opinion::Trust { .. } => {}
-    gossip::report::Opinion::Suspect { .. } => {}
-    gossip::report::Opinion::Unsure { .. } => {}
-    gossip::report::Opinion::Other { .. } => {}
-    _ => {}
-} }
-fn opinion_traits() where gossip::report::Opinion: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::Opinion> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn opinion_traits_2<'de>() { fn has<'de>() where gossip::report::Opinion: serde::de::Deserialize<'de> {} has(); }
-
-fn refusal_reason_build_incarnation() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::Incarnation }; }
-fn refusal_reason_build_name_conflict() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::NameConflict }; }
-fn refusal_reason_build_rewound() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::Rewound }; }
-fn refusal_reason_build_below_floor() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::BelowFloor }; }
-fn refusal_reason_build_full() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::Full }; }
-fn refusal_reason_build_other_cluster() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::OtherCluster }; }
-fn refusal_reason_build_other() { let _ = || -> gossip::report::RefusalReason { gossip::report::RefusalReason::Other }; }
-fn refusal_reason_match(it: &gossip::report::RefusalReason) { match it {
-    gossip::report::RefusalReason::Incarnation { .. } => {}
-    gossip::report::RefusalReason::NameConflict { .. } => {}
-    gossip::report::RefusalReason::Rewound { .. } => {}
-    gossip::report::RefusalReason::BelowFloor { .. } => {}
-    gossip::report::RefusalReason::Full { .. } => {}
-    gossip::report::RefusalReason::OtherCluster { .. } => {}
-    gossip::report::RefusalReason::Other { .. } => {}
-    _ => {}
-} }
-fn refusal_reason_traits() where gossip::report::RefusalReason: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::Refusal> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn refusal_reason_traits_2<'de>() { fn has<'de>() where gossip::report::RefusalReason: serde::de::Deserialize<'de> {} has(); }
-
-fn report_build_view() { let _ = |field_0: gossip::report::View| -> gossip::report::Report { gossip::report::Report::View(field_0) }; }
-fn report_build_history_abandoned() { let _ = |field_0: gossip::report::View| -> gossip::report::Report { gossip::report::Report::HistoryAbandoned(field_0) }; }
-fn report_build_clocks_agree() { let _ = || -> gossip::report::Report { gossip::report::Report::ClocksAgree {  } }; }
-fn report_build_counters() { let _ = |field_0: gossip::report::Counters| -> gossip::report::Report { gossip::report::Report::Counters(field_0) }; }
-fn report_build_unknown() { let _ = || -> gossip::report::Report { gossip::report::Report::Unknown }; }
 fn report_match(it: &gossip::report::Report) { match it {
     gossip::report::Report::Started { node: field_node, incarnation: field_incarnation, addr: field_addr, pid: field_pid, .. } => { let _: &gossip::NodeId = field_node; let _: &gossip::Incarnation = field_incarnation; let _: &std::net::SocketAddr = field_addr; let _: &u32 = field_pid; }
     gossip::report::Report::Ready { node: field_node, members: field_members, .. } => { let _: &gossip::NodeId = field_node; let _: &usize = field_members; }
@@ -178,74 +66,10 @@ fn report_match(it: &gossip::report::Report) { match it {
     gossip::report::Report::Unknown { .. } => {}
     _ => {}
 } }
-fn report_of(own: &gossip::NodeId, event: &gossip::Event, advise: impl std::ops::FnOnce(&gossip::Event) -> std::string::String) -> std::option::Option<gossip::report::Report> { <gossip::report::Report>::of(own, event, advise) }
-fn report_started(own: &gossip::NodeId, incarnation: gossip::Incarnation, addr: std::net::SocketAddr, pid: u32) -> gossip::report::Report { <gossip::report::Report>::started(own, incarnation, addr, pid) }
-fn report_ready(own: &gossip::NodeId, members: usize) -> gossip::report::Report { <gossip::report::Report>::ready(own, members) }
-fn report_metadata(member: &gossip::Member) -> gossip::report::Report { <gossip::report::Report>::metadata(member) }
-fn report_lagged(lost: u64) -> gossip::report::Report { <gossip::report::Report>::lagged(lost) }
-fn report_stopped(own: &gossip::NodeId, reason: &gossip::StopReason) -> gossip::report::Report { <gossip::report::Report>::stopped(own, reason) }
-fn report_members(members: &[gossip::Member]) -> gossip::report::Report { <gossip::report::Report>::members(members) }
-fn report_suspicions(matrix: &[gossip::HeldOpinion]) -> gossip::report::Report { <gossip::report::Report>::suspicions(matrix) }
-fn report_keys(in_use: &gossip::KeysInUse) -> gossip::report::Report { <gossip::report::Report>::keys(in_use) }
-fn report_clocks(clock: &gossip::Clock, members: &[gossip::MemberClock]) -> gossip::report::Report { <gossip::report::Report>::clocks(clock, members) }
-fn report_counters(counters: &gossip::Counters) -> gossip::report::Report { <gossip::report::Report>::counters(counters) }
-fn report_view(view: &gossip::View) -> gossip::report::Report { <gossip::report::Report>::view(view) }
 fn report_level(level: &gossip::ClusterVersion) -> gossip::report::Report { <gossip::report::Report>::level(level) }
-fn report_votes(votes: &gossip::Votes) -> gossip::report::Report { <gossip::report::Report>::votes(votes) }
 fn report_standing(own: &gossip::NodeId, standing: gossip::QuorumStatus, epoch: std::option::Option<gossip::Epoch>, storage: gossip::StorageState) -> gossip::report::Report { <gossip::report::Report>::standing(own, standing, epoch, storage) }
-fn report_fault(fault: impl std::convert::Into<std::string::String>) -> gossip::report::Report { <gossip::report::Report>::fault(fault) }
-fn report_help(commands: &[&str]) -> gossip::report::Report { <gossip::report::Report>::help(commands) }
-fn report_error(message: impl std::convert::Into<std::string::String>) -> gossip::report::Report { <gossip::report::Report>::error(message) }
-fn report_traits() where gossip::report::Report: serde::ser::Serialize + std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn report_traits_2<'de>() { fn has<'de>() where gossip::report::Report: serde::de::Deserialize<'de> {} has(); }
 
-fn standing_build_unvoted() { let _ = || -> gossip::report::Standing { gossip::report::Standing::Unvoted }; }
-fn standing_build_in_quorum() { let _ = || -> gossip::report::Standing { gossip::report::Standing::InQuorum }; }
-fn standing_build_isolated() { let _ = || -> gossip::report::Standing { gossip::report::Standing::Isolated }; }
-fn standing_build_evicted() { let _ = || -> gossip::report::Standing { gossip::report::Standing::Evicted }; }
-fn standing_build_other() { let _ = || -> gossip::report::Standing { gossip::report::Standing::Other }; }
-fn standing_match(it: &gossip::report::Standing) { match it {
-    gossip::report::Standing::Unvoted { .. } => {}
-    gossip::report::Standing::InQuorum { .. } => {}
-    gossip::report::Standing::Isolated { .. } => {}
-    gossip::report::Standing::Evicted { .. } => {}
-    gossip::report::Standing::Other { .. } => {}
-    _ => {}
-} }
 fn standing_traits() where gossip::report::Standing: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::QuorumStatus> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn standing_traits_2<'de>() { fn has<'de>() where gossip::report::Standing: serde::de::Deserialize<'de> {} has(); }
-
-fn status_build_running() { let _ = || -> gossip::report::Status { gossip::report::Status::Running }; }
-fn status_build_pausing() { let _ = || -> gossip::report::Status { gossip::report::Status::Pausing }; }
-fn status_build_left() { let _ = || -> gossip::report::Status { gossip::report::Status::Left }; }
-fn status_build_other() { let _ = || -> gossip::report::Status { gossip::report::Status::Other }; }
-fn status_match(it: &gossip::report::Status) { match it {
-    gossip::report::Status::Running { .. } => {}
-    gossip::report::Status::Pausing { .. } => {}
-    gossip::report::Status::Left { .. } => {}
-    gossip::report::Status::Other { .. } => {}
-    _ => {}
-} }
-fn status_traits() where gossip::report::Status: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::Status> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn status_traits_2<'de>() { fn has<'de>() where gossip::report::Status: serde::de::Deserialize<'de> {} has(); }
-
-fn storage_build_good() { let _ = || -> gossip::report::Storage { gossip::report::Storage::Good }; }
-fn storage_build_failed() { let _ = || -> gossip::report::Storage { gossip::report::Storage::Failed }; }
-fn storage_build_none() { let _ = || -> gossip::report::Storage { gossip::report::Storage::None }; }
-fn storage_build_other() { let _ = || -> gossip::report::Storage { gossip::report::Storage::Other }; }
-fn storage_match(it: &gossip::report::Storage) { match it {
-    gossip::report::Storage::Good { .. } => {}
-    gossip::report::Storage::Failed { .. } => {}
-    gossip::report::Storage::None { .. } => {}
-    gossip::report::Storage::Other { .. } => {}
-    _ => {}
-} }
-fn storage_traits() where gossip::report::Storage: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::StorageState> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn storage_traits_2<'de>() { fn has<'de>() where gossip::report::Storage: serde::de::Deserialize<'de> {} has(); }
-
-fn suspicion_fields(it: &gossip::report::Suspicion) { let _: &gossip::NodeId = &it.observer; let _: &gossip::NodeId = &it.node; let _: &gossip::report::Opinion = &it.opinion; let _: &f64 = &it.phi; }
-fn suspicion_traits() where for<'any> gossip::report::Suspicion: serde::ser::Serialize + std::clone::Clone + std::cmp::PartialEq + std::convert::From<&'any gossip::HeldOpinion> + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn suspicion_traits_2<'de>() { fn has<'de>() where gossip::report::Suspicion: serde::de::Deserialize<'de> {} has(); }
 
 fn suspicion_reason_build_silence() { let _ = || -> gossip::report::SuspicionReason { gossip::report::SuspicionReason::Silence }; }
 fn suspicion_reason_build_refused() { let _ = || -> gossip::report::SuspicionReason { gossip::report::SuspicionReason::Refused }; }
@@ -261,44 +85,4 @@ fn suspicion_reason_match(it: &gossip::report::SuspicionReason) { match it {
 fn suspicion_reason_traits() where gossip::report::SuspicionReason: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::SuspicionReason> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
 fn suspicion_reason_traits_2<'de>() { fn has<'de>() where gossip::report::SuspicionReason: serde::de::Deserialize<'de> {} has(); }
 
-fn verdict_build_alive() { let _ = || -> gossip::report::Verdict { gossip::report::Verdict::Alive }; }
-fn verdict_build_suspended() { let _ = || -> gossip::report::Verdict { gossip::report::Verdict::Suspended }; }
-fn verdict_build_dead() { let _ = || -> gossip::report::Verdict { gossip::report::Verdict::Dead }; }
-fn verdict_build_left() { let _ = || -> gossip::report::Verdict { gossip::report::Verdict::Left }; }
-fn verdict_build_undecided() { let _ = || -> gossip::report::Verdict { gossip::report::Verdict::Undecided }; }
-fn verdict_build_other() { let _ = || -> gossip::report::Verdict { gossip::report::Verdict::Other }; }
-fn verdict_match(it: &gossip::report::Verdict) { match it {
-    gossip::report::Verdict::Alive { .. } => {}
-    gossip::report::Verdict::Suspended { .. } => {}
-    gossip::report::Verdict::Dead { .. } => {}
-    gossip::report::Verdict::Left { .. } => {}
-    gossip::report::Verdict::Undecided { .. } => {}
-    gossip::report::Verdict::Other { .. } => {}
-    _ => {}
-} }
-fn verdict_traits() where gossip::report::Verdict: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::Verdict> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn verdict_traits_2<'de>() { fn has<'de>() where gossip::report::Verdict: serde::de::Deserialize<'de> {} has(); }
-
 fn view_fields(it: &gossip::report::View) { let _: &gossip::Epoch = &it.epoch; let _: &gossip::ClusterId = &it.genesis; let _: &std::vec::Vec<gossip::NodeId> = &it.voters; let _: &std::option::Option<std::vec::Vec<gossip::NodeId>> = &it.next; let _: &f64 = &it.lease; let _: &u8 = &it.level; let _: &std::vec::Vec<gossip::report::Life> = &it.suspended; let _: &std::vec::Vec<gossip::report::Life> = &it.dead; let _: &std::vec::Vec<gossip::report::Life> = &it.left; let _: &std::vec::Vec<gossip::report::Grant> = &it.leases; }
-fn view_traits() where for<'any> gossip::report::View: serde::ser::Serialize + std::clone::Clone + std::cmp::PartialEq + std::convert::From<&'any gossip::View> + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn view_traits_2<'de>() { fn has<'de>() where gossip::report::View: serde::de::Deserialize<'de> {} has(); }
-
-fn voter_fields(it: &gossip::report::Voter) { let _: &gossip::NodeId = &it.node; let _: &gossip::report::VoterCondition = &it.condition; }
-fn voter_traits() where gossip::report::Voter: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn voter_traits_2<'de>() { fn has<'de>() where gossip::report::Voter: serde::de::Deserialize<'de> {} has(); }
-
-fn voter_condition_build_well() { let _ = || -> gossip::report::VoterCondition { gossip::report::VoterCondition::Well }; }
-fn voter_condition_build_silent() { let _ = || -> gossip::report::VoterCondition { gossip::report::VoterCondition::Silent }; }
-fn voter_condition_build_disk_lost() { let _ = || -> gossip::report::VoterCondition { gossip::report::VoterCondition::DiskLost }; }
-fn voter_condition_build_disk_failed() { let _ = || -> gossip::report::VoterCondition { gossip::report::VoterCondition::DiskFailed }; }
-fn voter_condition_build_other() { let _ = || -> gossip::report::VoterCondition { gossip::report::VoterCondition::Other }; }
-fn voter_condition_match(it: &gossip::report::VoterCondition) { match it {
-    gossip::report::VoterCondition::Well { .. } => {}
-    gossip::report::VoterCondition::Silent { .. } => {}
-    gossip::report::VoterCondition::DiskLost { .. } => {}
-    gossip::report::VoterCondition::DiskFailed { .. } => {}
-    gossip::report::VoterCondition::Other { .. } => {}
-    _ => {}
-} }
-fn voter_condition_traits() where gossip::report::VoterCondition: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::convert::From<gossip::VoterCondition> + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin {}
-fn voter_condition_traits_2<'de>() { fn has<'de>() where gossip::report::VoterCondition: serde::de::Deserialize<'de> {} has(); }
