@@ -110,7 +110,7 @@ pub struct HeartbeatInterval(u16);
 impl HeartbeatInterval {
     /// Below this, the resolution of timers would be a large part of the interval.
     const MILLIS_MIN: u16 = 10;
-    /// A round figure that fits in 16 bits.
+    /// It fits in 16 bits.
     const MILLIS_MAX: u16 = 60_000;
 
     /// Rounds down to milliseconds and clamps to the range.

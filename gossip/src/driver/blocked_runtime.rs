@@ -6,9 +6,8 @@ use std::time::Duration;
 
 use super::clock::thread_cpu_time;
 
-/// The minimum time between warnings. A round figure: a program that blocks once usually does so
-/// again, so less would fill the log, and with more an operator could not tell whether it still
-/// does.
+/// The minimum time between warnings. A program that blocks once usually does so again, so less
+/// would fill the log, and with more an operator could not tell whether it still does.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
 /// A delay counts from this fraction of the heartbeat interval on. A smaller part would report
 /// harmless jitter, and with a larger one the node could be suspected without a warning that says

@@ -15,8 +15,8 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::watch;
 
-/// How many lookups of one node can run at once. Others wait in a queue. A round figure: with
-/// fewer, some hanging names would hold up the rest, and each one costs a thread.
+/// How many lookups of one node can run at once. Others wait in a queue. With fewer, some hanging
+/// names would hold up the rest, and each one costs a thread.
 const THREADS_MAX: usize = 8;
 
 /// How long a [`Resolver`] that has an earlier answer waits for a new one. A working name server is

@@ -13,9 +13,9 @@ use crate::core::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
 use crate::core::view::{ClusterId, Epoch, LeaseName};
 
-/// The pause after reading the members: this much for each member, within the bounds below. These
-/// are round figures: shorter pauses spend more CPU time on scans while the cluster changes, and
-/// longer ones leave a failed member in a pool for longer.
+/// The pause after reading the members: this much for each member, within the bounds below. Shorter
+/// pauses spend more CPU time on scans while the cluster changes, and longer ones leave a failed
+/// member in a pool for longer.
 const PAUSE_PER_MEMBER: Duration = Duration::from_micros(25);
 const PAUSE_MIN: Duration = Duration::from_millis(5);
 const PAUSE_MAX: Duration = Duration::from_millis(250);

@@ -18,15 +18,14 @@ use super::command::{Command, KeyFileResult, KeyRequest, ReloadReply};
 use super::error::KeyFileError;
 use crate::core::crypto::{Entry, Keys};
 
-/// How often the file is read again. A round figure: less wakes an idle process more often, and
-/// more slows each step of a rotation.
+/// How often the file is read again. Less wakes an idle process more often, and more slows each
+/// step of a rotation.
 const READ_INTERVAL: Duration = Duration::from_secs(10);
 /// A changed file is used once it has been stable for this long, because a partly written file may
-/// be a valid list. A round figure: less may fall between two writes, and more delays every reload.
+/// be a valid list. Less may fall between two writes, and more delays every reload.
 const SETTLE_TIME: Duration = Duration::from_millis(100);
 /// A file that keeps changing is used as it is after this many reads, so that a reload always gets
-/// an answer. A round figure: fewer would give up on a slow writer, and more would keep the caller
-/// waiting.
+/// an answer. Fewer would give up on a slow writer, and more would keep the caller waiting.
 const SETTLE_ATTEMPTS_MAX: u32 = 50;
 /// The maximum file size in bytes. Eight keys need about 500, and the rest is for comments. Every
 /// read allocates and zeroes this much.

@@ -7,8 +7,8 @@
 
 use std::time::Duration;
 
-/// After a burst, every datagram wakes the task for this many intervals. A round figure: with less,
-/// the next burst could overflow the buffer while the task sleeps, and more only costs wake-ups.
+/// After a burst, every datagram wakes the task for this many intervals. With less, the next burst
+/// could overflow the buffer while the task sleeps, and more only costs wake-ups.
 const BURST_INTERVALS: u32 = 5;
 
 /// How far a timestamp may precede the last poll, since the two come from different clocks. With

@@ -17,7 +17,7 @@ const TIME_PER_WORK: u32 = 2;
 /// less than a tenth of the default interval late.
 const BURST: Duration = Duration::from_millis(10);
 /// A write runs at the latest this long after the previous one, so that other work cannot starve
-/// the writes. It is a round figure, many times what the largest write takes.
+/// the writes. That is many times what the largest write takes.
 const PAUSE_MAX: Duration = Duration::from_millis(100);
 
 #[derive(Debug)]

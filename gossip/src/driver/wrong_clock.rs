@@ -31,8 +31,8 @@ pub(super) struct WrongClock {
 }
 
 impl WrongClock {
-    /// A round figure. With less, a clock near the limit would move leases back and forth. More
-    /// keeps a good node without leases.
+    /// With less, a clock near the limit would move leases back and forth. More keeps a good node
+    /// without leases.
     const RECOVERY_TIME: Duration = Duration::from_secs(10);
 
     pub(super) fn new(policy: OnWrongClock) -> Self {

@@ -14,14 +14,14 @@ use crate::driver::{OnEviction, OnWrongClock};
 use crate::store::Store;
 use crate::{Config, ConfigBuilder, Metadata};
 
-/// The default length of a subscriber's event queue. A round figure: with less, a subscriber loses
-/// events in smaller bursts, and more costs memory from the start.
+/// The default length of a subscriber's event queue. With less, a subscriber loses events in
+/// smaller bursts, and more costs memory from the start.
 const EVENT_BUFFER_DEFAULT: usize = 1024;
 /// The longest event queue. It is allocated at the start, so an unlimited length could exhaust the
 /// memory.
 const EVENT_BUFFER_MAX: usize = 1 << 20;
-/// The default size of the socket buffers. A round figure: smaller buffers drop datagrams during a
-/// shorter pause of the process.
+/// The default size of the socket buffers. Smaller buffers drop datagrams during a shorter pause of
+/// the process.
 pub(super) const SOCKET_BUFFER_DEFAULT: usize = 4 << 20;
 /// The DSCP field has six bits.
 const DSCP_MAX: u8 = 63;

@@ -30,12 +30,11 @@ impl Node {
 }
 
 impl Clock {
-    /// How often `wait_past` polls while the cluster time is unknown. A round figure: a shorter
-    /// time wakes the caller more often for nothing, and a longer one delays it after the time has
-    /// become known.
+    /// How often `wait_past` polls while the cluster time is unknown. A shorter time wakes the
+    /// caller more often for nothing, and a longer one delays it after the time has become known.
     const RETRY_INTERVAL: Duration = Duration::from_millis(20);
     /// The longest that `wait_past` sleeps at once, and so how late it notices that a voter's clock
-    /// was set. A round figure.
+    /// was set.
     const SLEEP_MAX: Duration = Duration::from_secs(1);
 
     /// Bounds on the cluster time, without waiting. `None` unless this node knows the clocks of a

@@ -25,7 +25,7 @@ use crate::driver::write_queue::WRITES_MAX;
 use crate::driver::{self, Handles, Launch, Status};
 use crate::{Config, Metadata, NodeId};
 
-/// The capacity of the command queue. Callers wait while it is full, so any round figure works.
+/// The capacity of the command queue. Callers wait while it is full, so the value matters little.
 const COMMANDS_MAX: usize = 64;
 
 /// # Starting

@@ -20,7 +20,7 @@ pub struct Hint(Arc<[u8]>);
 impl Hint {
     /// The longest topic, in bytes.
     ///
-    /// It is a round figure with room for a name, and leaves most of the message to the body.
+    /// It has room for a name, and leaves most of the message to the body.
     pub const TOPIC_LEN_MAX: usize = 32;
     /// The maximum length of topic and body together, in bytes.
     ///

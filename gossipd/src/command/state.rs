@@ -23,7 +23,7 @@ use crate::print::{self, Table, plain};
 /// How many characters of a value a table or a line of `watch` shows.
 const SHOWN_MAX: usize = 80;
 /// How much longer than `--wait` the command waits for the agent, whose own answer explains more.
-/// It is a round figure that covers sending the largest value to a busy agent.
+/// It covers sending the largest value to a busy agent.
 const ANSWER_MARGIN: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Subcommand)]

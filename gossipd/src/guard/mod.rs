@@ -15,7 +15,7 @@
 //! - The **inner guard** acquires the lease and starts the command. The agent tells it when the
 //!   lease expires, on two clocks of the host, and renews that four times per lease length. When
 //!   only the grace period is left, all processes get SIGTERM, and before the expiry SIGKILL
-//!   ([`plan`]). An agent that is silent, for whatever reason, renews nothing. A command that ends
+//!   ([`kill_schedule`]). An agent that is silent, for whatever reason, renews nothing. A command that ends
 //!   by itself has lost the lease too if its last `lease check` has failed ([`checks`]).
 //! - The **outer guard** kills what is left if the inner one dies.
 //! - Both guards are child subreapers ([`process_tree`]), so they also find a daemon that has left

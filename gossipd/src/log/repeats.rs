@@ -13,8 +13,8 @@ use tokio::time::Instant;
 /// an eviction and a rejoin, so with less it would still bury other lines. With more, a second
 /// failure of the same member would be logged later.
 const PERIOD: Duration = Duration::from_secs(120);
-/// How many causes are told apart. It is a round figure that covers a line about each member of a
-/// cluster of some thousands. Further lines have one cause for each callsite.
+/// How many causes are told apart. It covers a line about each member of a cluster of some
+/// thousands. Further lines have one cause for each callsite.
 const CAUSES_MAX: usize = 4096;
 /// How many bytes of a line a summary repeats. With `CAUSES_MAX`, it bounds the memory.
 const LINE_MAX: usize = 1024;

@@ -18,8 +18,8 @@ use crate::input_error::shown_as_messages;
 use crate::wire::{Encoder, ExitNotice, Head, Item, Minor, More, Tag};
 use crate::{Config, Identity};
 
-/// The most bytes that are read. A round figure far above any real file, which would count as
-/// damaged if it were cut off. Without a limit, a wrong file could exhaust the memory.
+/// The most bytes that are read. That is far above any real file, which would count as damaged if
+/// it were cut off. Without a limit, a wrong file could exhaust the memory.
 const LEN_MAX: u64 = 64 << 10;
 /// The pause before each copy of a notice. Nothing acknowledges one, so the copies are spread out
 /// to survive a short burst of loss. Longer pauses would hold up the restart of the process.

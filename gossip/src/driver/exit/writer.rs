@@ -22,8 +22,8 @@ use crate::driver::disk_thread::Worker;
 use crate::wire::ExitNotice;
 
 /// How many files of ended processes a start leaves in a directory. If node names change at each
-/// start, nothing replaces them. A round figure: with fewer, a file could be removed before its
-/// notice is sent, and each one is read at every start.
+/// start, nothing replaces them. With fewer, a file could be removed before its notice is sent, and
+/// each one is read at every start.
 pub(super) const ENDED_MAX: usize = 16;
 
 /// What a node writes into its exit files, and where.
@@ -244,8 +244,8 @@ pub(crate) struct ExitUpdates {
 }
 
 impl ExitUpdates {
-    /// A round figure. Less scans the recipients in more iterations, and with more a notice may
-    /// miss new neighbours.
+    /// Less scans the recipients in more iterations, and with more a notice may miss new
+    /// neighbours.
     const COMPARE_INTERVAL: Duration = Duration::from_millis(100);
 
     pub(crate) fn new(files: Arc<ExitFiles>) -> Self {

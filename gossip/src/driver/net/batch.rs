@@ -33,8 +33,8 @@ pub(crate) struct Batch {
 }
 
 impl Batch {
-    /// Only Linux receives several datagrams per call. A round figure: fewer need more system
-    /// calls, and each one costs a buffer.
+    /// Only Linux receives several datagrams per call. Fewer need more system calls, and each one
+    /// costs a buffer.
     pub(crate) const CAPACITY: usize = if cfg!(target_os = "linux") { 16 } else { 1 };
 
     pub(crate) fn new() -> Self {

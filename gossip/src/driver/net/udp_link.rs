@@ -16,8 +16,8 @@ use super::throttle::{Sender, Throttle};
 use super::udp::Udp;
 use crate::core::events::counters::Counters;
 
-/// The minimum time between warnings about unsent datagrams. A round figure: less would fill the
-/// log during an outage, and with more an operator could not tell whether it has ended.
+/// The minimum time between warnings about unsent datagrams. Less would fill the log during an
+/// outage, and with more an operator could not tell whether it has ended.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
 /// How often a send is tried while it fails with what may be the ICMP error of an earlier datagram.
 /// Each failure consumes the pending error, so only one that arrives between two attempts fails the
@@ -25,7 +25,7 @@ const LOG_INTERVAL: Duration = Duration::from_secs(60);
 /// system calls if the error is this datagram's own.
 const SEND_ATTEMPTS: usize = 8;
 /// The most errors read from a socket at a time, so that a flood of them does not delay the timers.
-/// A round figure: with fewer, the crash of many neighbours would take more iterations to read.
+/// With fewer, the crash of many neighbours would take more iterations to read.
 const ERRORS_MAX: usize = 64;
 
 /// Sends and receives datagrams, and counts those that could not be sent.

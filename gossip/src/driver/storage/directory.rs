@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use crate::driver::error::StorageError;
 
-/// The largest file that is read, in bytes. A round figure far above any real state, which a
-/// smaller limit could lock out. Without one, a wrong file could exhaust the memory.
+/// The largest file that is read, in bytes. That is far above any real state, which a smaller limit
+/// could lock out. Without one, a wrong file could exhaust the memory.
 pub(super) const FILE_LEN_MAX: u64 = 256 * 1024;
 
 pub(super) const STATE: &str = "state";

@@ -6,8 +6,8 @@ use super::{Task, Wake};
 use crate::driver::command::Command;
 use crate::driver::error::StopReason;
 
-/// The most commands run per iteration. A round figure: more would let busy handles delay
-/// heartbeats and timers, and fewer would spend a whole iteration on each few commands.
+/// The most commands run per iteration. More would let busy handles delay heartbeats and timers,
+/// and fewer would spend a whole iteration on each few commands.
 const COMMANDS_MAX: usize = 64;
 
 impl Task {

@@ -26,8 +26,8 @@ use crate::driver::wakeups::Wakeups;
 /// their timers fire.
 const RECEIVE_MAX: usize = 1 << 16;
 
-/// The socket counts as failed after this many consecutive errors. A round figure: a few may be
-/// transient, and without a limit the task would spin on a broken socket.
+/// The socket counts as failed after this many consecutive errors. A few may be transient, and
+/// without a limit the task would spin on a broken socket.
 const RECEIVE_ERRORS_MAX: u32 = 64;
 
 /// If heartbeats have their own queue, an iteration stops reading the other queue once it has

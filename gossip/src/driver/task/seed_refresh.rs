@@ -14,7 +14,7 @@ use crate::driver::seed_parsing::Seed;
 use crate::driver::seeds::Seeds;
 
 /// How often seed names are resolved even if nothing seems wrong, because a host may have been
-/// replaced. A round figure: less loads the name servers, and more keeps a stale address longer.
+/// replaced. Less loads the name servers, and more keeps a stale address longer.
 const LOOKUP_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The seeds, their latest addresses, and when to resolve them again.
