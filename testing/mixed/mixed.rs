@@ -12,8 +12,8 @@ use gossip::mix::{self, Version};
 use gossip_sim::SECOND;
 use gossip_sim::campaign::{Batch, run_seeds};
 use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::invariants::pools::pools_are_exact;
 use gossip_sim::pods::Pods;
-use gossip_sim::pools::pools_are_exact;
 use gossip_sim::run::{env, run};
 use gossip_sim::world::{World, config};
 

@@ -1,10 +1,10 @@
 //! Runs many random scenarios, and shrinks and explains those that fail.
 
-use super::fault::Scenario;
+use crate::fault::Scenario;
 #[cfg(feature = "lasting")]
-use super::lasting::LastingFault;
-use super::run::{Failure, Mutation, Run, run};
-use super::writes::{Crashed, choose, crash_at_writes};
+use crate::lasting::LastingFault;
+use crate::power_failures::{Crashed, choose, crash_at_writes};
+use crate::run::{Failure, Mutation, Run, run};
 
 /// Runs a random scenario, then continues from copies with a crash at each of up to `writes` of its
 /// writes. Returns the number of writes that were tried. If something fails, it shrinks the faults

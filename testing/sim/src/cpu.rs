@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use super::Nanos;
+use crate::Nanos;
 
 /// What a node's work costs on one core, including the kernel's part.
 #[derive(Debug, Clone, Copy)]
@@ -49,7 +49,7 @@ pub(crate) struct Machine {
 impl Cpu {
     pub fn new(hosts: usize, hosts_per_machine: usize, cores: u64, costs: Costs) -> Self {
         let machines = vec![Machine::default(); hosts.div_ceil(hosts_per_machine)];
-        let (queued, socket_buffer) = (vec![false; hosts], super::host::SOCKET_BUFFER);
+        let (queued, socket_buffer) = (vec![false; hosts], crate::host::SOCKET_BUFFER);
         Self {
             costs,
             cores,

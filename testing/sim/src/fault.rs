@@ -1,16 +1,9 @@
 //! Faults and their schedule. A schedule is data: it can be printed, replayed and shrunk.
 
-use std::net::SocketAddr;
-
-use gossip::Metadata;
-use gossip::core::quorum::Durable;
-use gossip::member::StorageId;
-
-use super::Nanos;
-use super::network::Rule;
-use super::record::Record;
-use super::rng::Rng;
-use super::world::{Kept, World};
+use crate::Nanos;
+use crate::network::Rule;
+use crate::record::Record;
+use crate::rng::Rng;
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum Fault {
@@ -112,7 +105,7 @@ impl Scenario {
         // number of hosts.
         let hosts = 5 + rng.index(26).min(rng.index(26));
         let interval_ms = [50, 100, 200, 1000][rng.index(4)];
-        let interval = interval_ms * super::MS;
+        let interval = interval_ms * crate::MS;
         let calm = 220 * interval;
         let count = rng.between(2, 10);
         let mut faults: Vec<Scheduled> = (0..count)
@@ -166,7 +159,7 @@ impl Scenario {
 
     /// Loses half of all datagrams while the hosts start. This draws no random numbers.
     fn with_lossy_start(mut self) -> Self {
-        let until = 40 * self.interval_ms * super::MS;
+        let until = 40 * self.interval_ms * crate::MS;
         self.faults.insert(0, Scheduled { from: 0, until, fault: Fault::Net(Rule::Loss(0.5)) });
         self
     }
@@ -191,7 +184,7 @@ impl Scenario {
     /// schedule stays the same.
     #[must_use]
     pub fn with_exits(mut self) -> Self {
-        let (mut rng, interval) = (Rng::new(!self.seed), self.interval_ms * super::MS);
+        let (mut rng, interval) = (Rng::new(!self.seed), self.interval_ms * crate::MS);
         for _ in 0..rng.between(1, 4) {
             let (host, rival, at) =
                 (rng.index(self.hosts), rng.index(self.hosts), rng.between(40, 170));
@@ -253,7 +246,7 @@ impl Scenario {
     /// Adds waves of replacements under new names, draining, forgetting and, in half of the runs, a
     /// long loss of the majority.
     fn with_churn(mut self, rng: &mut Rng) -> Self {
-        let interval = self.interval_ms * super::MS;
+        let interval = self.interval_ms * crate::MS;
         self.forget_after = [20, 60, 9_000][rng.index(3)];
         let mut add = |from: u64, until: u64, fault| {
             self.faults.push(Scheduled { from: from * interval, until: until * interval, fault });
@@ -293,7 +286,7 @@ impl Scenario {
 
     /// A run without faults.
     pub fn calm(seed: u64, hosts: usize, interval_ms: u64) -> Self {
-        let interval = interval_ms * super::MS;
+        let interval = interval_ms * crate::MS;
         let (calm, end) = (100 * interval, 200 * interval);
         let (full_mesh_max, faults) = (32, Vec::new());
         Self {
@@ -324,16 +317,12 @@ impl Scenario {
     /// Adds a fault. `from` and `until` are in intervals.
     #[must_use]
     pub fn with(mut self, from: u64, until: u64, fault: Fault) -> Self {
-        let interval = self.interval_ms * super::MS;
+        let interval = self.interval_ms * crate::MS;
         self.faults.push(Scheduled { from: from * interval, until: until * interval, fault });
         self.calm = self.calm.max((until + 20) * interval);
         self.end = self.end.max(self.calm + 180 * interval);
         self
     }
-}
-
-fn lease_name(lease: u8) -> gossip::lease::LeaseName {
-    gossip::lease::LeaseName::new(format!("lease-{lease}")).expect("a short name")
 }
 
 /// Faults and requests that apply only to a cluster with voters.
@@ -381,184 +370,7 @@ fn random_fault(hosts: usize, interval: Nanos, rng: &mut Rng) -> Fault {
 
 impl Fault {
     /// Whether this is a user's request rather than a failure.
-    fn is_request(&self) -> bool {
+    pub(crate) fn is_request(&self) -> bool {
         matches!(self, Self::Lease(..) | Self::Metadata(_) | Self::Drain(_) | Self::Raise(_))
-    }
-}
-
-impl World {
-    /// Begins a fault, and returns the hosts that it touched.
-    pub fn begin(&mut self, number: usize, scheduled: &Scheduled) -> Vec<usize> {
-        self.say(|| format!("fault {number} begins: {:?}", scheduled.fault));
-        self.faults_on += usize::from(!scheduled.fault.is_request());
-        let now = self.now;
-        match &scheduled.fault {
-            Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
-            Fault::LaggingName => self.name_lags = true,
-            &Fault::Pause(host) => self.pause(host),
-            &Fault::Crash { host, .. } | &Fault::Kill(host) => self.end_process(host),
-            &Fault::Exit { host, commands, .. } => self.exit(number, host, commands),
-            &Fault::Replace { host, .. } => {
-                self.end_process(host);
-                // No other fault starts it again.
-                self.hosts[host].leaving = true;
-            }
-            &Fault::Forget { host, member } => {
-                let id = self.hosts[member].id.clone();
-                self.command(host, |node, now| node.forget(now, &id).is_ok());
-                return vec![host];
-            }
-            &Fault::Drain(host) => {
-                self.command(host, |node, now| {
-                    node.set_metadata(now, Metadata::READY, "false").is_ok()
-                });
-                return vec![host];
-            }
-            &Fault::Leave(host) => {
-                self.leave(host);
-                return vec![host];
-            }
-            &Fault::Drift(host, ppm) => self.hosts[host].clock.set_rate(now, f64::from(ppm)),
-            &Fault::WallJump(host, seconds) => {
-                self.hosts[host].set_wall(now, i64::from(seconds) * 1_000_000_000);
-            }
-            &Fault::WallSet(host, micros) => {
-                self.hosts[host].set_wall(now, 1_000 * i64::from(micros));
-            }
-            &Fault::Starve(host, lateness) => self.hosts[host].starved = lateness,
-            &Fault::Lease(host, lease) => {
-                let name = lease_name(lease);
-                self.command(host, |node, now| node.acquire(now, &name).is_ok());
-                return vec![host];
-            }
-            &Fault::DiskFails(host) => self.hosts[host].disk_fails = true,
-            &Fault::PowerFails { host, after } => self.hosts[host].power_fails = Some(after),
-            &Fault::Slew(host, ppm) => self.hosts[host].slew(now, f64::from(ppm)),
-            Fault::Voters(voters) => {
-                let names: Vec<_> =
-                    voters.iter().map(|&host| self.hosts[host].id.clone()).collect();
-                let Some(by) = (0..self.hosts.len()).find(|&host| self.hosts[host].is_up()) else {
-                    return Vec::new();
-                };
-                self.command(by, |node, now| node.change_voters(now, &names).is_ok());
-                return vec![by];
-            }
-            &Fault::Raise(host) => {
-                self.command(host, |node, now| node.raise_cluster_version(now).is_ok());
-                return vec![host];
-            }
-            &Fault::Metadata(host) => {
-                self.command(host, |node, at| {
-                    node.set_metadata(at, "at", &now.to_string()).is_ok()
-                });
-                return vec![host];
-            }
-            &Fault::Announced(host) => {
-                let length = std::time::Duration::from_nanos(scheduled.until - scheduled.from);
-                self.command(host, |node, now| node.announce_pause(now, length).is_ok());
-                self.pause(host);
-                return vec![host];
-            }
-            &Fault::Move(host) => {
-                let SocketAddr::V4(addr) = self.hosts[host].addr else { return Vec::new() };
-                let [_, b, c, d] = addr.ip().octets();
-                let addr = SocketAddr::from(([11 + (number % 100) as u8, b, c, d], 7000));
-                self.relocate(host, addr);
-                return vec![host];
-            }
-        }
-        Vec::new()
-    }
-
-    /// Ends a fault, and returns the hosts that it touched, with their events.
-    pub fn end(
-        &mut self,
-        number: usize,
-        scheduled: &Scheduled,
-    ) -> Vec<(usize, Vec<gossip::Event>)> {
-        self.say(|| format!("fault {number} ends: {:?}", scheduled.fault));
-        if !scheduled.fault.is_request() {
-            self.faults_on -= 1;
-            self.disturbed = self.now;
-        }
-        self.network.rules.retain(|(of, _)| *of != number);
-        match scheduled.fault {
-            Fault::Pause(host) | Fault::Announced(host) => return vec![(host, self.unpause(host))],
-            Fault::Crash { host, disk }
-                if self.hosts[host].node.is_none() && !self.hosts[host].leaving =>
-            {
-                let incarnation = if disk { self.hosts[host].stored + 1 } else { self.wipe(host) };
-                self.start(host, incarnation);
-                return vec![(host, self.drain(host))];
-            }
-            Fault::Exit { host, restart, .. } => {
-                if restart && self.hosts[host].node.is_none() && !self.hosts[host].leaving {
-                    self.start(host, self.hosts[host].stored + 1);
-                }
-                self.send_notice(number, host);
-                return vec![(host, self.drain(host))];
-            }
-            Fault::Replace { host, spare, same_addr } => {
-                if same_addr {
-                    self.displace(spare, self.hosts[host].addr);
-                }
-                self.start(spare, 1);
-                return vec![(spare, self.drain(spare))];
-            }
-            Fault::Drain(host) => {
-                self.command(host, |node, now| {
-                    node.set_metadata(now, Metadata::READY, "true").is_ok()
-                });
-            }
-            Fault::Lease(host, lease) => {
-                let name = lease_name(lease);
-                self.command(host, |node, now| node.release(now, &name).is_ok());
-            }
-            Fault::Drift(host, _) | Fault::Slew(host, _) => {
-                let now = self.now;
-                self.hosts[host].clock.set_rate(now, 0.0);
-            }
-            Fault::LaggingName => self.name_lags = false,
-            Fault::Starve(host, _) => self.hosts[host].starved = 0,
-            Fault::PowerFails { host, .. } => self.hosts[host].power_fails = None,
-            _ => {}
-        }
-        Vec::new()
-    }
-
-    fn end_process(&mut self, index: usize) {
-        if self.crashes_refuse { self.kill(index) } else { self.crash(index) }
-    }
-
-    /// Wipes a host's disk, if it has one, and returns the incarnation in which the host starts
-    /// again.
-    fn wipe(&mut self, index: usize) -> u64 {
-        let host = &mut self.hosts[index];
-        match self.wiping_keeps {
-            // Without a disk, the driver derives the incarnation from the clock, so a later one is
-            // always higher.
-            _ if host.disk == StorageId::default() => return host.stored + 1,
-            Kept::Nothing => self.replace_disk(index),
-            Kept::Id | Kept::IdAndCount => {
-                (host.durable, host.disk_replaced) = (Durable::default(), true);
-            }
-        }
-        if self.wiping_keeps == Kept::IdAndCount { self.hosts[index].stored + 1 } else { 1 }
-    }
-
-    /// Gives a command to a process. Returns whether the process is running and has accepted it.
-    pub fn command(
-        &mut self,
-        host: usize,
-        command: impl FnOnce(&mut gossip::core::Node, gossip::core::Now) -> bool,
-    ) -> bool {
-        let now = self.hosts[host].now(self.now);
-        if self.hosts[host].paused {
-            return false;
-        }
-        self.read_inbox(host, self.now);
-        let taken = self.hosts[host].node.as_mut().is_some_and(|node| command(node, now));
-        self.drain(host);
-        taken
     }
 }

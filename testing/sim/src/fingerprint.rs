@@ -10,7 +10,7 @@ use gossip::Event;
 use gossip::core::quorum::Durable;
 use gossip::wire::pack;
 
-use super::Nanos;
+use crate::Nanos;
 
 /// The variable that names the file to which every simulated world appends its fingerprint.
 const FILE_VARIABLE: &str = "SIM_FINGERPRINT_FILE";

@@ -12,9 +12,9 @@ use gossip::voters::View;
 use gossip::wire::{InstanceId, Minor, Tag};
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Record};
 
-use super::rng::Rng;
-use super::suspicions::AnnouncedSuspicions;
-use super::{MS, Nanos};
+use crate::rng::Rng;
+use crate::suspicions::AnnouncedSuspicions;
+use crate::{MS, Nanos};
 
 /// A datagram in flight, or waiting in a socket buffer.
 #[derive(Debug, Clone)]

@@ -10,14 +10,14 @@ use gossip::NodeId;
 use gossip::state::Batch;
 use gossip::voters::View;
 
-use super::fault::Fault;
-use super::network::Rule;
-use super::pool_keeper::PoolKeeper;
-use super::pools::{pool, pools_are_exact};
-use super::rng::Rng;
-use super::run::{Failure, Run};
-use super::state::live_copies_are_current;
-use super::{MS, SECOND};
+use crate::fault::Fault;
+use crate::invariants::pools::{pool, pools_are_exact};
+use crate::invariants::state::live_copies_are_current;
+use crate::network::Rule;
+use crate::pool_keeper::PoolKeeper;
+use crate::rng::Rng;
+use crate::run::{Failure, Run};
+use crate::{MS, SECOND};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LastingFault {

@@ -17,48 +17,31 @@
 )]
 #![allow(clippy::expect_used, reason = "a simulation that cannot be set up has to stop")]
 
-pub mod addrs;
-mod agenda;
-pub mod bounds;
 pub mod campaign;
-pub mod check;
-pub mod checks;
-pub mod clocks;
-pub mod commands;
 pub mod cpu;
-pub mod decided;
 pub mod exits;
 pub mod fault;
 pub mod fingerprint;
-pub mod forgotten;
 pub mod frame;
 pub mod host;
-mod inbox;
+pub mod invariants;
 #[cfg(feature = "lasting")]
 pub mod lasting;
-pub mod mutant;
-pub mod mutant_clocks;
-pub mod mutant_quorum;
+pub mod mutants;
 pub mod network;
-pub mod observed;
 pub mod pods;
 #[cfg(feature = "lasting")]
 pub mod pool_keeper;
-pub mod pools;
+pub mod power_failures;
 pub mod record;
-mod recorder;
+pub mod recorder;
 pub mod rng;
 pub mod run;
 pub mod scale;
-pub mod sealed;
-pub mod state;
 pub mod suspicions;
-pub mod tamper;
-pub mod told;
 pub mod traffic;
 pub mod world;
 pub mod writers;
-pub mod writes;
 
 /// The build of the library whose types the simulator takes.
 pub use gossip;

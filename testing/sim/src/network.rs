@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::rng::Rng;
-use super::{MS, Nanos};
+use crate::rng::Rng;
+use crate::{MS, Nanos};
 
 /// A rule that holds while its fault is active. Hosts are given by index.
 #[derive(Debug, Clone, PartialEq)]

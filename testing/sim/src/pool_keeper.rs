@@ -6,8 +6,8 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::pool::{Filter, Tracker};
 
-use super::Nanos;
-use super::host::Host;
+use crate::Nanos;
+use crate::host::Host;
 
 #[derive(Clone)]
 pub struct PoolKeeper {

@@ -5,8 +5,8 @@ use gossip::lease::{ClusterId, Epoch};
 use gossip::voters::View;
 use gossip::{Incarnation, NodeId};
 
-use super::rng::Rng;
-use super::world::World;
+use crate::rng::Rng;
+use crate::world::World;
 
 /// A table of tombstones that is full or nearly full.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

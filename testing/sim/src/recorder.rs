@@ -2,9 +2,9 @@
 
 use std::net::SocketAddr;
 
-use super::host::Packet;
-use super::rng::Rng;
-use super::{Nanos, SECOND};
+use crate::host::Packet;
+use crate::rng::Rng;
+use crate::{Nanos, SECOND};
 
 /// Records a share of all datagrams that arrive, and for each of them delivers an earlier one: to
 /// the same host or to another, under the address of its sender.

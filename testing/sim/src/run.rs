@@ -4,15 +4,16 @@ use std::time::Duration;
 
 use gossip::{ConfigBuilder, Event};
 
-use super::Nanos;
-use super::check::{Check as _, converged, suspicions_are_withdrawn};
-use super::checks::Checks;
-use super::decided::settled;
-use super::fault::{Fault, Scenario, Scheduled};
-use super::fingerprint::{Fingerprint, WorldFingerprint};
-use super::pools::pools_are_exact;
-use super::state::state_has_converged;
-use super::world::{self, Next, Step, World};
+use crate::Nanos;
+use crate::fault::{Fault, Scenario, Scheduled};
+use crate::fingerprint::{Fingerprint, WorldFingerprint};
+use crate::invariants::Check as _;
+use crate::invariants::Checks;
+use crate::invariants::liveness::settled;
+use crate::invariants::membership::{converged, suspicions_are_withdrawn};
+use crate::invariants::pools::pools_are_exact;
+use crate::invariants::state::state_has_converged;
+use crate::world::{self, Next, Step, World};
 
 /// A violation, when it happened, and the log if one was kept.
 #[derive(Debug)]

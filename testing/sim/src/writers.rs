@@ -7,9 +7,9 @@ use std::time::Duration;
 use gossip::NodeId;
 use gossip::state::{Batch, MemberState};
 
-use super::Nanos;
-use super::host::Host;
-use super::rng::Rng;
+use crate::Nanos;
+use crate::host::Host;
+use crate::rng::Rng;
 
 /// The application on each host, and all that it has written.
 #[derive(Debug, Clone)]

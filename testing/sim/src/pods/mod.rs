@@ -3,7 +3,6 @@
 //! Each pod runs an application that wants one lease for as long as it runs. The invariants are
 //! checked after every step.
 
-mod invariants;
 pub mod store;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,8 +13,8 @@ use gossip::store::{INITIAL_RECORD, Record, StoreReply, StoreRequest};
 use gossip::wire::ExitNotice;
 use gossip::{Config, Event};
 
-use self::invariants::Invariants;
 use self::store::{Access, Content, Store, failure};
+use crate::invariants::store::Invariants;
 use crate::world::{Next, Step, World};
 use crate::{MS, Nanos, SECOND};
 

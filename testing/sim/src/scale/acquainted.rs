@@ -3,10 +3,10 @@
 use gossip::ConfigBuilder;
 use gossip::core::Roster;
 
-use super::super::world::{World, config};
-use super::super::{MS, Nanos};
 pub use super::watch::INTERVAL;
 use super::watch::{INTRODUCTION, Watch};
+use crate::world::{World, config};
+use crate::{MS, Nanos};
 
 /// Starts nodes that know each other from a list, as after a deployment, so that the measurement
 /// excludes joining. One more host exists but is not started. The first five nodes are the voters.

@@ -1,9 +1,9 @@
 //! Clusters whose nodes start together and know only their seeds.
 
-use super::super::world::{World, config};
-use super::super::{MS, Nanos, SECOND};
 use super::acquainted::INTERVAL;
 use super::watch::{INTRODUCTION, Watch, run};
+use crate::world::{World, config};
+use crate::{MS, Nanos, SECOND};
 
 /// If some node does not know all others by then, the measurement fails.
 const LIMIT: Nanos = 60 * SECOND;

@@ -2,11 +2,12 @@
 
 use gossip::core::quorum::GONE_MAX;
 
-use super::super::network::Rule;
-use super::super::world::World;
-use super::super::{Nanos, SECOND, check};
 use super::acquainted::{INTERVAL, acquainted};
 use super::watch::{INTRODUCTION, Watch, run};
+use crate::invariants::membership;
+use crate::network::Rule;
+use crate::world::World;
+use crate::{Nanos, SECOND};
 
 /// How long the partition lasts before both sides change, and again afterwards. `BEFORE` is the
 /// time before the partition.
@@ -108,10 +109,10 @@ impl Asking {
             return Err(format!("n{index} is at view {:?}, not {:?}", epoch(index), epoch(0)));
         }
         while self.next < world.hosts.len() {
-            check::converged_at(world, self.next)?;
+            membership::converged_at(world, self.next)?;
             self.next += 1;
         }
         self.next = 0;
-        check::converged(world)
+        membership::converged(world)
     }
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use gossip::{Event, NodeId, Opinion, Verdict};
 
-use super::super::world::{Step, World};
-use super::super::{Nanos, SECOND};
 use super::acquainted::{INTERVAL, acquainted};
 use super::watch::{self, INTRODUCTION, Watch, run};
+use crate::world::{Step, World};
+use crate::{Nanos, SECOND};
 
 /// How long the nodes settle, and for how long what they send while idle is then counted.
 const SETTLE: Nanos = 12 * SECOND;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use super::super::world::World;
-use super::super::{MS, Nanos};
+use crate::world::World;
+use crate::{MS, Nanos};
 
 /// The heartbeat interval.
 pub const INTERVAL: Nanos = 100 * MS;

@@ -7,13 +7,13 @@ use std::time::Duration;
 use gossip::lease::{LeaseName, LeaseState};
 use gossip::{Event, NodeId, Verdict};
 
-use super::super::cpu::{Costs, Cpu};
-use super::super::network::Rule;
-use super::super::rng::Rng;
-use super::super::traffic::{Amount, HEADERS, Traffic};
-use super::super::world::{Step, World, config};
-use super::super::{MS, Nanos, SECOND};
 use super::acquainted::{INTERVAL, introduced};
+use crate::cpu::{Costs, Cpu};
+use crate::network::Rule;
+use crate::rng::Rng;
+use crate::traffic::{Amount, HEADERS, Traffic};
+use crate::world::{Step, World, config};
+use crate::{MS, Nanos, SECOND};
 
 /// A node without storage takes its incarnation from the wall clock, so it needs nine bytes on the
 /// wire.

@@ -2,12 +2,24 @@
 
 use std::net::SocketAddr;
 
-use gossip::crypto::Sealer;
+use gossip::crypto::{Keys, Sealer};
 
 use super::{Next, World};
+use crate::fault::Scenario;
 use crate::host::Packet;
+use crate::recorder::Recorder;
+use crate::run::config;
+
+const KEY: &[u8] = b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
 impl World {
+    /// Gives all nodes a key. To be called before any of them starts.
+    pub fn seal(&mut self, scenario: &Scenario, recorder: Option<Recorder>) {
+        self.config = config(scenario).sealed(true).build().expect("a valid configuration");
+        self.keys = Some(Keys::parse(KEY, self.config.cluster()).expect("a key"));
+        self.recorder = recorder;
+    }
+
     /// Gives a node that has just started its `Sealer`.
     pub(super) fn give_key(&mut self, index: usize) {
         let host = &mut self.hosts[index];

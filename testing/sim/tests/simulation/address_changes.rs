@@ -6,8 +6,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use gossip::wire::Head;
-use gossip_sim::check::converged;
-use gossip_sim::mutant::forge;
+use gossip_sim::invariants::membership::converged;
+use gossip_sim::mutants::forge;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
 use gossip_sim::world::{World, config};

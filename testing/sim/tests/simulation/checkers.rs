@@ -12,10 +12,12 @@ use gossip::voters::View;
 use gossip::{Event, Incarnation, NodeId};
 
 use crate::{Case, all_caught, loses_vouchers, newest_view, silenced};
-use gossip_sim::check::{Check as _, OwnerWrites, converged, suspicions_are_withdrawn};
-use gossip_sim::decided::{NoTwoInQuorum, OneViewChain};
 use gossip_sim::fault::{Fault, Scenario};
-use gossip_sim::mutant_quorum as broken;
+use gossip_sim::invariants::Check as _;
+use gossip_sim::invariants::leases::NoTwoInQuorum;
+use gossip_sim::invariants::membership::{OwnerWrites, converged, suspicions_are_withdrawn};
+use gossip_sim::invariants::views::OneViewChain;
+use gossip_sim::mutants::quorum as broken;
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Mutation, Run, run};
 use gossip_sim::world::{Next, World};

@@ -5,14 +5,15 @@ use std::collections::BTreeSet;
 
 use gossip::clock::ClockOffset;
 use gossip::{Event, NodeId};
-use gossip_sim::check::Check as _;
-use gossip_sim::clocks::TruthInside;
 use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::invariants::Check as _;
+use gossip_sim::invariants::clocks::TruthInside;
+use gossip_sim::mutants::clocks as broken;
 use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{Mutation, Run, env};
 use gossip_sim::world::World;
-use gossip_sim::{MS, Nanos, SECOND, mutant_clocks as broken};
+use gossip_sim::{MS, Nanos, SECOND};
 
 /// A cluster of 3 to 12 hosts whose clocks drift, are slewed and set, on a network that is slower
 /// in one direction.

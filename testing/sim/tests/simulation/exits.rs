@@ -160,12 +160,14 @@ fn false_notices_are_caught() {
         // A false notice also makes observers suspect a healthy node, which another checker would
         // report first.
         let mut run = Run::new(&scenario, false, mutation);
-        let mut checks =
-            (gossip_sim::decided::NoTwoInQuorum::default(), gossip_sim::commands::CommandsAreAlone);
+        let mut checks = (
+            gossip_sim::invariants::leases::NoTwoInQuorum::default(),
+            gossip_sim::invariants::commands::CommandsAreAlone,
+        );
         let what = std::iter::from_fn(|| {
             let touched = run.advance()?;
             Some(touched.iter().find_map(|(host, events)| {
-                use gossip_sim::check::Check as _;
+                use gossip_sim::invariants::Check as _;
                 checks
                     .0
                     .after(&run.world, *host, events)

@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
 use gossip::{Config, Event};
+use gossip_sim::invariants::pools::{pool, pools_are_exact};
 use gossip_sim::network::Rule;
-use gossip_sim::pools::{pool, pools_are_exact};
 use gossip_sim::run::env;
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos, SECOND};

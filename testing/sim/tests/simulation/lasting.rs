@@ -3,7 +3,7 @@
 use gossip::wire::{Item, More};
 use gossip_sim::fault::Scenario;
 use gossip_sim::lasting::LastingFault;
-use gossip_sim::mutant::forge;
+use gossip_sim::mutants::forge;
 use gossip_sim::run::Run;
 use gossip_sim::world::World;
 

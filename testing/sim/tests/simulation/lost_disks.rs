@@ -9,7 +9,7 @@ use gossip::lease::LeaseName;
 use gossip::voters::VoterCondition;
 use gossip::wire::Head;
 use gossip::{ConfigBuilder, Opinion};
-use gossip_sim::mutant::forge;
+use gossip_sim::mutants::forge;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
 use gossip_sim::world::{World, config};

@@ -64,16 +64,16 @@ mod zone;
 use gossip::wire::Head;
 use gossip::{Event, Opinion, Verdict};
 use gossip_sim::campaign::{Batch, Outcome, run_seeds, shrink};
-use gossip_sim::check::Check as _;
-use gossip_sim::decided::OneViewChain;
 use gossip_sim::fault::{Fault, Scenario};
-use gossip_sim::mutant;
+use gossip_sim::invariants::Check as _;
+use gossip_sim::invariants::event_order::SameOrder;
+use gossip_sim::invariants::large_clusters::SuspectedByObservers;
+use gossip_sim::invariants::views::OneViewChain;
+use gossip_sim::mutants;
 use gossip_sim::network::Rule;
-use gossip_sim::observed::SuspectedByObservers;
+use gossip_sim::power_failures::{choose, crash_at_writes};
 use gossip_sim::run::{Mutation, Run, env, run};
-use gossip_sim::told::SameOrder;
 use gossip_sim::world::World;
-use gossip_sim::writes::{choose, crash_at_writes};
 
 /// Random schedules of faults, with 5 to 30 nodes each.
 #[test]
@@ -361,7 +361,7 @@ fn silenced(seed: u64) -> Scenario {
 
 #[test]
 fn broken_quorums_are_caught_by_the_checker_they_are_meant_for() {
-    use gossip_sim::mutant_quorum as broken;
+    use gossip_sim::mutants::quorum as broken;
     let one_bad_link = Scenario::calm(3, 5, 100).voters(5).with(
         150,
         250,
@@ -402,7 +402,7 @@ fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
         });
     let stopped = stopped.with(62, 80, Fault::Net(Rule::OneWay(vec![3], vec![0, 1, 2])));
     let stopped = stopped.with(64, 80, Fault::Net(Rule::Partition(vec![3])));
-    let early: Mutation<'_> = &gossip_sim::mutant_quorum::looks_at_the_clocks_too_early;
+    let early: Mutation<'_> = &gossip_sim::mutants::quorum::looks_at_the_clocks_too_early;
     assert_eq!(caught(&stopped, early), "", "and without D7: S4");
 }
 
@@ -485,7 +485,7 @@ fn no_node_is_dead_after_all_were_cut_off_from_each_other() {
 /// Removes the vouchers from all heartbeats with these sequence numbers.
 fn loses_vouchers(world: &mut World, heartbeats: std::ops::Range<u64>) {
     let config = world.config.clone();
-    world.tamper = Some(mutant::forge(&config, move |_, frame, _| {
+    world.tamper = Some(mutants::forge(&config, move |_, frame, _| {
         if let Head::Heartbeat(beat) = &mut frame.head
             && heartbeats.contains(&beat.seq.get())
         {
@@ -583,16 +583,16 @@ fn caught(scenario: &Scenario, mutation: Mutation<'_>) -> String {
 #[test]
 fn mutants_are_caught_by_the_checker_they_are_meant_for() {
     let cases: [(Mutation<'_>, &str, &str); 10] = [
-        (&mutant::edits_records, "S6", "edits others' records"),
-        (&mutant::writes_for_others, "S6", "writes for others"),
-        (&mutant::invents_accusations, "S6", "invents accusations"),
-        (&mutant::hides_its_pauses, "S8", "hides its pauses"),
-        (&mutant::answers_answers, "storm", "answers answers"),
-        (&mutant::speaks_another_version, "refused", "speaks another version"),
-        (&mutant::passes_no_change_on, "old record", "passes no change on"),
-        (&mutant::stays_cut, "published suspicion", "stays cut"),
-        (&mutant::stays_deaf, "does not trust", "stays deaf"),
-        (&mutant::stutters, "S8", "stutters"),
+        (&mutants::membership::edits_records, "S6", "edits others' records"),
+        (&mutants::membership::writes_for_others, "S6", "writes for others"),
+        (&mutants::membership::invents_accusations, "S6", "invents accusations"),
+        (&mutants::membership::hides_its_pauses, "S8", "hides its pauses"),
+        (&mutants::membership::answers_answers, "storm", "answers answers"),
+        (&mutants::membership::speaks_another_version, "refused", "speaks another version"),
+        (&mutants::membership::passes_no_change_on, "old record", "passes no change on"),
+        (&mutants::membership::stays_cut, "published suspicion", "stays cut"),
+        (&mutants::membership::stays_deaf, "does not trust", "stays deaf"),
+        (&mutants::membership::stutters, "S8", "stutters"),
     ];
     for (mutation, expected, name) in cases {
         let what = caught(&eventful(3), mutation);
@@ -602,7 +602,7 @@ fn mutants_are_caught_by_the_checker_they_are_meant_for() {
             "{name} was not caught as {expected:?}: {what:?}"
         );
     }
-    let what = caught(&estranged(3), &mutant::digests_agree_always);
+    let what = caught(&estranged(3), &mutants::membership::digests_agree_always);
     assert!(what.contains("old record"), "what is not compared was repaired all the same: {what}");
 }
 
@@ -622,7 +622,7 @@ fn a_seed_replays_to_the_last_byte() {
 #[test]
 fn shrinking_keeps_what_matters() {
     let scenario = eventful(3);
-    let small = shrink(&scenario, &mutant::hides_its_pauses);
+    let small = shrink(&scenario, &mutants::membership::hides_its_pauses);
     assert_eq!(small.faults.len(), 1, "{:#?}", small.faults);
     assert!(matches!(small.faults[0].fault, Fault::Pause(_)));
 }
@@ -634,7 +634,7 @@ fn nonsense_with_good_checksums_is_survived() {
     for seed in 0..20 {
         let mut scenario = Scenario::calm(seed, 6, 100);
         scenario.end = scenario.calm;
-        let outcome = run(&scenario, false, &mutant::talks_nonsense);
+        let outcome = run(&scenario, false, &mutants::membership::talks_nonsense);
         // Such a cluster cannot be healthy, and the checkers may say so.
         let Ok(world) = outcome else { continue };
         assert!(

@@ -13,7 +13,7 @@ use gossip_sim::rng::Rng;
 use gossip_sim::run::{Mutation, env};
 use gossip_sim::scale::acquainted::{acquainted, acquainted_by};
 use gossip_sim::world::{World, config};
-use gossip_sim::{Nanos, SECOND, mutant_quorum};
+use gossip_sim::{Nanos, SECOND, mutants};
 
 /// How long the simulation runs between two checks.
 const STEP: Nanos = SECOND / 100;
@@ -188,6 +188,6 @@ fn voters_that_evict_no_node_or_a_running_one_are_caught() {
         mutation(&mut world);
         evicted_within(8 * SECOND, world, &(20..60).collect()).expect_err("a mutant")
     };
-    assert!(caught(&mutant_quorum::certifies_nothing).starts_with("0 of 40"));
-    assert!(caught(&mutant_quorum::hears_no_answer).contains("is alive"));
+    assert!(caught(&mutants::quorum::certifies_nothing).starts_with("0 of 40"));
+    assert!(caught(&mutants::quorum::hears_no_answer).contains("is alive"));
 }

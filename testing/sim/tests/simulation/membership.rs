@@ -2,7 +2,6 @@
 
 mod opinions;
 
-use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,10 +12,10 @@ use gossip::member::Refusal;
 use gossip::wire::{Frame, Head, Item, Minor};
 use gossip::{Event, Opinion, Record, Status};
 
-use gossip_sim::check::converged;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::frame::encoded;
 use gossip_sim::host::Host;
+use gossip_sim::invariants::membership::converged;
 use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::run;

@@ -9,7 +9,7 @@ use gossip::member::Refusal;
 use gossip::wire::{Head, Item};
 use gossip::{Event, Incarnation, NodeId};
 use gossip_sim::SECOND;
-use gossip_sim::mutant::forge;
+use gossip_sim::mutants::forge;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
 use gossip_sim::world::{World, config};
@@ -124,7 +124,7 @@ fn rebuilt(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
         world.drain(lost);
     }
     world.run_for(Duration::from_secs(40));
-    gossip_sim::check::converged(&world)
+    gossip_sim::invariants::membership::converged(&world)
 }
 
 #[test]

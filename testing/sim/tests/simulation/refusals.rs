@@ -10,7 +10,7 @@ use std::time::Duration;
 use gossip::lease::{LeaseName, LeaseState};
 use gossip::member::SuspicionReason;
 use gossip::{ConfigBuilder, Event, Opinion, Verdict};
-use gossip_sim::check::suspicions_are_withdrawn;
+use gossip_sim::invariants::membership::suspicions_are_withdrawn;
 use gossip_sim::network::Rule;
 use gossip_sim::run::env;
 use gossip_sim::world::{Step, World, config};

@@ -33,7 +33,7 @@ fn incarnations(seed: u64, large: bool, waits: bool) -> (u64, bool) {
     let incarnations = world.hosts[lonely].starts;
     world.network.rules.clear();
     world.run_for(Duration::from_secs(310));
-    (incarnations, gossip_sim::check::converged(&world).is_ok())
+    (incarnations, gossip_sim::invariants::membership::converged(&world).is_ok())
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use gossip::NodeId;
 
-use gossip_sim::check::converged;
+use gossip_sim::invariants::membership::converged;
 use gossip_sim::scale::acquainted::{acquainted, acquainted_by};
 use gossip_sim::scale::bootstrap::Bootstrap;
 use gossip_sim::scale::parted::Parted;

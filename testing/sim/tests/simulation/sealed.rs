@@ -8,8 +8,8 @@ use gossip::wire::Reject;
 use gossip::{Identity, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
+use gossip_sim::recorder::Recorder;
 use gossip_sim::run::{env, run};
-use gossip_sim::sealed::Recorder;
 use gossip_sim::world::World;
 
 /// Random schedules keep all invariants on encrypted links, while a fifth of all datagrams is

@@ -9,13 +9,15 @@ use gossip::core::{DATAGRAM_MAX, Node, Setup};
 use gossip::state::{Batch, Status};
 use gossip::wire::{Head, Item, More, Reject, decode};
 use gossip_sim::MS;
-use gossip_sim::check::Check as _;
 use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::invariants::Check as _;
+use gossip_sim::invariants::state::{
+    LeaversHandOver, live_copies_are_current, state_has_converged,
+};
 use gossip_sim::network::Rule;
+use gossip_sim::recorder::Recorder;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{env, run};
-use gossip_sim::sealed::Recorder;
-use gossip_sim::state::{LeaversHandOver, live_copies_are_current, state_has_converged};
 use gossip_sim::world::{Step, World};
 
 fn node(world: &mut World, host: usize) -> &mut Node {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use gossip::{Event, Opinion, Verdict};
 
-use gossip_sim::check::converged;
+use gossip_sim::invariants::membership::converged;
 use gossip_sim::network::Rule;
 use gossip_sim::world::{Step, World, config};
 use gossip_sim::{MS, Nanos, SECOND};

@@ -18,10 +18,10 @@
 use std::time::Duration;
 
 use gossip::lease::LeaseName;
-use gossip_sim::check::converged;
 use gossip_sim::cpu::Costs;
+use gossip_sim::invariants::membership::converged;
+use gossip_sim::invariants::pools::{pool, pools_are_exact};
 use gossip_sim::network::Rule;
-use gossip_sim::pools::{pool, pools_are_exact};
 use gossip_sim::run::env;
 use gossip_sim::scale::zone::{Outcome, Zone};
 use gossip_sim::world::World;

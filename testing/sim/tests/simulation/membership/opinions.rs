@@ -1,5 +1,7 @@
 //! Nodes' opinions of each other: when silence counts, when it does not, and when trust returns.
 
+use std::collections::BTreeSet;
+
 use super::*;
 
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -205,7 +207,7 @@ fn a_suspicion_is_withdrawn_if_the_member_is_no_neighbour_when_it_returns() {
         world.run_for(Duration::from_secs(3));
     }
     assert_well(&world);
-    assert_eq!(gossip_sim::check::suspicions_are_withdrawn(&world), Ok(()));
+    assert_eq!(gossip_sim::invariants::membership::suspicions_are_withdrawn(&world), Ok(()));
 }
 
 /// This also holds beyond a full mesh while a crashed node is suspected: one observer's opinions

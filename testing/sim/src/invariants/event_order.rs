@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use gossip::lease::{ClusterId, Epoch};
 use gossip::{Event, Incarnation, NodeId, Verdict};
 
-use super::check::Check;
-use super::world::World;
+use super::Check;
+use crate::world::World;
 
 /// S1, as users see it: if two subscribers both receive events for the same two decisions, the
 /// events have the same order and the same content.

@@ -6,9 +6,9 @@ use gossip::lease::Epoch;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, NodeId, Opinion};
 
-use super::Nanos;
-use super::check::Check;
-use super::world::World;
+use super::Check;
+use crate::Nanos;
+use crate::world::World;
 
 /// S3 in a cluster larger than a full mesh: while no fault is active, only nodes that an observer
 /// suspected are suspended.
@@ -76,7 +76,7 @@ impl Check for SuspectedByObservers {
         }
         for (id, suspension) in view.suspended.iter().filter(|(_, s)| s.since == view.epoch) {
             let isolated = self.isolated.get(id).is_some_and(|&at| at >= since(Self::FELT));
-            let well = |host: &super::host::Host| {
+            let well = |host: &crate::host::Host| {
                 host.id == *id
                     && host.runs_incarnation(suspension.incarnation)
                     && !host.is_young(world.now, world.interval())

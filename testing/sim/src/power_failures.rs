@@ -1,10 +1,10 @@
 //! Power failures at writes: for each chosen write of a run, a copy of the run continues with a
 //! crash there.
 
-use super::Nanos;
-use super::fault::Scenario;
-use super::rng::Rng;
-use super::run::{Failure, Run};
+use crate::Nanos;
+use crate::fault::Scenario;
+use crate::rng::Rng;
+use crate::run::{Failure, Run};
 
 /// A crash at a write that led to a violation.
 #[derive(Debug)]

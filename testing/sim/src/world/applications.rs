@@ -1,9 +1,25 @@
 //! Lets the hosts' applications write to their key/value state.
 
 use super::World;
-use crate::writers::{contents, own};
+use crate::fault::Scenario;
+use crate::rng::Rng;
+use crate::writers::{Writers, contents, own};
 
 impl World {
+    /// Makes two hosts in three write to their state now and then, until the scenario's faults are
+    /// over.
+    pub fn write_state(&mut self, scenario: &Scenario) {
+        let (next, versions, history, last) = Default::default();
+        self.writers = Some(Writers {
+            rng: Rng::new(!scenario.seed),
+            until: scenario.calm,
+            next,
+            versions,
+            history,
+            last,
+        });
+    }
+
     /// Tells a host's node to leave. An application that writes does so one last time, and nothing
     /// is sent in between.
     pub fn leave(&mut self, index: usize) {

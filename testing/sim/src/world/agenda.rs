@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::Nanos;
+use crate::Nanos;
 
 /// A priority queue ordered by time. Items scheduled for the same time come out in insertion order.
 ///

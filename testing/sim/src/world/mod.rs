@@ -1,39 +1,44 @@
 //! The world: the hosts, the network between them, and the schedule.
 
+mod addrs;
+mod agenda;
+mod applications;
+mod datagrams;
 mod disks;
+mod driver;
 mod encryption;
 mod exits;
+mod faults;
+mod inbox;
 mod processes;
+mod queries;
 pub mod refusals;
 mod run_queue;
 pub mod snapshot;
-mod writes;
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::core::DATAGRAM_MAX;
 use gossip::core::quorum::Durable;
-use gossip::crypto::{Keys, Sealer};
-use gossip::member::{Refusal, StorageId};
-use gossip::voters::QuorumStatus;
+use gossip::crypto::Keys;
+use gossip::member::StorageId;
 use gossip::{Config, Event, NodeId};
 
-use super::addrs::Addrs;
-use super::agenda::Agenda;
-use super::cpu::Cpu;
-use super::exits::Exits;
-use super::fingerprint::WorldFingerprint;
-use super::host::{Host, Packet, SOCKET_BUFFER};
-use super::network::Network;
-use super::recorder::Recorder;
-use super::rng::Rng;
-use super::tamper::Tamper;
-use super::traffic::Traffic;
-use super::writers::Writers;
-use super::{MS, Nanos};
+pub use self::addrs::Addrs;
+use self::agenda::Agenda;
+use crate::cpu::Cpu;
+use crate::exits::Exits;
+use crate::fingerprint::WorldFingerprint;
+use crate::host::{Host, Packet};
+use crate::mutants::Tamper;
+use crate::network::Network;
+use crate::recorder::Recorder;
+use crate::rng::Rng;
+use crate::traffic::Traffic;
+use crate::writers::Writers;
+use crate::{MS, Nanos};
 
 /// A scheduled event.
 #[derive(Debug, Clone)]
@@ -274,250 +279,6 @@ impl World {
             Next::Deliver(packet) => self.deliver(packet),
             Next::Refuse(refusal) => self.deliver_refusal(refusal),
         })
-    }
-
-    fn wake(&mut self, index: usize, at: Nanos) -> Step {
-        let host = &mut self.hosts[index];
-        if host.wake != at || host.node.is_none() {
-            return Step::Nothing;
-        }
-        host.wake = Nanos::MAX;
-        if host.paused || self.waits_for_cpu(index) {
-            return Step::Nothing;
-        }
-        self.run_process(index)
-    }
-
-    /// Lets a process read its socket and handle the timers that are due.
-    pub(super) fn run_process(&mut self, index: usize) -> Step {
-        self.read_inbox(index, self.now);
-        let host = &self.hosts[index];
-        let due = host.node.as_ref().and_then(gossip::core::Node::poll_timeout);
-        if due.is_some_and(|due| due <= host.now(self.now).boot) {
-            self.time_out(index);
-        }
-        Step::Host(index, self.drain(index))
-    }
-
-    fn time_out(&mut self, index: usize) {
-        let host = &mut self.hosts[index];
-        let now = host.now(self.now);
-        if let Some(node) = &mut host.node {
-            node.handle_timeout(now);
-        }
-    }
-
-    fn deliver(&mut self, packet: Packet) -> Step {
-        self.overhear(&packet);
-        // A host that has moved no longer receives at its old address.
-        let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
-        if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none())
-        {
-            self.answer_for_dead(dead, &packet);
-        }
-        if let Some(closed) = to.filter(|&to| self.hosts[to].node.is_none()) {
-            self.refuse_at_host(closed, &packet);
-        }
-        let Some(to) = to.filter(|&to| self.hosts[to].node.is_some()) else { return Step::Nothing };
-        if self.hosts[to].paused && self.hosts[to].inbox.len() >= SOCKET_BUFFER {
-            return Step::Nothing;
-        }
-        if self.notes_heard
-            && packet.is_heartbeat()
-            && !self.hosts[to]
-                .node
-                .as_ref()
-                .is_some_and(|node| packet.is_for_another(node.identity().instance_id()))
-            && let Some(&from) = self.addrs.get(&packet.from)
-        {
-            let hosts = self.hosts.len();
-            if self.heard.len() < hosts {
-                self.heard.resize_with(hosts, Vec::new);
-            }
-            let of = &mut self.heard[to];
-            if of.len() < hosts {
-                of.resize_with(hosts, Heard::default);
-            }
-            let heard = &mut of[from];
-            // A late heartbeat of a previous incarnation says nothing about the current one.
-            let started = self.hosts[from].started;
-            if packet.sent > heard.sent && packet.sent >= started {
-                let first = if heard.sent < started { self.now } else { heard.first };
-                *heard = Heard { at: self.now, sent: packet.sent, first };
-            }
-        }
-        let (from, bytes) = (packet.from, self.echoing.then(|| packet.bytes.clone()));
-        let step = self.arrive(to, packet);
-        if let Some(bytes) = bytes.filter(|_| !self.hosts[to].paused) {
-            self.send(to, from, &bytes);
-        }
-        step
-    }
-
-    /// Does what a driver does after each input: writes, sends, and collects events.
-    pub fn drain(&mut self, index: usize) -> Vec<Event> {
-        self.run_writer(index);
-        self.begin_write(index);
-        let mut buf = [0; DATAGRAM_MAX];
-        while let Some(transmit) =
-            self.hosts[index].node.as_mut().and_then(|n| n.poll_transmit(&mut buf))
-        {
-            self.send(index, transmit.to, &buf[..transmit.len]);
-        }
-        self.hosts[index].sealer.iter_mut().for_each(Sealer::answered);
-        let mut events = Vec::new();
-        while let Some(event) =
-            self.hosts[index].node.as_mut().and_then(gossip::core::Node::poll_event)
-        {
-            self.say(|| format!("n{index}: {event:?}"));
-            if let Some(fingerprint) = &mut self.fingerprint {
-                fingerprint.current.reported(self.now, index, &event);
-            }
-            let host = &mut self.hosts[index];
-            host.suspicions.apply(&host.id, &event);
-            events.push(event);
-        }
-        if let Some(node) = &self.hosts[index].node {
-            let (now, well) = (self.hosts[index].now(self.now).boot, node.is_well());
-            self.hosts[index].rejoin_backoff.note(now, well);
-        }
-        self.obey(index, &events);
-        if self.lookups
-            && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
-        {
-            self.look_up(index);
-        }
-        self.schedule_wake(index);
-        self.schedule_look(index);
-        events
-    }
-
-    pub(super) fn send(&mut self, from: usize, to: SocketAddr, plain: &[u8]) {
-        self.charge_datagram(from, plain.len());
-        self.traffic.iter_mut().for_each(|traffic| traffic.count(&self.config, plain));
-        let mut sealed = Vec::new();
-        match &mut self.hosts[from].sealer {
-            Some(sealer) => sealer.seal(plain, |bytes| sealed.push(bytes.to_vec())),
-            None => return self.carry(from, to, plain, None),
-        }
-        let message = plain.get(16..21).and_then(|message| message.try_into().ok());
-        sealed.iter().for_each(|bytes| self.carry(from, to, bytes, message));
-    }
-
-    fn carry(&mut self, from: usize, to: SocketAddr, bytes: &[u8], sealed: Option<[u8; 5]>) {
-        self.hosts[from].sent += 1;
-        if let Some(fingerprint) = &mut self.fingerprint {
-            fingerprint.current.sent(self.now, from, to, bytes);
-        }
-        let host = self.addrs.get(&to).copied();
-        host.into_iter().for_each(|host| self.refuse_on_path(from, host, to));
-        let arrivals = self.network.carry(from, host, bytes.len(), self.now, &mut self.rng);
-        for (at, damaged) in arrivals.into_iter().flatten() {
-            let mut bytes: Box<[u8]> = bytes.into();
-            if let Some(tamper) = &mut self.tamper {
-                bytes = tamper.apply(from, bytes);
-            }
-            if damaged {
-                for _ in 0..self.rng.between(1, 4) {
-                    let bit = self.rng.index(8 * bytes.len());
-                    bytes[bit / 8] ^= 1 << (bit % 8);
-                }
-            }
-            let (from, sent) = (self.hosts[from].addr, self.now);
-            let packet =
-                Packet { from, to, bytes, sent, stamp: None, damaged, sealed, repeated: false };
-            self.schedule(at, Next::Deliver(packet));
-        }
-    }
-
-    fn schedule_wake(&mut self, index: usize) {
-        let host = &mut self.hosts[index];
-        let Some(due) = host.node.as_ref().and_then(gossip::core::Node::poll_timeout) else {
-            return;
-        };
-        let mut at = host.clock.when(due.as_nanos() as Nanos);
-        if host.starved > 0 {
-            at += self.rng.between(0, host.starved);
-        }
-        // A wake-up that comes too early schedules another.
-        if at < self.hosts[index].wake {
-            let at = at.max(self.now);
-            self.hosts[index].wake = at;
-            self.schedule(at, Next::Wake(index));
-        }
-    }
-
-    /// Reacts to events as the driver or an application would.
-    fn obey(&mut self, index: usize, events: &[Event]) {
-        let rewound = |event: &&Event| {
-            matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. })
-        };
-        // The driver reads all events before it starts another incarnation.
-        for event in events.iter().find(rewound).into_iter().chain(events) {
-            let wanted = match event {
-                Event::Ready => {
-                    self.hosts[index].was_known = true;
-                    continue;
-                }
-                Event::LeaveDone { acknowledged, told } => {
-                    // If the node notified no neighbour, this does not count as a leave that other
-                    // nodes know of.
-                    self.hosts[index].left = *told > 0 && 2 * acknowledged >= *told;
-                    continue;
-                }
-                Event::SeedsSilent { .. } if self.lookups => {
-                    self.look_up(index);
-                    continue;
-                }
-                Event::Refused {
-                    reason: Refusal::Incarnation { highest } | Refusal::BelowFloor { highest },
-                    ..
-                } => highest.get(),
-                Event::Refused { reason: Refusal::Rewound { highest }, .. } => {
-                    self.replace_disk(index);
-                    self.rewound += 1;
-                    highest.get()
-                }
-                Event::Standing { standing: QuorumStatus::Evicted, .. } => self.hosts[index].stored,
-                _ => continue,
-            };
-            let up = self.hosts[index].is_up() && !self.hosts[index].leaving;
-            if up && self.waits && self.hosts[index].stored <= wanted {
-                self.come_back_later(index, wanted + 1);
-                return;
-            }
-            if up && self.hosts[index].stored <= wanted {
-                self.start(index, wanted + 1);
-                self.schedule_wake(index);
-                return;
-            }
-        }
-    }
-
-    fn come_back_later(&mut self, index: usize, incarnation: u64) {
-        let host = &mut self.hosts[index];
-        let why = host.node.as_ref().and_then(|node| node.must_rejoin()).map(|over| over.why);
-        if let Some(why) = why.filter(|_| host.waits_in != Some(host.starts)) {
-            host.waits_in = Some(host.starts);
-            let (wait, starts) = (host.rejoin_backoff.wait(why), host.starts);
-            self.schedule(
-                self.now + wait.as_nanos() as Nanos,
-                Next::Rejoin(index, starts, incarnation),
-            );
-        }
-    }
-
-    /// Resolves the seeds' names: to the current addresses of the first hosts, and to the first
-    /// hosts that are up.
-    fn look_up(&mut self, index: usize) {
-        let now = self.hosts[index].now(self.now);
-        let up = self.hosts.iter().filter(|host| host.is_up());
-        let mut seeds = self.seeds();
-        seeds.extend(up.take(4).map(|host| host.addr));
-        let seeds = self.lagging_seeds(index).unwrap_or(seeds);
-        if let Some(node) = &mut self.hosts[index].node {
-            node.set_seeds(now, seeds);
-        }
     }
 
     /// When one host last got a fresh heartbeat from another; zero if it never did.

@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, VecDeque};
 use gossip::lease::Epoch;
 use gossip::{Event, Incarnation, NodeId};
 
-use super::check::Check;
-use super::host::Host;
-use super::world::World;
-use super::{Nanos, SECOND};
+use super::Check;
+use crate::host::Host;
+use crate::world::World;
+use crate::{Nanos, SECOND};
 
 /// No node sends more per second than its heartbeats and probes account for. Two nodes that reply
 /// to each other's replies exceed this limit at once, however rarely such an exchange begins.

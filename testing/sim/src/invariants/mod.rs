@@ -1,19 +1,46 @@
-//! All checkers together, in the order in which they run.
+//! The checkers of the invariants. Unlike a node, a checker sees the true state of all hosts.
+//!
+//! A checker reads the world and never changes it. Safety is checked after every step, by the types
+//! that implement [`Check`]. Liveness is checked by functions, once the faults are over.
+
+pub mod bounds;
+pub mod clocks;
+pub mod commands;
+pub mod event_order;
+pub mod forgotten;
+pub mod large_clusters;
+pub mod leases;
+pub mod liveness;
+pub mod membership;
+pub mod pools;
+pub mod state;
+pub(crate) mod store;
+pub mod suspensions;
+pub mod views;
 
 use gossip::Event;
 
-use super::Nanos;
-use super::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
-use super::check::{Check, HonestOpinions, OwnPause, OwnerWrites};
-use super::clocks::TruthInside;
-use super::commands::CommandsAreAlone;
-use super::decided::{NoTwoInQuorum, OneViewChain, SuspectedByMajority};
-use super::forgotten::ForgottenStayOut;
-use super::observed::SuspectedByObservers;
-use super::state::{CopiesWereStates, LeaversHandOver};
-use super::told::SameOrder;
-use super::world::World;
+use self::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
+use self::clocks::TruthInside;
+use self::commands::CommandsAreAlone;
+use self::event_order::SameOrder;
+use self::forgotten::ForgottenStayOut;
+use self::large_clusters::SuspectedByObservers;
+use self::leases::NoTwoInQuorum;
+use self::membership::{HonestOpinions, OwnPause, OwnerWrites};
+use self::state::{CopiesWereStates, LeaversHandOver};
+use self::suspensions::SuspectedByMajority;
+use self::views::OneViewChain;
+use crate::Nanos;
+use crate::world::World;
 
+/// An invariant that must hold after every step.
+pub trait Check {
+    /// Checks the invariant after a step in which `host` ran and produced `events`.
+    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String>;
+}
+
+/// All checkers of safety, in the order in which they run.
 #[derive(Debug, Clone)]
 pub struct Checks {
     owner_writes: OwnerWrites,

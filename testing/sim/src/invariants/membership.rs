@@ -1,4 +1,4 @@
-//! Checkers of membership and opinions. Unlike a node, a checker sees the state of all hosts.
+//! Checkers of membership and opinions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -8,15 +8,10 @@ use gossip::member::Version;
 use gossip::wire::Minor;
 use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion};
 
-use super::host::Host;
-use super::world::World;
-use super::{MS, Nanos};
-
-/// An invariant that must hold after every step.
-pub trait Check {
-    /// Checks the invariant after a step in which `host` ran and produced `events`.
-    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String>;
-}
+use super::Check;
+use crate::host::Host;
+use crate::world::World;
+use crate::{MS, Nanos};
 
 /// S6: only its owner changes a node's record, and versions never decrease.
 ///

@@ -5,8 +5,8 @@ use gossip::lease::Epoch;
 use gossip::wire::{Frame, Head, Item, More, RegisterMessage};
 use gossip::{NodeId, Opinion};
 
-use super::mutant::forge;
-use super::world::{Kept, World};
+use super::forge;
+use crate::world::{Kept, World};
 
 /// Changes the messages about views that nodes send. `change` gets the sender's index.
 fn forge_message(

@@ -6,9 +6,9 @@ use gossip::Event;
 use gossip::core::{Node, read_delay_max};
 use gossip::wire::looks_like_heartbeat;
 
-use super::Nanos;
-use super::host::Packet;
-use super::world::{Next, Step, World};
+use super::{Next, Step, World};
+use crate::Nanos;
+use crate::host::Packet;
 
 impl World {
     /// Puts a datagram into a host's socket. The process reads it now or later.
@@ -39,7 +39,7 @@ impl World {
     }
 
     /// Hands all waiting datagrams to the node. `read` is when the process read its clocks.
-    pub(super) fn read_inbox(&mut self, index: usize, read: Nanos) {
+    pub(crate) fn read_inbox(&mut self, index: usize, read: Nanos) {
         for at in 0..self.hosts[index].inbox.len() {
             self.charge_datagram(index, self.hosts[index].inbox[at].bytes.len());
         }

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use gossip::{Event, Incarnation, NodeId};
 
-use super::Nanos;
-use super::check::Check;
-use super::world::World;
+use super::Check;
+use crate::Nanos;
+use crate::world::World;
 
 /// A node never lists a crashed member that was forgotten well before the node started.
 ///

@@ -7,8 +7,8 @@ use gossip::pool::Filter;
 use gossip::wire::Minor;
 use gossip::{NodeId, Verdict};
 
-use super::host::Host;
-use super::world::World;
+use crate::host::Host;
+use crate::world::World;
 
 /// The names in a node's pool. Empty if the host runs no node.
 pub fn pool(host: &Host) -> BTreeSet<NodeId> {

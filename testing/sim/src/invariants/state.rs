@@ -7,28 +7,10 @@ use gossip::state::{MemberState, Status};
 use gossip::wire::Minor;
 use gossip::{Event, NodeId};
 
-use super::check::Check;
-use super::fault::Scenario;
-use super::host::Host;
-use super::rng::Rng;
-use super::world::World;
-use super::writers::{Writers, contents, own};
-
-impl World {
-    /// Makes two hosts in three write to their state now and then, until the scenario's faults are
-    /// over.
-    pub fn write_state(&mut self, scenario: &Scenario) {
-        let (next, versions, history, last) = Default::default();
-        self.writers = Some(Writers {
-            rng: Rng::new(!scenario.seed),
-            until: scenario.calm,
-            next,
-            versions,
-            history,
-            last,
-        });
-    }
-}
+use super::Check;
+use crate::host::Host;
+use crate::world::World;
+use crate::writers::{contents, own};
 
 /// Every copy is a state that its owner has had. So batches are atomic, no key vanishes for a
 /// moment, and no removed key returns.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use gossip::wire::{Head, Heartbeat, Item, More};
 
-use super::mutant::forge;
-use super::world::World;
+use super::forge;
+use crate::world::World;
 
 fn forge_heartbeats(
     world: &mut World,

@@ -2,9 +2,9 @@
 
 use gossip::Event;
 
-use super::check::Check;
-use super::exits::Command;
-use super::world::World;
+use super::Check;
+use crate::exits::Command;
+use crate::world::World;
 
 /// S5 for commands: no node holds a lease while a command of an earlier holder may still work under
 /// it.

@@ -1,32 +1,15 @@
-//! Mutants: deliberately broken nodes and networks. A checker must catch each of them, which shows
-//! that the checker works.
+//! Mutants for the checkers of membership, opinions and traffic.
 
 use std::sync::Arc;
 
 use gossip::member::Version;
 use gossip::wire::{Doubt, Doubts, Frame, Head, Item, Level, Opinions, decode};
-use gossip::{Config, Incarnation, Opinion, Record};
+use gossip::{Incarnation, Opinion, Record};
 
-use super::frame::encoded;
-use super::host::Packet;
-use super::tamper::Tamper;
-use super::world::World;
-
-/// Decodes each datagram, lets `change` edit it, and encodes it again with a valid checksum.
-///
-/// It uses the public wire module, as another implementation of the protocol would.
-pub fn forge(
-    config: &Config,
-    mut change: impl FnMut(usize, &mut Frame, &mut Vec<Item>) + Clone + Send + 'static,
-) -> Tamper {
-    let config = config.clone();
-    Box::new(move |from, bytes: Box<[u8]>| {
-        let mut items = Vec::new();
-        let Ok(mut frame) = decode(&config, &bytes, &mut items) else { return bytes };
-        change(from, &mut frame, &mut items);
-        encoded(&config, &frame, &items).into()
-    })
-}
+use super::forge;
+use crate::frame::encoded;
+use crate::host::Packet;
+use crate::world::World;
 
 /// A node that edits others' records while passing them on, without changing their versions.
 pub fn edits_records(world: &mut World) {
@@ -149,12 +132,12 @@ pub fn passes_on_old_records(world: &mut World) {
 
 /// A partition that does not heal when it should: n1 does not hear n0.
 pub fn stays_cut(world: &mut World) {
-    world.network.rules.push((usize::MAX, super::network::Rule::OneWay(vec![0], vec![1])));
+    world.network.rules.push((usize::MAX, crate::network::Rule::OneWay(vec![0], vec![1])));
 }
 
 /// The same in the other direction: n0, which the checker examines first, does not hear n1.
 pub fn stays_deaf(world: &mut World) {
-    world.network.rules.push((usize::MAX, super::network::Rule::OneWay(vec![1], vec![0])));
+    world.network.rules.push((usize::MAX, crate::network::Rule::OneWay(vec![1], vec![0])));
 }
 
 /// A node whose heartbeats all have the same sequence number.
@@ -173,7 +156,7 @@ pub fn stutters(world: &mut World) {
 /// checksum.
 pub fn talks_nonsense(world: &mut World) {
     let config = world.config.clone();
-    let mut rng = super::rng::Rng::new(world.rng.word());
+    let mut rng = crate::rng::Rng::new(world.rng.word());
     world.tamper = Some(Box::new(move |_, mut bytes: Box<[u8]>| {
         if rng.chance(0.05) {
             for _ in 0..rng.between(1, 5) {
@@ -188,7 +171,7 @@ pub fn talks_nonsense(world: &mut World) {
 
 impl World {
     /// Replies to a probe on behalf of the process that has crashed on this host.
-    pub(super) fn answer_for_dead(&mut self, host: usize, packet: &Packet) {
+    pub(crate) fn answer_for_dead(&mut self, host: usize, packet: &Packet) {
         let Ok(frame) = decode(&self.config, &packet.bytes, &mut Vec::new()) else { return };
         let mut known =
             self.hosts.iter().filter_map(|other| other.node.as_ref()?.member(&self.hosts[host].id));

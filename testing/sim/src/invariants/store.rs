@@ -10,7 +10,7 @@ use gossip::store::Record;
 use crate::world::World;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Invariants {
+pub(crate) struct Invariants {
     /// The cluster ids that the right store has had. A misconfigured node that meets no other
     /// founds its own, which does not count.
     cluster_ids: BTreeSet<ClusterId>,
@@ -23,11 +23,11 @@ pub(super) struct Invariants {
 }
 
 impl Invariants {
-    pub(super) fn note_command(&mut self, host: usize, until: Moment) {
+    pub(crate) fn note_command(&mut self, host: usize, until: Moment) {
         self.commands.push((host, until));
     }
 
-    pub(super) fn is_own_cluster(&self, id: ClusterId) -> bool {
+    pub(crate) fn is_own_cluster(&self, id: ClusterId) -> bool {
         self.cluster_ids.contains(&id)
     }
 
@@ -37,7 +37,7 @@ impl Invariants {
     }
 
     /// S1 and S5. A handle becomes valid only with a grant, so two holders can only arise then.
-    pub(super) fn on_event(
+    pub(crate) fn on_event(
         &mut self,
         world: &World,
         host: usize,
@@ -68,7 +68,7 @@ impl Invariants {
 
     /// K4: a takeover frees all leases, so no node may be in quorum when the store accepts it, and
     /// no command may work.
-    pub(super) fn on_takeover(&mut self, world: &World, record: &Record) -> Result<(), String> {
+    pub(crate) fn on_takeover(&mut self, world: &World, record: &Record) -> Result<(), String> {
         self.cluster_ids.extend(record.view.as_ref().map(|view| view.genesis));
         match (0..world.hosts.len())
             .find(|&host| is_in_quorum(world, host) && self.counts(world, host))
@@ -89,7 +89,7 @@ impl Invariants {
     }
 
     /// The hosts that have a valid handle of the lease.
-    pub(super) fn holders(&self, world: &World, lease: &LeaseName) -> Vec<usize> {
+    pub(crate) fn holders(&self, world: &World, lease: &LeaseName) -> Vec<usize> {
         let holds = |host: usize| {
             world.hosts[host].node.as_ref().is_some_and(|node| node.quorum().holds(lease).is_some())
         };

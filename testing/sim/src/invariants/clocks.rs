@@ -8,10 +8,10 @@ use gossip::core::{Node, Now};
 use gossip::lease::Epoch;
 use gossip::{Event, NodeId};
 
-use super::check::Check;
-use super::host::Host;
-use super::world::World;
-use super::{MS, Nanos};
+use super::Check;
+use crate::host::Host;
+use crate::world::World;
+use crate::{MS, Nanos};
 
 /// C1 and C2: the bounds on neighbours' clocks and on cluster time contain the true value. C3: no
 /// correct clock is reported as wrong.

@@ -1,0 +1,144 @@
+//! The checker of S3 for clusters in which all members observe each other.
+
+use super::Check;
+use crate::Nanos;
+use crate::world::World;
+use gossip::core::quorum::majority;
+use gossip::lease::Epoch;
+use gossip::member::StorageId;
+use gossip::voters::QuorumStatus;
+use gossip::{Event, NodeId, Opinion};
+use std::collections::BTreeMap;
+
+/// S3: a suspended node was recently suspected by a majority of the voters, each by its own
+/// observation.
+///
+/// A voter also counts if the subject could not hear it, or if the voter never heard the current
+/// incarnation and probed it without a reply. The checker skips suspensions with other possible
+/// reasons: superseded incarnations, and nodes that may have been isolated. It exempts voters that
+/// have just started, since they had to poll other observers.
+#[derive(Debug, Clone, Default)]
+pub struct SuspectedByMajority {
+    /// When each voter last suspected each name; `Nanos::MAX` while it still does.
+    suspected: BTreeMap<(StorageId, NodeId), Nanos>,
+    newest: Option<Epoch>,
+    /// When each host last reported that it was isolated; `Nanos::MAX` while it still is.
+    troubled: BTreeMap<NodeId, Nanos>,
+    /// When each host was last seen to have missed a voter's heartbeats for a long time, even if
+    /// other voters gave it vouchers meanwhile.
+    deaf: BTreeMap<(NodeId, StorageId), Nanos>,
+    /// The earliest time at which each host can next be deaf to a voter, computed for this view and
+    /// this number of replaced disks.
+    deaf_from: BTreeMap<usize, (Nanos, Epoch, usize)>,
+}
+
+impl SuspectedByMajority {
+    /// How many intervals a reply, and the ballot that it leads to, may take.
+    const LATELY: Nanos = 30;
+    /// For how many intervals a node stays exempt after it was isolated.
+    const TROUBLE: Nanos = 120;
+    /// After this many intervals without hearing a voter, a host counts as deaf to it (T4). Voters
+    /// wait for W, which is longer.
+    const DEAF: Nanos = 20;
+
+    fn note(&mut self, world: &World, host: usize, events: &[Event]) {
+        let disk = world.hosts[host].disk;
+        for event in events {
+            match event {
+                Event::Opinion { observer, target, opinion, .. }
+                    if *observer == world.hosts[host].id =>
+                {
+                    let until = if *opinion == Opinion::Suspect { Nanos::MAX } else { world.now };
+                    self.suspected.insert((disk, target.clone()), until);
+                }
+                Event::Standing { standing: QuorumStatus::Isolated, .. } => {
+                    self.troubled.insert(world.hosts[host].id.clone(), Nanos::MAX);
+                }
+                Event::Standing { .. } => {
+                    self.troubled
+                        .entry(world.hosts[host].id.clone())
+                        .and_modify(|at| *at = world.now);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn note_deaf(&mut self, world: &World, host: usize) {
+        let Some(view) = world.view(host) else { return };
+        let (epoch, disks) = (view.epoch, world.old_disks.len());
+        // The time of the last heartbeat never decreases, so there is nothing to check before then.
+        let known = self.deaf_from.get(&host).filter(|known| (known.1, known.2) == (epoch, disks));
+        if known.is_some_and(|known| world.now < known.0) {
+            return;
+        }
+        let mut soonest = Nanos::MAX;
+        for voter in view.electorate.voters.keys() {
+            let from = world.hosts.iter().position(|h| h.disk == *voter);
+            if from == Some(host) {
+                continue;
+            }
+            let heard = from.map_or(0, |from| world.heard(host, from));
+            let deaf = heard + Self::DEAF * world.interval();
+            soonest = soonest.min(deaf);
+            if world.now >= deaf {
+                self.deaf.insert((world.hosts[host].id.clone(), *voter), world.now);
+            }
+        }
+        self.deaf_from.insert(host, (soonest, epoch, disks));
+    }
+}
+
+/// Whether a host was recently paused for long enough to be deaf to all voters. It cannot report
+/// that itself.
+fn slept(world: &World, host: usize, lately: Nanos) -> bool {
+    let deaf = SuspectedByMajority::DEAF * world.interval();
+    world.pauses[host]
+        .last()
+        .is_some_and(|&(from, until)| until >= lately && until.min(world.now) >= from + deaf)
+}
+
+impl Check for SuspectedByMajority {
+    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
+        if world.hosts.len() > world.config_mesh {
+            // Beyond a full mesh, voters rely on other observers: see `SuspectedByObservers`.
+            return Ok(());
+        }
+        self.note(world, host, events);
+        self.note_deaf(world, host);
+        let Some(view) = world.view(host).filter(|view| Some(view.epoch) > self.newest) else {
+            return Ok(());
+        };
+        self.newest = Some(view.epoch);
+        let lately = world.now.saturating_sub(Self::LATELY * world.interval());
+        for (id, suspension) in view.suspended.iter().filter(|(_, s)| s.since == view.epoch) {
+            let trouble = self.troubled.get(id).copied().unwrap_or_default();
+            let excepted = trouble.saturating_add(Self::TROUBLE * world.interval()) >= world.now
+                && trouble > 0;
+            let host = world.hosts.iter().position(|h| h.id == *id);
+            let well = |host: usize| {
+                world.hosts[host].runs_incarnation(suspension.incarnation)
+                    && !slept(world, host, lately)
+            };
+            let Some(host) = host.filter(|&host| !excepted && well(host)) else { continue };
+            let did = |voter: &StorageId| {
+                let until = self.suspected.get(&(*voter, id.clone())).copied().unwrap_or_default();
+                let deaf = self.deaf.get(&(id.clone(), *voter)).copied().unwrap_or_default();
+                let by = world.hosts.iter().position(|h| h.disk == *voter);
+                let called =
+                    |by: usize| world.hosts[by].is_up() && world.had_not_heard(by, host, lately);
+                let asks =
+                    |by: usize| called(by) || world.hosts[by].is_young(world.now, world.interval());
+                // No voter suspects itself.
+                until.max(deaf) >= lately || by.is_none_or(|by| by != host && asks(by))
+            };
+            if !majority(&view.electorate.voters, did) {
+                return Err(format!(
+                    "S3: view {} suspends {id}, whom no majority suspected",
+                    view.epoch
+                ));
+            }
+        }
+        Ok(())
+    }
+}

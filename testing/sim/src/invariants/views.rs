@@ -1,0 +1,109 @@
+//! The checker of the sequence of views: S1, S2, S5, S7 and S9.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use gossip::Event;
+use gossip::core::quorum::{Delta, Durable, majority};
+use gossip::lease::{ClusterId, Epoch};
+use gossip::member::StorageId;
+use gossip::voters::View;
+
+use super::Check;
+use crate::world::World;
+
+/// S1, S2, S5, S7 and S9: there is one sequence of views. Each view follows from the previous one,
+/// and is on the disks of a majority of its voters.
+#[derive(Debug, Clone, Default)]
+pub struct OneViewChain {
+    views: BTreeMap<(ClusterId, Epoch), Arc<View>>,
+    /// The newest view seen on each host, and in which run of its node.
+    seen: BTreeMap<usize, (u64, Epoch)>,
+    genesis: Option<ClusterId>,
+}
+
+impl Check for OneViewChain {
+    fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
+        let Some(view) = world.view(host) else { return Ok(()) };
+        let starts = world.hosts[host].starts;
+        match self.seen.insert(host, (starts, view.epoch)) {
+            Some((before, epoch)) if before == starts && epoch == view.epoch => return Ok(()),
+            Some((before, epoch)) if before == starts && epoch > view.epoch => {
+                return Err(format!("S1: n{host} went back from view {epoch} to {}", view.epoch));
+            }
+            _ => {}
+        }
+        if let Some(former) = self.genesis.replace(view.genesis)
+            && former != view.genesis
+            && world.remembers(former)
+        {
+            return Err(format!("S7: n{host} has a second cluster id, {}", view.genesis));
+        }
+        match self.views.get(&(view.genesis, view.epoch)) {
+            Some(known) if **known != **view => {
+                return Err(format!(
+                    "S1: two views of epoch {}: {known:?} and {view:?}",
+                    view.epoch
+                ));
+            }
+            Some(_) => return Ok(()),
+            None => {}
+        }
+        self.first_seen(world, view)?;
+        self.views.insert((view.genesis, view.epoch), view.clone());
+        Ok(())
+    }
+}
+
+impl OneViewChain {
+    /// Checks a view that no host has had before: it must follow from the previous view.
+    fn first_seen(&self, world: &World, view: &Arc<View>) -> Result<(), String> {
+        let Some(epoch) = view.epoch.get().checked_sub(1) else { return Ok(()) };
+        let before = Epoch::try_from(epoch).expect("smaller than one that was accepted");
+        let Some(before) = self.views.get(&(view.genesis, before)) else {
+            return Err(format!("S9: view {} appears before the one it follows", view.epoch));
+        };
+        for (id, gone) in before.gone.iter() {
+            let still = view.gone.get(id).is_some_and(|now| now.incarnation >= gone.incarnation);
+            if !still && view.floor < Some(gone.incarnation) {
+                return Err(format!("S2: view {} drops the tombstone of {id}", view.epoch));
+            }
+        }
+        // A delta that restores a node ends no incarnation. In any other delta, a suspension
+        // disappears only because that incarnation has ended.
+        let restores = before.gone == view.gone && before.floor == view.floor;
+        for (id, suspension) in
+            before.suspended.iter().filter(|(id, _)| !view.suspended.contains(id))
+        {
+            if !restores && !view.is_gone(id, suspension.incarnation) {
+                return Err(format!("S2: view {} has no tombstone for {id}", view.epoch));
+            }
+        }
+        for (lease, grant) in view.leases.iter() {
+            let known = before.leases.get(lease);
+            if known != Some(grant) && (known.is_some() || grant.token != view.epoch) {
+                return Err(format!("S5: {lease} passes from {known:?} to {grant:?}"));
+            }
+        }
+        let has =
+            |voter: &StorageId| world.disk(voter).is_some_and(|disk| holds(disk, before, view));
+        if !majority(&before.electorate.voters, has) {
+            return Err(format!(
+                "S9: view {} is not on the disks of a majority of its voters",
+                view.epoch
+            ));
+        }
+        Ok(())
+    }
+}
+
+/// Whether a disk holds this view or a later one, or has accepted the delta that leads to this
+/// view.
+fn holds(disk: &Durable, before: &View, view: &View) -> bool {
+    let stored = disk.view.as_ref();
+    let accepted = disk.ballots.accepted.as_ref().map(|(_, delta)| delta);
+    let steps = |delta: &Delta| before.after(delta).is_ok_and(|after| *after == *view);
+    stored.is_some_and(|stored| stored.epoch >= view.epoch)
+        || (stored.is_some_and(|stored| stored.epoch == before.epoch)
+            && accepted.is_some_and(steps))
+}

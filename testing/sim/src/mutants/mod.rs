@@ -1,0 +1,9 @@
+//! Mutants: deliberately broken nodes, drivers, disks and networks. A checker must catch each of
+//! them, which shows that the checker works.
+
+pub mod clocks;
+pub mod membership;
+pub mod quorum;
+mod tamper;
+
+pub use self::tamper::{Tamper, Tampering, forge};
