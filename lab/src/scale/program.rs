@@ -10,7 +10,7 @@ use super::report::{self, Context, Results};
 use benches::command_line::command_line;
 use gossip_sim::Nanos;
 use gossip_sim::scale::bootstrap::Bootstrap;
-use gossip_sim::scale::parted::Parted;
+use gossip_sim::scale::partition::Partition;
 use gossip_sim::scale::size::Size;
 use gossip_sim::scale::watch::Watch;
 
@@ -93,18 +93,22 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
         .map(|n| ascending(n));
     let [nodes, bootstraps, halves, racks] = sizes;
     let before = work(&nodes, Size::takes) + work(&bootstraps, Bootstrap::takes);
-    let mut run =
-        Run::new(arguments, before + work(&halves, Parted::takes) + work(&racks, Parted::takes));
+    let mut run = Run::new(
+        arguments,
+        before + work(&halves, Partition::takes) + work(&racks, Partition::takes),
+    );
     // Write first, so that an unwritable directory is noticed before the long measurements.
     run.write()?;
     run.each(&nodes, "{} nodes", Size::takes, Size::measure, |results| &mut results.sizes)?;
     run.each(&bootstraps, "bootstrap of {}", Bootstrap::takes, Bootstrap::measure, |results| {
         &mut results.bootstraps
     })?;
-    run.each(&halves, "halves of {}", Parted::takes, Parted::halves, |results| {
+    run.each(&halves, "halves of {}", Partition::takes, Partition::halves, |results| {
         &mut results.halves
     })?;
-    run.each(&racks, "a rack of {}", Parted::takes, Parted::rack, |results| &mut results.racks)?;
+    run.each(&racks, "a rack of {}", Partition::takes, Partition::rack, |results| {
+        &mut results.racks
+    })?;
     run.progress.finish();
     print!("{}", report::tables(&run.results));
     let broken = run.results.broken();

@@ -25,9 +25,10 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
     play_lasting_fault(whole, scenario.seed)?;
     crash_at_writes(scenario, &chosen).map_err(|Crashed { write, after, end, failure }| {
         let longer = Scenario { end, ..scenario.clone() };
-        let story = explain(&longer, &failure, &|world| world.crash_at = Some((write, after)));
+        let explanation =
+            explain(&longer, &failure, &|world| world.crash_at = Some((write, after)));
         let when = if after { "after" } else { "before" };
-        format!("with a crash at write {write}, {when} (SIM_WRITES=all to replay): {story}")
+        format!("with a crash at write {write}, {when} (SIM_WRITES=all to replay): {explanation}")
     })?;
     Ok(chosen.len() as u64)
 }
@@ -73,7 +74,7 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
     format!(
         "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip-sim \
          --test simulation seeds\nor, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed \
-         1\n{} hosts, {:?}, interval {} ms, mesh up to {}, resting: {}; {} of {} faults are \
+         1\n{} hosts, {:?}, interval {} ms, mesh up to {}, deferred reads: {}; {} of {} faults are \
          enough:\n{:#?}\nfor: {}\nthe log ends:\n{}",
         scenario.seed,
         failure.at as f64 / 1e9,
@@ -83,7 +84,7 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
         small.record,
         small.interval_ms,
         small.full_mesh_max,
-        small.rests,
+        small.defers_reads,
         small.faults.len(),
         scenario.faults.len(),
         small.faults,

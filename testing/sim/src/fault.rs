@@ -84,7 +84,7 @@ pub struct Scenario {
     pub interval_ms: u64,
     pub full_mesh_max: usize,
     /// Whether nodes leave heartbeats unread for a while when no peer waits for a reply.
-    pub rests: bool,
+    pub defers_reads: bool,
     /// Whether voters raise the cluster version automatically, after twenty intervals.
     pub raises: bool,
     /// Whether a crash leaves the host up, so that it refuses datagrams. Otherwise the host is
@@ -141,10 +141,19 @@ impl Scenario {
         }
         faults.sort_by_key(|fault| fault.from);
         let record = (voters > 0 && rng.chance(0.05)).then(|| Record::random(&mut rng));
-        let (rests, end) = (seed.is_multiple_of(2), calm + 240 * interval);
+        let (defers_reads, end) = (seed.is_multiple_of(2), calm + 240 * interval);
         let calm_run = Self::calm(seed, hosts, interval_ms);
-        let scenario =
-            Self { voters, record, full_mesh_max, rests, raises, faults, calm, end, ..calm_run };
+        let scenario = Self {
+            voters,
+            record,
+            full_mesh_max,
+            defers_reads,
+            raises,
+            faults,
+            calm,
+            end,
+            ..calm_run
+        };
         let scenario = if seed % 7 >= 5 { scenario.with_refusals() } else { scenario };
         let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
         let scenario = if seed % 11 == 10 { scenario.with_lossy_start() } else { scenario };
@@ -298,7 +307,7 @@ impl Scenario {
             record: None,
             interval_ms,
             full_mesh_max,
-            rests: true,
+            defers_reads: true,
             raises: false,
             refuses: false,
             faults,

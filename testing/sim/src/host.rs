@@ -135,8 +135,8 @@ pub struct Host {
     /// periodic reads.
     pub inbox: Vec<Packet>,
     /// When the process last read its socket, and when it is to do so again.
-    pub looked: Nanos,
-    pub look: Nanos,
+    pub last_read: Nanos,
+    pub next_read: Nanos,
     /// How many received datagrams the current incarnation may reject: damaged ones, and those
     /// addressed to a previous incarnation, which may have understood more of the protocol.
     pub excused: u64,
@@ -159,7 +159,7 @@ pub struct Host {
     /// The rejoin backoff after an eviction, and the run (`incarnation`) in which the host is
     /// waiting to rejoin.
     pub rejoin_backoff: RejoinBackoff,
-    pub waits_in: Option<u64>,
+    pub rejoin_scheduled_in: Option<u64>,
     /// The metadata that its node starts with.
     pub metadata: Metadata,
     /// Whether its node decides views in an external store, and so has no seeds.
@@ -201,8 +201,8 @@ impl Host {
             paused: false,
             refuses: false,
             inbox: Vec::new(),
-            looked: 0,
-            look: Nanos::MAX,
+            last_read: 0,
+            next_read: Nanos::MAX,
             excused: 0,
             sent: 0,
             starved: 0,
@@ -214,7 +214,7 @@ impl Host {
             raw,
             learns_addr: false,
             rejoin_backoff: RejoinBackoff::default(),
-            waits_in: None,
+            rejoin_scheduled_in: None,
             metadata: Metadata::default(),
             has_store: false,
             suspicions: AnnouncedSuspicions::default(),
@@ -282,7 +282,7 @@ impl Host {
         self.started = now;
         self.inbox.clear();
         self.excused = 0;
-        (self.looked, self.look) = (now, Nanos::MAX);
+        (self.last_read, self.next_read) = (now, Nanos::MAX);
         self.paused = false;
         self.wake = Nanos::MAX;
         let previous = self.node.take().filter(|node| !node.is_stopped());

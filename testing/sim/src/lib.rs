@@ -19,6 +19,7 @@
 
 pub mod campaign;
 pub mod cpu;
+pub mod eavesdropper;
 pub mod exits;
 pub mod fault;
 pub mod fingerprint;
@@ -34,7 +35,6 @@ pub mod pods;
 pub mod pool_keeper;
 pub mod power_failures;
 pub mod record;
-pub mod recorder;
 pub mod rng;
 pub mod run;
 pub mod scale;

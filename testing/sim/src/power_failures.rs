@@ -64,18 +64,19 @@ fn recover(run: &mut Run<'_>, scenario: &Scenario) -> Result<(), Failure> {
     let interval = run.world.interval();
     // A late crash gets as much time to recover as there is after the last fault.
     run.end = run.end.max(run.world.now + (scenario.end - scenario.calm) + 20 * interval);
-    let (mut look, mut well_since) = (scenario.calm, None);
+    let (mut next_check, mut recovered_since) = (scenario.calm, None);
     while run.step()? {
         let now = run.world.now;
-        if now < look {
+        if now < next_check {
             continue;
         }
-        look = now + 10 * interval;
+        next_check = now + 10 * interval;
         let back =
             run.world.powerless == 0 && run.world.hosts.iter().all(|host| !host.crash_after_write);
-        well_since = (back && run.well().is_ok()).then(|| well_since.unwrap_or(now));
-        if well_since.is_some_and(|since: Nanos| now >= since + STABLE_INTERVALS * interval) {
-            return run.sound().map_err(|what| run.failed(what));
+        recovered_since =
+            (back && run.check_recovered().is_ok()).then(|| recovered_since.unwrap_or(now));
+        if recovered_since.is_some_and(|since: Nanos| now >= since + STABLE_INTERVALS * interval) {
+            return run.check_counters().map_err(|what| run.failed(what));
         }
     }
     run.finish()

@@ -89,9 +89,9 @@ impl<'a> Run<'a> {
         if let Some(record) = scenario.record {
             record.write(&mut world, scenario.voters);
         }
-        world.config_mesh = scenario.full_mesh_max;
-        world.lookups = true;
-        world.rests = scenario.rests;
+        world.full_mesh_max = scenario.full_mesh_max;
+        world.refreshes_seeds = true;
+        world.defers_reads = scenario.defers_reads;
         world.crashes_refuse = scenario.refuses;
         world.log = log.then(String::new);
         mutation(&mut world);
@@ -173,7 +173,9 @@ impl<'a> Run<'a> {
     /// Runs to the end, when the cluster must have recovered.
     pub fn finish(&mut self) -> Result<(), Failure> {
         while self.step()? {}
-        self.sound().and_then(|()| self.well()).map_err(|what| self.failed(what))
+        self.check_counters()
+            .and_then(|()| self.check_recovered())
+            .map_err(|what| self.failed(what))
     }
 
     /// Goes on after the end of the schedule.
@@ -202,7 +204,7 @@ impl<'a> Run<'a> {
     }
 
     /// Checks for violations that may happen at any time and are recorded in counters.
-    pub fn sound(&self) -> Result<(), String> {
+    pub fn check_counters(&self) -> Result<(), String> {
         if self.world.network.stats.longest > gossip::core::DATAGRAM_MAX {
             return Err(format!("a datagram of {} bytes", self.world.network.stats.longest));
         }
@@ -213,7 +215,7 @@ impl<'a> Run<'a> {
     }
 
     /// Checks that the cluster has recovered, as it must by the end of the run.
-    pub fn well(&self) -> Result<(), String> {
+    pub fn check_recovered(&self) -> Result<(), String> {
         if self.scenario.voters > 0 {
             settled(&self.world)?;
         }

@@ -1,7 +1,7 @@
 //! Defines the figures: how each is called in tables, charts and CSV, and which result it shows.
 
 use gossip_sim::scale::bootstrap::Bootstrap;
-use gossip_sim::scale::parted::Parted;
+use gossip_sim::scale::partition::Partition;
 use gossip_sim::scale::size::Size;
 
 /// One figure of a measurement.
@@ -53,18 +53,18 @@ const SPREAD: Figure<Size> =
 pub(super) const DEAD: Figure<Size> =
     seconds("death_known_to_all", "death by verdict, known to all", |size| Some(time(size.dead)));
 
-pub(super) const ONE_AGAIN: Figure<Parted> =
+pub(super) const ONE_AGAIN: Figure<Partition> =
     seconds("one_again_after_healing", "one again after healing", |parted| {
         Some(time(parted.one_again))
     });
-const CUT_OFF: Figure<Parted> = Figure {
+const CUT_OFF: Figure<Partition> = Figure {
     name: "cut_off",
     unit: "nodes",
     label: "cut off",
     decimals: 0,
     of: |parted| Some(parted.cut_off as f64),
 };
-const DEATHS: Figure<Parted> = Figure {
+const DEATHS: Figure<Partition> = Figure {
     name: "declared_dead_meanwhile",
     unit: "lives",
     label: "declared dead meanwhile",
@@ -90,7 +90,7 @@ const STRANGERS_SENT: Figure<Bootstrap> = Figure {
 pub(super) const OF_SIZE: [Figure<Size>; 9] =
     [BYTES, DATAGRAMS, LONGEST, FOUNDED, JOINED, NEWCOMER, SUSPECTED, SPREAD, DEAD];
 /// All figures of parts that meet again.
-pub(super) const OF_PARTED: [Figure<Parted>; 3] = [CUT_OFF, ONE_AGAIN, DEATHS];
+pub(super) const OF_PARTED: [Figure<Partition>; 3] = [CUT_OFF, ONE_AGAIN, DEATHS];
 /// All figures of new nodes that start together.
 pub(super) const OF_BOOTSTRAP: [Figure<Bootstrap>; 3] =
     [STRANGERS_KNOW, STRANGERS_FOUNDED, STRANGERS_SENT];

@@ -16,7 +16,7 @@ pub(super) use markdown::tables;
 
 use crate::out;
 use gossip_sim::scale::bootstrap::Bootstrap;
-use gossip_sim::scale::parted::Parted;
+use gossip_sim::scale::partition::Partition;
 use gossip_sim::scale::size::Size;
 
 /// All measurements, from small to large.
@@ -24,13 +24,13 @@ use gossip_sim::scale::size::Size;
 pub(super) struct Results {
     pub(super) sizes: Vec<Size>,
     pub(super) bootstraps: Vec<Bootstrap>,
-    pub(super) halves: Vec<Parted>,
-    pub(super) racks: Vec<Parted>,
+    pub(super) halves: Vec<Partition>,
+    pub(super) racks: Vec<Partition>,
 }
 
 impl Results {
     /// All clusters that were split, into halves or by a rack.
-    fn parted(&self) -> impl Iterator<Item = &Parted> {
+    fn parted(&self) -> impl Iterator<Item = &Partition> {
         self.halves.iter().chain(&self.racks)
     }
 
@@ -38,7 +38,7 @@ impl Results {
     pub(super) fn broken(&self) -> Vec<String> {
         let sizes = self.sizes.iter().map(|size| size.check(&self.sizes[0]));
         let others =
-            self.bootstraps.iter().map(Bootstrap::check).chain(self.parted().map(Parted::check));
+            self.bootstraps.iter().map(Bootstrap::check).chain(self.parted().map(Partition::check));
         sizes.chain(others).filter_map(Result::err).collect()
     }
 }
@@ -81,8 +81,8 @@ mod tests {
             spread: SECOND / 10,
             dead: SECOND / 3,
         };
-        let halves = Parted { nodes: 200, cut_off: 100, one_again: 2 * SECOND, dead: 101 };
-        let rack = Parted { nodes: 1000, cut_off: 100, one_again: SECOND, dead: 101 };
+        let halves = Partition { nodes: 200, cut_off: 100, one_again: 2 * SECOND, dead: 101 };
+        let rack = Partition { nodes: 1000, cut_off: 100, one_again: SECOND, dead: 101 };
         let bootstrap =
             Bootstrap { nodes: 300, complete: 4 * SECOND, founded: SECOND, bytes: 200_000.0 };
         Results {

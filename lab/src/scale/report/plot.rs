@@ -9,7 +9,7 @@ use super::figure::{
     BYTES, DATAGRAMS, DEAD, FOUNDED, Figure, JOINED, NEWCOMER, ONE_AGAIN, STRANGERS_FOUNDED,
     STRANGERS_KNOW, SUSPECTED,
 };
-use super::{Bootstrap, Parted, Results, Size};
+use super::{Bootstrap, Partition, Results, Size};
 use benches::plot::axis::{Decades, decades};
 use benches::plot::frame::{self, FONT};
 use benches::plot::style::Style;
@@ -75,7 +75,7 @@ fn bootstrap(results: &Results) -> Drawn<String> {
 }
 
 fn parted(results: &Results) -> Drawn<String> {
-    let line = |parted: &[Parted]| line(parted, |parted| parted.nodes, &ONE_AGAIN);
+    let line = |parted: &[Partition]| line(parted, |parted| parted.nodes, &ONE_AGAIN);
     let lines =
         [("halves", line(&results.halves)), ("a hundred nodes and the rest", line(&results.racks))];
     beside_legend(

@@ -16,7 +16,7 @@ use crate::{MS, Nanos};
 /// C1 and C2: the bounds on neighbours' clocks and on cluster time contain the true value. C3: no
 /// correct clock is reported as wrong.
 #[derive(Debug, Clone, Default)]
-pub struct TruthInside {
+pub struct ClockBounds {
     /// How many intervals pass between two checks of the same host. With 0, every step is checked.
     apart: Nanos,
     due: Vec<Nanos>,
@@ -31,7 +31,7 @@ pub struct TruthInside {
     pub accused: u64,
 }
 
-impl TruthInside {
+impl ClockBounds {
     /// In intervals: within this time, a node notices that its clock is slewed faster than others
     /// can allow for.
     const NOTICED: Nanos = 12;
@@ -55,8 +55,10 @@ impl TruthInside {
         let own = &world.hosts[index];
         for clock in node.member_clocks(now) {
             let Some(other) = world.host_called(&clock.id) else { continue };
-            let told = world.now.saturating_sub(clock.age.as_nanos() as Nanos);
-            if was_set_since(other, told) || was_slewed_since(world, [own, other], told) {
+            let reported_at = world.now.saturating_sub(clock.age.as_nanos() as Nanos);
+            if was_set_since(other, reported_at)
+                || was_slewed_since(world, [own, other], reported_at)
+            {
                 continue;
             }
             let truth = other.wall(world.now).cast_signed() - own.wall(world.now).cast_signed();
@@ -80,17 +82,18 @@ impl TruthInside {
         if self.electorate.is_none_or(|(newest, _)| newest < since) {
             self.electorate = Some((since, world.now));
         }
-        let mesh = world.hosts.len() <= world.config_mesh;
-        let told = world
+        let mesh = world.hosts.len() <= world.full_mesh_max;
+        let reported_at = world
             .now
             .saturating_sub(if mesh { Self::HEARD } else { Self::TOLD } * world.interval());
         // Other nodes may have sent the median of another voter configuration.
-        let one =
-            self.electorate.is_some_and(|(newest, at)| newest == since && (mesh || at < told));
+        let one = self
+            .electorate
+            .is_some_and(|(newest, at)| newest == since && (mesh || at < reported_at));
         let own = &world.hosts[index];
         let known = |voter: &&Host| {
-            !was_slewed_since(world, [own, voter], told)
-                && (std::ptr::eq(*voter, own) || !was_set_since(voter, told))
+            !was_slewed_since(world, [own, voter], reported_at)
+                && (std::ptr::eq(*voter, own) || !was_set_since(voter, reported_at))
         };
         let voters = view.electorate.voters.iter().filter_map(|(_, name)| world.host_called(name));
         if !one || !voters.clone().all(|voter| known(&voter)) {
@@ -126,8 +129,8 @@ impl TruthInside {
         id: &NodeId,
     ) -> Result<(), String> {
         let Some(host) = world.host_called(id) else { return Ok(()) };
-        let lately = world.now.saturating_sub(Self::TOLD * world.interval());
-        let Some(truth) = self.truth(world, index, node).filter(|_| !was_set_since(host, lately))
+        let recently = world.now.saturating_sub(Self::TOLD * world.interval());
+        let Some(truth) = self.truth(world, index, node).filter(|_| !was_set_since(host, recently))
         else {
             return Ok(());
         };
@@ -143,7 +146,7 @@ impl TruthInside {
     }
 }
 
-impl Check for TruthInside {
+impl Check for ClockBounds {
     fn after(&mut self, world: &World, index: usize, events: &[Event]) -> Result<(), String> {
         let host = &world.hosts[index];
         let Some(node) = host.node.as_ref().filter(|node| !node.is_stopped() && !host.paused)
@@ -168,13 +171,13 @@ impl Check for TruthInside {
     }
 }
 
-fn was_set_since(host: &Host, told: Nanos) -> bool {
-    host.wall_set > 0 && host.wall_set >= told
+fn was_set_since(host: &Host, reported_at: Nanos) -> bool {
+    host.wall_set > 0 && host.wall_set >= reported_at
 }
 
-/// Whether slewing of one of these clocks began after `told`, or so shortly before it that its host
+/// Whether slewing of one of these clocks began after `reported_at`, or so shortly before it that its host
 /// may not have noticed.
-fn was_slewed_since(world: &World, hosts: [&Host; 2], told: Nanos) -> bool {
-    let noticed = TruthInside::NOTICED * world.interval();
-    hosts.iter().any(|host| host.slewed > 0 && host.slewed + noticed >= told)
+fn was_slewed_since(world: &World, hosts: [&Host; 2], reported_at: Nanos) -> bool {
+    let noticed = ClockBounds::NOTICED * world.interval();
+    hosts.iter().any(|host| host.slewed > 0 && host.slewed + noticed >= reported_at)
 }

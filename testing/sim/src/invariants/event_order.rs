@@ -24,15 +24,15 @@ pub struct SameOrder {
 impl Check for SameOrder {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
         // A view's decisions are reported before the view itself.
-        let mut told: Vec<(&NodeId, Incarnation, Verdict)> = Vec::new();
+        let mut pending: Vec<(&NodeId, Incarnation, Verdict)> = Vec::new();
         for event in events {
             match event {
                 Event::Verdict { id, incarnation, verdict } => {
-                    told.push((id, *incarnation, *verdict));
+                    pending.push((id, *incarnation, *verdict));
                 }
                 Event::View { view } => {
-                    let mut all = told.drain(..);
-                    all.try_for_each(|said| self.hear(view.genesis, host, said))?;
+                    let mut all = pending.drain(..);
+                    all.try_for_each(|decision| self.record(view.genesis, host, decision))?;
                 }
                 // The next incarnation continues from the disk, which may be behind what the
                 // previous one had reported.
@@ -42,12 +42,12 @@ impl Check for SameOrder {
         }
         // A node reports locally derived verdicts even without a view.
         let genesis = world.view(host).map_or(ClusterId(0), |view| view.genesis);
-        told.into_iter().try_for_each(|said| self.hear(genesis, host, said))
+        pending.into_iter().try_for_each(|decision| self.record(genesis, host, decision))
     }
 }
 
 impl SameOrder {
-    fn hear(
+    fn record(
         &mut self,
         genesis: ClusterId,
         host: usize,
@@ -58,11 +58,11 @@ impl SameOrder {
         else {
             return Ok(());
         };
-        let said = (incarnation, verdict);
-        let first = self.decided.entry((genesis, epoch, id.clone())).or_insert(said);
-        if *first != said {
+        let decision = (incarnation, verdict);
+        let first = self.decided.entry((genesis, epoch, id.clone())).or_insert(decision);
+        if *first != decision {
             return Err(format!(
-                "S1: n{host} is told {said:?} of {id}, and another node {first:?}"
+                "S1: n{host} is told {decision:?} of {id}, and another node {first:?}"
             ));
         }
         match self.last.insert(host, (genesis, epoch, id.clone())) {

@@ -26,7 +26,7 @@ pub struct SuspectedByObservers {
 
 impl SuspectedByObservers {
     /// How many intervals a reply, and the ballot that it leads to, may take.
-    const LATELY: Nanos = 30;
+    const RECENT: Nanos = 30;
     /// For how many intervals the effects of a fault may last.
     const FELT: Nanos = 120;
 
@@ -61,7 +61,7 @@ impl SuspectedByObservers {
 
 impl Check for SuspectedByObservers {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
-        if world.hosts.len() <= world.config_mesh {
+        if world.hosts.len() <= world.full_mesh_max {
             // In a full mesh the voters observe every node themselves: see `SuspectedByMajority`.
             return Ok(());
         }
@@ -71,19 +71,19 @@ impl Check for SuspectedByObservers {
         };
         self.newest = Some(view.epoch);
         let since = |intervals: Nanos| world.now.saturating_sub(intervals * world.interval());
-        if world.went_wrong() >= since(Self::FELT) {
+        if world.last_fault() >= since(Self::FELT) {
             return Ok(());
         }
         for (id, suspension) in view.suspended.iter().filter(|(_, s)| s.since == view.epoch) {
             let isolated = self.isolated.get(id).is_some_and(|&at| at >= since(Self::FELT));
-            let well = |host: &crate::host::Host| {
+            let is_healthy = |host: &crate::host::Host| {
                 host.id == *id
                     && host.runs_incarnation(suspension.incarnation)
                     && !host.is_young(world.now, world.interval())
             };
             if !isolated
-                && world.hosts.iter().any(well)
-                && !self.was_suspected(world, id, since(Self::LATELY))
+                && world.hosts.iter().any(is_healthy)
+                && !self.was_suspected(world, id, since(Self::RECENT))
             {
                 return Err(format!(
                     "S3: view {} suspends {id}, which no observer suspected",

@@ -28,7 +28,7 @@ pub fn settled(world: &World) -> Result<(), String> {
             ));
         }
         let Some(node) = &world.hosts[host].node else { continue };
-        let mesh = up.len() <= world.config_mesh;
+        let mesh = up.len() <= world.full_mesh_max;
         if mesh
             && !world.hosts[host].leaving
             && node.quorum().quorum_status() != QuorumStatus::InQuorum
@@ -53,14 +53,14 @@ pub fn settled(world: &World) -> Result<(), String> {
 /// working disks.
 fn why_not_bootstrapped(world: &World) -> Option<String> {
     let founders = world.config.voters();
-    let well = |id: &NodeId| {
+    let is_healthy = |id: &NodeId| {
         let host = world.hosts.iter().find(|host| host.id == *id);
         host.is_some_and(|host| {
             host.is_up() && !host.leaving && !host.disk_fails && !host.disk_replaced
         })
     };
     let begun = (0..world.hosts.len()).any(|host| world.view(host).is_some());
-    (!begun && !founders.is_empty() && founders.iter().all(well))
+    (!begun && !founders.is_empty() && founders.iter().all(is_healthy))
         .then(|| String::from("L3: the bootstrap never completed"))
 }
 
@@ -91,8 +91,8 @@ fn leases_are_granted(world: &World, up: &[usize], newest: &View) -> Result<(), 
             continue;
         };
         for (lease, wanted) in node.quorum().leases() {
-            let waits = matches!(wanted, gossip::core::quorum::Wanted::Grant { .. });
-            if waits && newest.leases.get(lease).is_none() {
+            let is_waiting = matches!(wanted, gossip::core::quorum::Wanted::Grant { .. });
+            if is_waiting && newest.leases.get(lease).is_none() {
                 return Err(format!("L3: n{host} waits for {lease}, which is free"));
             }
         }

@@ -189,11 +189,11 @@ fn same_incarnation(world: &World, host: usize, target: usize) -> bool {
 
 /// How long a host has run since `from`, excluding pauses.
 fn awake_between(world: &World, host: usize, from: Nanos) -> Nanos {
-    let asleep: Nanos = world.pauses[host]
+    let paused: Nanos = world.pauses[host]
         .iter()
         .map(|&(start, end)| end.min(world.now).saturating_sub(start.max(from)))
         .sum();
-    (world.now - from).saturating_sub(asleep)
+    (world.now - from).saturating_sub(paused)
 }
 
 /// L2 and L4: every running node knows and trusts all running nodes, has their newest records, and
@@ -233,9 +233,11 @@ fn trusts_all(world: &World, host: usize, node: &Node) -> Result<(), String> {
             return Err(format!("n{host} does not trust {id}: {member:?}"));
         }
         let of_live = |observer: &NodeId| world.host_called(observer).is_some_and(Host::is_up);
-        let doubts = |said: &&Suspicion| said.opinion != Opinion::Trust && of_live(&said.observer);
-        if let Some(said) = node.suspicion(id, now).iter().find(doubts) {
-            return Err(format!("n{host} still sees a published suspicion of {id}: {said:?}"));
+        let doubts = |suspicion: &&Suspicion| {
+            suspicion.opinion != Opinion::Trust && of_live(&suspicion.observer)
+        };
+        if let Some(suspicion) = node.suspicion(id, now).iter().find(doubts) {
+            return Err(format!("n{host} still sees a published suspicion of {id}: {suspicion:?}"));
         }
     }
     Ok(())

@@ -21,7 +21,7 @@ pub mod views;
 use gossip::Event;
 
 use self::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
-use self::clocks::TruthInside;
+use self::clocks::ClockBounds;
 use self::commands::CommandsAreAlone;
 use self::event_order::SameOrder;
 use self::forgotten::ForgottenStayOut;
@@ -55,7 +55,7 @@ pub struct Checks {
     few_datagrams: FewDatagrams,
     few_suspensions: FewSuspensions,
     nothing_refused: NothingRefused,
-    truth_inside: TruthInside,
+    clock_bounds: ClockBounds,
     copies_were_states: CopiesWereStates,
     leavers_hand_over: LeaversHandOver,
 }
@@ -75,7 +75,7 @@ impl Checks {
             few_datagrams: FewDatagrams::default(),
             few_suspensions: FewSuspensions::default(),
             nothing_refused: NothingRefused,
-            truth_inside: TruthInside::now_and_then(),
+            clock_bounds: ClockBounds::now_and_then(),
             copies_were_states: CopiesWereStates::default(),
             leavers_hand_over: LeaversHandOver::default(),
         }
@@ -97,7 +97,7 @@ impl Check for Checks {
             &mut self.few_datagrams,
             &mut self.few_suspensions,
             &mut self.nothing_refused,
-            &mut self.truth_inside,
+            &mut self.clock_bounds,
             &mut self.copies_were_states,
             &mut self.leavers_hand_over,
         ];

@@ -23,7 +23,7 @@ pub struct SuspectedByMajority {
     suspected: BTreeMap<(StorageId, NodeId), Nanos>,
     newest: Option<Epoch>,
     /// When each host last reported that it was isolated; `Nanos::MAX` while it still is.
-    troubled: BTreeMap<NodeId, Nanos>,
+    isolated: BTreeMap<NodeId, Nanos>,
     /// When each host was last seen to have missed a voter's heartbeats for a long time, even if
     /// other voters gave it vouchers meanwhile.
     deaf: BTreeMap<(NodeId, StorageId), Nanos>,
@@ -34,9 +34,9 @@ pub struct SuspectedByMajority {
 
 impl SuspectedByMajority {
     /// How many intervals a reply, and the ballot that it leads to, may take.
-    const LATELY: Nanos = 30;
+    const RECENT: Nanos = 30;
     /// For how many intervals a node stays exempt after it was isolated.
-    const TROUBLE: Nanos = 120;
+    const AFTER_ISOLATION: Nanos = 120;
     /// After this many intervals without hearing a voter, a host counts as deaf to it (T4). Voters
     /// wait for W, which is longer.
     const DEAF: Nanos = 20;
@@ -52,10 +52,10 @@ impl SuspectedByMajority {
                     self.suspected.insert((disk, target.clone()), until);
                 }
                 Event::Standing { standing: QuorumStatus::Isolated, .. } => {
-                    self.troubled.insert(world.hosts[host].id.clone(), Nanos::MAX);
+                    self.isolated.insert(world.hosts[host].id.clone(), Nanos::MAX);
                 }
                 Event::Standing { .. } => {
-                    self.troubled
+                    self.isolated
                         .entry(world.hosts[host].id.clone())
                         .and_modify(|at| *at = world.now);
                 }
@@ -91,16 +91,16 @@ impl SuspectedByMajority {
 
 /// Whether a host was recently paused for long enough to be deaf to all voters. It cannot report
 /// that itself.
-fn slept(world: &World, host: usize, lately: Nanos) -> bool {
+fn was_paused(world: &World, host: usize, recently: Nanos) -> bool {
     let deaf = SuspectedByMajority::DEAF * world.interval();
     world.pauses[host]
         .last()
-        .is_some_and(|&(from, until)| until >= lately && until.min(world.now) >= from + deaf)
+        .is_some_and(|&(from, until)| until >= recently && until.min(world.now) >= from + deaf)
 }
 
 impl Check for SuspectedByMajority {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
-        if world.hosts.len() > world.config_mesh {
+        if world.hosts.len() > world.full_mesh_max {
             // Beyond a full mesh, voters rely on other observers: see `SuspectedByObservers`.
             return Ok(());
         }
@@ -110,27 +110,28 @@ impl Check for SuspectedByMajority {
             return Ok(());
         };
         self.newest = Some(view.epoch);
-        let lately = world.now.saturating_sub(Self::LATELY * world.interval());
+        let recently = world.now.saturating_sub(Self::RECENT * world.interval());
         for (id, suspension) in view.suspended.iter().filter(|(_, s)| s.since == view.epoch) {
-            let trouble = self.troubled.get(id).copied().unwrap_or_default();
-            let excepted = trouble.saturating_add(Self::TROUBLE * world.interval()) >= world.now
-                && trouble > 0;
+            let isolated_at = self.isolated.get(id).copied().unwrap_or_default();
+            let excepted = isolated_at.saturating_add(Self::AFTER_ISOLATION * world.interval())
+                >= world.now
+                && isolated_at > 0;
             let host = world.hosts.iter().position(|h| h.id == *id);
-            let well = |host: usize| {
+            let is_healthy = |host: usize| {
                 world.hosts[host].runs_incarnation(suspension.incarnation)
-                    && !slept(world, host, lately)
+                    && !was_paused(world, host, recently)
             };
-            let Some(host) = host.filter(|&host| !excepted && well(host)) else { continue };
+            let Some(host) = host.filter(|&host| !excepted && is_healthy(host)) else { continue };
             let did = |voter: &StorageId| {
                 let until = self.suspected.get(&(*voter, id.clone())).copied().unwrap_or_default();
                 let deaf = self.deaf.get(&(id.clone(), *voter)).copied().unwrap_or_default();
                 let by = world.hosts.iter().position(|h| h.disk == *voter);
                 let called =
-                    |by: usize| world.hosts[by].is_up() && world.had_not_heard(by, host, lately);
+                    |by: usize| world.hosts[by].is_up() && world.had_not_heard(by, host, recently);
                 let asks =
                     |by: usize| called(by) || world.hosts[by].is_young(world.now, world.interval());
                 // No voter suspects itself.
-                until.max(deaf) >= lately || by.is_none_or(|by| by != host && asks(by))
+                until.max(deaf) >= recently || by.is_none_or(|by| by != host && asks(by))
             };
             if !majority(&view.electorate.voters, did) {
                 return Err(format!(

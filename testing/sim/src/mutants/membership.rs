@@ -74,12 +74,12 @@ pub fn invents_accusations(world: &mut World) {
 /// A driver that replays missed timers one by one, as if it had not been paused, before it reads
 /// its socket.
 pub fn hides_its_pauses(world: &mut World) {
-    world.naive_driver = true;
+    world.replays_timers = true;
 }
 
 /// Nodes that reply to every datagram, including replies.
 pub fn answers_answers(world: &mut World) {
-    world.echoing = true;
+    world.echoes_datagrams = true;
 }
 
 /// A node whose datagrams no other node can decode.
@@ -154,7 +154,7 @@ pub fn stutters(world: &mut World) {
 
 /// A network that changes bytes after the header in one datagram of twenty, and corrects the
 /// checksum.
-pub fn talks_nonsense(world: &mut World) {
+pub fn garbles_datagrams(world: &mut World) {
     let config = world.config.clone();
     let mut rng = crate::rng::Rng::new(world.rng.word());
     world.tamper = Some(Box::new(move |_, mut bytes: Box<[u8]>| {

@@ -51,12 +51,12 @@ fn forge_around(
 
 /// A driver that reports a write as done when it has only begun.
 pub fn promises_before_writing(world: &mut World) {
-    world.hasty_disks = true;
+    world.early_write_acks = true;
 }
 
 /// A driver that reads the clocks, is paused, and then receives.
-pub fn looks_at_the_clocks_too_early(world: &mut World) {
-    world.early_clocks = true;
+pub fn reads_the_clocks_too_early(world: &mut World) {
+    world.early_clock_reads = true;
 }
 
 /// Acceptors that accept every ballot, whatever they have promised.

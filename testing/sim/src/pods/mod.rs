@@ -63,7 +63,7 @@ impl Pods {
     /// `hosts` hosts, none of which runs yet, and a store with the initial record.
     pub fn new(config: Config, hosts: usize, seed: u64) -> Self {
         let mut world = World::new(config, hosts, seed);
-        world.notes_heard = false;
+        world.records_heartbeats = false;
         world.log = std::env::var_os("SIM_LOG").map(|_| String::new());
         world.hosts.iter_mut().for_each(|host| host.has_store = true);
         let mut store = Store::default();
@@ -225,7 +225,7 @@ impl Pods {
 
     fn note(&mut self, checked: Result<(), String>) {
         if let Err(problem) = checked {
-            self.world.say(|| format!("VIOLATION: {problem}"));
+            self.world.log(|| format!("VIOLATION: {problem}"));
             self.violation.get_or_insert(problem);
         }
     }
@@ -303,7 +303,7 @@ impl Pods {
         let reply = self.store.content.apply(request);
         if let (StoreReply::Swapped(Some(_)), Some(record)) = (&reply, self.store.content.record())
         {
-            self.world.say(|| {
+            self.world.log(|| {
                 format!("n{host} writes {:?}, {:?}", record.decisions.last(), record.claim)
             });
             if record.claim.is_none() && Some(record.last_takeover) != before {

@@ -7,7 +7,7 @@
 
 pub mod acquainted;
 pub mod bootstrap;
-pub mod parted;
+pub mod partition;
 pub mod size;
 pub mod watch;
 pub mod zone;

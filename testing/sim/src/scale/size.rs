@@ -179,24 +179,24 @@ fn crash(world: &mut World, nodes: usize, watch: Watch<'_>) -> Result<[(Nanos, N
     spread(world, nodes, [&suspected, &dead], "a node crashes", watch)
 }
 
-/// Runs until each condition in `done` has held on `tell` nodes. Returns when it held on the first
+/// Runs until each condition in `done` has held on `expected` nodes. Returns when it held on the first
 /// and on the last of them.
 fn spread<const N: usize>(
     world: &mut World,
-    tell: usize,
+    expected: usize,
     done: [&dyn Fn(&Event) -> bool; N],
     doing: &'static str,
     watch: Watch<'_>,
 ) -> Result<[(Nanos, Nanos); N], String> {
     let (start, until) = (world.now, world.now + LIMIT);
-    let mut told: [BTreeSet<usize>; N] = std::array::from_fn(|_| BTreeSet::new());
+    let mut informed: [BTreeSet<usize>; N] = std::array::from_fn(|_| BTreeSet::new());
     let mut when = [(None, 0); N];
     let mut shown = 0;
-    while told.iter().any(|told| told.len() < tell) {
+    while informed.iter().any(|informed| informed.len() < expected) {
         let Some(step) = world.step(until) else {
-            let told = told.map(|told| told.len());
+            let informed = informed.map(|informed| informed.len());
             return Err(format!(
-                "{doing}: only {told:?} of {tell} nodes were told within a minute"
+                "{doing}: only {informed:?} of {expected} nodes were told within a minute"
             ));
         };
         if world.now >= shown {
@@ -205,7 +205,7 @@ fn spread<const N: usize>(
         }
         let Step::Host(host, events) = step else { continue };
         for (of, done) in done.iter().enumerate() {
-            if events.iter().any(done) && told[of].insert(host) {
+            if events.iter().any(done) && informed[of].insert(host) {
                 when[of].0.get_or_insert(world.now);
                 when[of].1 = world.now;
             }

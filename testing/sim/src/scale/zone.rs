@@ -161,7 +161,7 @@ impl Zone {
         let config = config(INTERVAL / MS).voters((0..self.voters).map(|n| format!("n{n}")));
         let config = config.members_max(2 * self.nodes.max(8_192)).build().expect("valid");
         let mut world = World::new(config, self.nodes, self.seed);
-        world.rests = true;
+        world.defers_reads = true;
         for host in &mut world.hosts[..self.voters] {
             host.new_disk(&mut world.rng);
         }

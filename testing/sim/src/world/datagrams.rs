@@ -44,7 +44,7 @@ impl World {
     }
 
     pub(super) fn deliver(&mut self, packet: Packet) -> Step {
-        self.overhear(&packet);
+        self.eavesdrop(&packet);
         // A host that has moved no longer receives at its old address.
         let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
         if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none())
@@ -58,7 +58,7 @@ impl World {
         if self.hosts[to].paused && self.hosts[to].inbox.len() >= SOCKET_BUFFER {
             return Step::Nothing;
         }
-        if self.notes_heard
+        if self.records_heartbeats
             && packet.is_heartbeat()
             && !self.hosts[to]
                 .node
@@ -82,7 +82,7 @@ impl World {
                 *heard = Heard { at: self.now, sent: packet.sent, first };
             }
         }
-        let (from, bytes) = (packet.from, self.echoing.then(|| packet.bytes.clone()));
+        let (from, bytes) = (packet.from, self.echoes_datagrams.then(|| packet.bytes.clone()));
         let step = self.arrive(to, packet);
         if let Some(bytes) = bytes.filter(|_| !self.hosts[to].paused) {
             self.send(to, from, &bytes);

@@ -88,7 +88,7 @@ impl World {
             }
         }
         let host = &mut self.hosts[index];
-        if self.hasty_disks {
+        if self.early_write_acks {
             let now = host.now(self.now);
             if let Some(node) = &mut host.node {
                 node.handle_written(now, true);
@@ -97,7 +97,7 @@ impl World {
             self.schedule(self.now + 5_000 * MS, Next::Written(index, starts));
             return;
         }
-        let takes = self.rng.between(self.write_takes.0, self.write_takes.1);
+        let takes = self.rng.between(self.write_latency.0, self.write_latency.1);
         self.schedule(self.now + takes, Next::Written(index, starts));
     }
 }

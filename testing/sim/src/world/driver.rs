@@ -55,7 +55,7 @@ impl World {
         while let Some(event) =
             self.hosts[index].node.as_mut().and_then(gossip::core::Node::poll_event)
         {
-            self.say(|| format!("n{index}: {event:?}"));
+            self.log(|| format!("n{index}: {event:?}"));
             if let Some(fingerprint) = &mut self.fingerprint {
                 fingerprint.current.reported(self.now, index, &event);
             }
@@ -67,14 +67,14 @@ impl World {
             let (now, well) = (self.hosts[index].now(self.now).boot, node.is_well());
             self.hosts[index].rejoin_backoff.note(now, well);
         }
-        self.obey(index, &events);
-        if self.lookups
+        self.handle_events(index, &events);
+        if self.refreshes_seeds
             && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
         {
-            self.look_up(index);
+            self.refresh_seeds(index);
         }
         self.schedule_wake(index);
-        self.schedule_look(index);
+        self.schedule_read(index);
         events
     }
 
@@ -96,7 +96,7 @@ impl World {
     }
 
     /// Reacts to events as the driver or an application would.
-    fn obey(&mut self, index: usize, events: &[Event]) {
+    fn handle_events(&mut self, index: usize, events: &[Event]) {
         let rewound = |event: &&Event| {
             matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. })
         };
@@ -113,8 +113,8 @@ impl World {
                     self.hosts[index].left = *told > 0 && 2 * acknowledged >= *told;
                     continue;
                 }
-                Event::SeedsSilent { .. } if self.lookups => {
-                    self.look_up(index);
+                Event::SeedsSilent { .. } if self.refreshes_seeds => {
+                    self.refresh_seeds(index);
                     continue;
                 }
                 Event::Refused {
@@ -130,8 +130,8 @@ impl World {
                 _ => continue,
             };
             let up = self.hosts[index].is_up() && !self.hosts[index].leaving;
-            if up && self.waits && self.hosts[index].stored <= wanted {
-                self.come_back_later(index, wanted + 1);
+            if up && self.backs_off && self.hosts[index].stored <= wanted {
+                self.schedule_rejoin(index, wanted + 1);
                 return;
             }
             if up && self.hosts[index].stored <= wanted {
@@ -142,11 +142,11 @@ impl World {
         }
     }
 
-    fn come_back_later(&mut self, index: usize, incarnation: u64) {
+    fn schedule_rejoin(&mut self, index: usize, incarnation: u64) {
         let host = &mut self.hosts[index];
         let why = host.node.as_ref().and_then(|node| node.must_rejoin()).map(|over| over.why);
-        if let Some(why) = why.filter(|_| host.waits_in != Some(host.starts)) {
-            host.waits_in = Some(host.starts);
+        if let Some(why) = why.filter(|_| host.rejoin_scheduled_in != Some(host.starts)) {
+            host.rejoin_scheduled_in = Some(host.starts);
             let (wait, starts) = (host.rejoin_backoff.wait(why), host.starts);
             self.schedule(
                 self.now + wait.as_nanos() as Nanos,
@@ -157,7 +157,7 @@ impl World {
 
     /// Resolves the seeds' names: to the current addresses of the first hosts, and to the first
     /// hosts that are up.
-    fn look_up(&mut self, index: usize) {
+    fn refresh_seeds(&mut self, index: usize) {
         let now = self.hosts[index].now(self.now);
         let up = self.hosts.iter().filter(|host| host.is_up());
         let mut seeds = self.seeds();

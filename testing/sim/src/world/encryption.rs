@@ -5,19 +5,19 @@ use std::net::SocketAddr;
 use gossip::crypto::{Keys, Sealer};
 
 use super::{Next, World};
+use crate::eavesdropper::Eavesdropper;
 use crate::fault::Scenario;
 use crate::host::Packet;
-use crate::recorder::Recorder;
 use crate::run::config;
 
 const KEY: &[u8] = b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
 impl World {
     /// Gives all nodes a key. To be called before any of them starts.
-    pub fn seal(&mut self, scenario: &Scenario, recorder: Option<Recorder>) {
+    pub fn seal(&mut self, scenario: &Scenario, eavesdropper: Option<Eavesdropper>) {
         self.config = config(scenario).sealed(true).build().expect("a valid configuration");
         self.keys = Some(Keys::parse(KEY, self.config.cluster()).expect("a key"));
-        self.recorder = recorder;
+        self.eavesdropper = eavesdropper;
     }
 
     /// Gives a node that has just started its `Sealer`.
@@ -27,10 +27,10 @@ impl World {
         host.sealer = keys.map(|(keys, node)| Sealer::new(&self.config, keys, node.identity()));
     }
 
-    pub(super) fn overhear(&mut self, packet: &Packet) {
-        let Some(recorder) = &mut self.recorder else { return };
+    pub(super) fn eavesdrop(&mut self, packet: &Packet) {
+        let Some(eavesdropper) = &mut self.eavesdropper else { return };
         let hosts: Vec<SocketAddr> = self.hosts.iter().map(|host| host.addr).collect();
-        if let Some((delay, copy)) = recorder.hear(packet, &hosts) {
+        if let Some((delay, copy)) = eavesdropper.hear(packet, &hosts) {
             self.schedule(self.now + delay, Next::Deliver(copy));
         }
     }

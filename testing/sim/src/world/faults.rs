@@ -10,7 +10,7 @@ use std::net::SocketAddr;
 impl World {
     /// Begins a fault, and returns the hosts that it touched.
     pub fn begin(&mut self, number: usize, scheduled: &Scheduled) -> Vec<usize> {
-        self.say(|| format!("fault {number} begins: {:?}", scheduled.fault));
+        self.log(|| format!("fault {number} begins: {:?}", scheduled.fault));
         self.faults_on += usize::from(!scheduled.fault.is_request());
         let now = self.now;
         match &scheduled.fault {
@@ -97,7 +97,7 @@ impl World {
         number: usize,
         scheduled: &Scheduled,
     ) -> Vec<(usize, Vec<gossip::Event>)> {
-        self.say(|| format!("fault {number} ends: {:?}", scheduled.fault));
+        self.log(|| format!("fault {number} ends: {:?}", scheduled.fault));
         if !scheduled.fault.is_request() {
             self.faults_on -= 1;
             self.disturbed = self.now;

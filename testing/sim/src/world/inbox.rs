@@ -23,12 +23,12 @@ impl World {
         if host.paused {
             return Step::Nothing;
         }
-        if self.sorts(to) {
+        if self.defers_heartbeats(to) {
             if heartbeat {
                 return Step::Nothing;
             }
-        } else if self.rests(to) {
-            self.schedule_look(to);
+        } else if self.polls_socket(to) {
+            self.schedule_read(to);
             return Step::Nothing;
         }
         if self.waits_for_cpu(to) {
@@ -45,7 +45,7 @@ impl World {
         }
         let host = &mut self.hosts[index];
         let now = host.now(read);
-        let looked = Duration::from_nanos(host.clock.at(host.looked));
+        let last_read = Duration::from_nanos(host.clock.at(host.last_read));
         for mut packet in std::mem::take(&mut host.inbox) {
             let opened = host
                 .sealer
@@ -54,7 +54,7 @@ impl World {
             // A datagram that is rejected here never reaches the node.
             let Ok(len) = opened else { continue };
             let ago = now.wall.zip(packet.stamp).map(|(wall, stamp)| wall.saturating_sub(stamp));
-            let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(looked);
+            let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(last_read);
             if let Some(node) = &mut host.node {
                 node.handle_arrived(now, arrived, packet.from, &packet.bytes[..len]);
                 let excused =
@@ -62,22 +62,23 @@ impl World {
                 host.excused += u64::from(excused);
             }
         }
-        host.looked = self.now;
+        host.last_read = self.now;
     }
 
     /// Whether heartbeats wait until a timer or another datagram wakes the process.
-    fn sorts(&self, index: usize) -> bool {
+    fn defers_heartbeats(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;
-        self.rests && host.node.as_ref().is_some_and(|node: &Node| node.heartbeats_can_wait(now))
+        self.defers_reads
+            && host.node.as_ref().is_some_and(|node: &Node| node.heartbeats_can_wait(now))
     }
 
     /// Whether no datagram wakes the process. This applies to one that cannot separate heartbeats
     /// from other datagrams, as in 0.1.0.
-    fn rests(&self, index: usize) -> bool {
+    fn polls_socket(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;
-        self.rests && host.node.as_ref().is_some_and(|node: &Node| node.can_wait(now))
+        self.defers_reads && host.node.as_ref().is_some_and(|node: &Node| node.can_wait(now))
     }
 
     fn read_delay_max(&self) -> Nanos {
@@ -86,32 +87,35 @@ impl World {
 
     /// Schedules the next read of the socket if datagrams are waiting and nothing else would make
     /// the process read them.
-    pub(super) fn schedule_look(&mut self, index: usize) {
+    pub(super) fn schedule_read(&mut self, index: usize) {
         let host = &self.hosts[index];
-        if host.inbox.is_empty() || host.paused || self.sorts(index) {
+        if host.inbox.is_empty() || host.paused || self.defers_heartbeats(index) {
             return;
         }
         let starved = host.starved;
         // The process has polled its socket periodically since it last received something.
-        let looks = self.now.saturating_sub(host.looked).div_ceil(self.read_delay_max()).max(1);
-        let mut at =
-            if self.rests(index) { host.looked + looks * self.read_delay_max() } else { self.now };
+        let polls = self.now.saturating_sub(host.last_read).div_ceil(self.read_delay_max()).max(1);
+        let mut at = if self.polls_socket(index) {
+            host.last_read + polls * self.read_delay_max()
+        } else {
+            self.now
+        };
         if starved > 0 {
             at += self.rng.between(0, starved);
         }
         let at = at.max(self.now);
-        if at < self.hosts[index].look {
-            self.hosts[index].look = at;
-            self.schedule(at, Next::Look(index));
+        if at < self.hosts[index].next_read {
+            self.hosts[index].next_read = at;
+            self.schedule(at, Next::ReadSocket(index));
         }
     }
 
-    pub(super) fn look(&mut self, index: usize, at: Nanos) -> Step {
+    pub(super) fn read_socket(&mut self, index: usize, at: Nanos) -> Step {
         let host = &mut self.hosts[index];
-        if host.look != at {
+        if host.next_read != at {
             return Step::Nothing;
         }
-        host.look = Nanos::MAX;
+        host.next_read = Nanos::MAX;
         if host.node.is_none() || host.paused || self.waits_for_cpu(index) {
             return Step::Nothing;
         }

@@ -29,12 +29,12 @@ use gossip::{Config, Event, NodeId};
 pub use self::addrs::Addrs;
 use self::agenda::Agenda;
 use crate::cpu::Cpu;
+use crate::eavesdropper::Eavesdropper;
 use crate::exits::Exits;
 use crate::fingerprint::WorldFingerprint;
 use crate::host::{Host, Packet};
 use crate::mutants::Tamper;
 use crate::network::Network;
-use crate::recorder::Recorder;
 use crate::rng::Rng;
 use crate::traffic::Traffic;
 use crate::writers::Writers;
@@ -48,7 +48,7 @@ pub enum Next {
     Refuse(refusals::Refusal),
     Wake(usize),
     /// A process reads its socket's buffer.
-    Look(usize),
+    ReadSocket(usize),
     /// This machine has CPU time for its next process.
     Dispatch(usize),
     /// A host's disk has completed the write that this run of its node requested.
@@ -91,9 +91,9 @@ pub struct World {
     pub hosts: Vec<Host>,
     pub network: Network,
     pub rng: Rng,
-    /// The heartbeats that each host has received from each other, if `notes_heard` is set.
+    /// The heartbeats that each host has received from each other, if `records_heartbeats` is set.
     heard: Vec<Vec<Heard>>,
-    pub notes_heard: bool,
+    pub records_heartbeats: bool,
     /// Every address that a host has ever had.
     pub addrs: Addrs,
     /// Changes every datagram as it leaves, for tests of the checkers.
@@ -103,23 +103,23 @@ pub struct World {
     pub fingerprint: Option<WorldFingerprint>,
     /// Processes leave heartbeats unread for a while, as the driver does when no peer waits for a
     /// reply.
-    pub rests: bool,
+    pub defers_reads: bool,
     /// Limits the CPU time and the sockets of the hosts, if set.
     pub cpu: Option<Cpu>,
     /// Counts what all hosts send, if set.
     pub traffic: Option<Traffic>,
     /// A mutant: drivers catch up on missed timers one by one before they read their sockets.
-    pub naive_driver: bool,
+    pub replays_timers: bool,
     /// A mutant: drivers read the clocks before they receive, and may be paused in between.
-    pub early_clocks: bool,
+    pub early_clock_reads: bool,
     /// How long a write takes, at least and at most.
-    pub write_takes: (Nanos, Nanos),
+    pub write_latency: (Nanos, Nanos),
     /// A mutant: disks report writes as done before they are.
-    pub hasty_disks: bool,
+    pub early_write_acks: bool,
     /// What wiped disks keep. Anything but `Kept::Nothing` is a mutant.
     pub wiping_keeps: Kept,
     /// A mutant: every node returns each datagram that it receives to its sender.
-    pub echoing: bool,
+    pub echoes_datagrams: bool,
     /// A mutant: probes to a crashed process are answered in its name.
     pub answers_for_dead: bool,
     /// How many writes have begun; and the write at which its host is to crash, with whether that
@@ -136,19 +136,19 @@ pub struct World {
     /// Disks that were replaced, with their contents.
     pub old_disks: BTreeMap<StorageId, Durable>,
     /// Whether a process whose seeds are silent looks up their names again, as the driver does.
-    pub lookups: bool,
+    pub refreshes_seeds: bool,
     /// Whether that name gives each host only a part of the cluster.
     pub name_lags: bool,
     /// A mutant: pools do not count flaps.
     pub forgets_flaps: bool,
     /// Whether an evicted node backs off before it rejoins, as the driver does. Random schedules
     /// are too short for that.
-    pub waits: bool,
+    pub backs_off: bool,
     /// The largest cluster in which all members observe each other.
-    pub config_mesh: usize,
+    pub full_mesh_max: usize,
     /// The cluster's keys, and the attacker who records datagrams without them.
     pub keys: Option<Keys>,
-    pub recorder: Option<Recorder>,
+    pub eavesdropper: Option<Eavesdropper>,
     /// When each host was paused, from and until.
     pub pauses: Vec<Vec<(Nanos, Nanos)>>,
     pub exits: Exits,
@@ -158,7 +158,7 @@ pub struct World {
     pub crashes_refuse: bool,
     refusal_limits: refusals::RateLimits,
     agenda: Agenda<Next>,
-    at_once: usize,
+    steps_at_same_time: usize,
 }
 
 /// When the newest heartbeat from another host arrived, and when it was sent; and when the first
@@ -183,20 +183,20 @@ impl World {
             network: Network::default(),
             rng,
             heard: vec![Vec::new(); count],
-            notes_heard: true,
+            records_heartbeats: true,
             addrs,
             tamper: None,
             log: None,
             fingerprint: WorldFingerprint::from_environment(),
-            rests: false,
+            defers_reads: false,
             cpu: None,
             traffic: None,
-            naive_driver: false,
-            early_clocks: false,
-            write_takes: (MS / 2, 5 * MS),
-            hasty_disks: false,
+            replays_timers: false,
+            early_clock_reads: false,
+            write_latency: (MS / 2, 5 * MS),
+            early_write_acks: false,
             wiping_keeps: Kept::Nothing,
-            echoing: false,
+            echoes_datagrams: false,
             answers_for_dead: false,
             writes: 0,
             crash_at: None,
@@ -205,20 +205,20 @@ impl World {
             disturbed: 0,
             rewound: 0,
             old_disks: BTreeMap::new(),
-            lookups: false,
+            refreshes_seeds: false,
             name_lags: false,
             forgets_flaps: false,
-            waits: false,
-            config_mesh: 32,
+            backs_off: false,
+            full_mesh_max: 32,
             keys: None,
-            recorder: None,
+            eavesdropper: None,
             pauses: vec![Vec::new(); count],
             exits: Exits::default(),
             writers: None,
             crashes_refuse: false,
             refusal_limits: refusals::RateLimits::default(),
             agenda: Agenda::default(),
-            at_once: 0,
+            steps_at_same_time: 0,
         }
     }
 
@@ -226,7 +226,7 @@ impl World {
         self.agenda.push(at.max(self.now), next);
     }
 
-    pub fn say(&mut self, what: impl FnOnce() -> String) {
+    pub fn log(&mut self, what: impl FnOnce() -> String) {
         let now = self.now;
         if let Some(log) = &mut self.log {
             let _ = writeln!(log, "{:>10.3} s  {}", now as f64 / 1e9, what());
@@ -257,15 +257,15 @@ impl World {
             return None;
         };
         // A node that keeps asking to be woken at the same moment would stop the simulated time.
-        self.at_once = if at == self.now { self.at_once + 1 } else { 0 };
+        self.steps_at_same_time = if at == self.now { self.steps_at_same_time + 1 } else { 0 };
         // But many nodes may start at the same moment.
         let most = 100_000 + 100 * self.hosts.len();
-        assert!(self.at_once < most, "time stands still at {} ns: {next:?}", self.now);
+        assert!(self.steps_at_same_time < most, "time stands still at {} ns: {next:?}", self.now);
         self.now = at;
         Some(match next {
             Next::Mark(mark) => Step::Mark(mark),
             Next::Wake(index) => self.wake(index, at),
-            Next::Look(index) => self.look(index, at),
+            Next::ReadSocket(index) => self.read_socket(index, at),
             Next::Dispatch(machine) => self.dispatch(machine),
             Next::Written(index, starts) => self.written(index, starts),
             Next::Restart(index) => self.restart(index),

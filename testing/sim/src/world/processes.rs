@@ -14,7 +14,7 @@ impl World {
         self.hosts[index].start(self.now, config, seeds, incarnation, &mut self.rng);
         self.give_key(index);
         self.disturbed = self.now;
-        self.say(|| format!("n{index} starts in incarnation {incarnation}"));
+        self.log(|| format!("n{index} starts in incarnation {incarnation}"));
     }
 
     pub fn pause(&mut self, index: usize) {
@@ -22,7 +22,7 @@ impl World {
         if host.is_up() && !host.paused {
             host.paused = true;
             self.pauses[index].push((self.now, Nanos::MAX));
-            self.say(|| format!("n{index} is paused"));
+            self.log(|| format!("n{index} is paused"));
         }
     }
 
@@ -35,13 +35,13 @@ impl World {
             last.1 = self.now;
         }
         let waiting = host.inbox.len();
-        self.say(|| format!("n{index} goes on, {waiting} datagrams waiting"));
-        let naive = self.naive_driver;
+        self.log(|| format!("n{index} goes on, {waiting} datagrams waiting"));
+        let naive = self.replays_timers;
         if naive {
             self.catch_up(index);
         }
         let last = self.pauses[index].last().map_or(self.now, |pause| pause.0);
-        let read = if self.early_clocks { last } else { self.now };
+        let read = if self.early_clock_reads { last } else { self.now };
         self.read_inbox(index, read);
         self.time_out(index);
         self.drain(index)
@@ -77,11 +77,11 @@ impl World {
         }
         self.hosts[index].inbox.clear();
         self.disturbed = self.now;
-        self.say(|| format!("n{index} crashes"));
+        self.log(|| format!("n{index} crashes"));
     }
 
     /// The time of the last fault: now, if a fault is active or a host is without power.
-    pub fn went_wrong(&self) -> Nanos {
+    pub fn last_fault(&self) -> Nanos {
         if self.faults_on + self.powerless > 0 { self.now } else { self.disturbed }
     }
 
@@ -94,7 +94,7 @@ impl World {
         if let Some(node) = &mut host.node {
             let _ = node.set_addr(now, addr);
         }
-        self.say(|| format!("n{index} moves to {addr}"));
+        self.log(|| format!("n{index} moves to {addr}"));
         self.drain(index)
     }
 
@@ -102,6 +102,6 @@ impl World {
     pub fn displace(&mut self, index: usize, addr: SocketAddr) {
         self.addrs.insert(addr, index);
         self.hosts[index].addr = addr;
-        self.say(|| format!("n{index} is moved to {addr}"));
+        self.log(|| format!("n{index} is moved to {addr}"));
     }
 }

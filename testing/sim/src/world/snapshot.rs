@@ -30,12 +30,12 @@ impl World {
         if host.writing.is_some() {
             self.schedule(self.now + MS, Next::Written(index, self.hosts[index].starts + 1));
         }
-        (host.wake, host.look, host.looked) = (Nanos::MAX, Nanos::MAX, self.now);
+        (host.wake, host.next_read, host.last_read) = (Nanos::MAX, Nanos::MAX, self.now);
         host.starts = self.hosts[index].starts + 1;
         host.addr = self.hosts[index].addr;
         self.hosts[index] = host;
         self.disturbed = self.now;
-        self.say(|| format!("n{index} is set back to a snapshot"));
+        self.log(|| format!("n{index} is set back to a snapshot"));
         self.drain(index)
     }
 }

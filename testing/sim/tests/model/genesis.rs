@@ -93,7 +93,7 @@ struct State {
 }
 
 impl State {
-    fn say(&mut self, host: u8, envelope: Envelope) {
+    fn send(&mut self, host: u8, envelope: Envelope) {
         let key = key(|into| (host, &envelope).hash(into));
         if let Err(at) = self.net.binary_search_by_key(&key, |packet| packet.key) {
             self.net.insert(at, Arc::new(Packet { from: host, envelope, key }));
@@ -179,7 +179,7 @@ impl Genesis {
             match output {
                 // Whether the message is for one node or for all, any host may receive it.
                 Output::Send { message: message @ Message::Founding { .. }, .. } => {
-                    state.say(host, quorum.envelope(message));
+                    state.send(host, quorum.envelope(message));
                 }
                 Output::Adopted { view, .. } => {
                     if shown {
@@ -188,7 +188,7 @@ impl Genesis {
                         let (epoch, hash, len) =
                             (view.epoch, View::hash(&view), whole.len() as u32);
                         let part = gossip::wire::Bytes::of(&whole);
-                        state.say(
+                        state.send(
                             host,
                             quorum.envelope(Message::Snapshot { epoch, hash, len, at: 0, part }),
                         );

@@ -24,7 +24,7 @@ fn moves(
     let mut world = World::new(config, hosts, seed);
     world.give_disks();
     world.hosts.iter_mut().for_each(|host| host.learns_addr = true);
-    world.lookups = true;
+    world.refreshes_seeds = true;
     world.start_all();
     world.run_for(Duration::from_secs(15));
     converged(&world).map_err(|what| format!("before: {what}"))?;

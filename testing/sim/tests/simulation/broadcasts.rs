@@ -12,16 +12,16 @@ use gossip_sim::run::env;
 use gossip_sim::world::{Step, World, config};
 
 /// How often a member received a message: by receiver, sender and payload.
-type Told = BTreeMap<(usize, NodeId, Box<[u8]>), u32>;
+type Received = BTreeMap<(usize, NodeId, Box<[u8]>), u32>;
 
-fn listen(world: &mut World, length: Duration, told: &mut Told) {
+fn listen(world: &mut World, length: Duration, received: &mut Received) {
     let until = world.now + length.as_nanos() as u64;
     while let Some(step) = world.step(until) {
         let Step::Host(by, events) = step else { continue };
         for event in events {
             if let Event::Told { from, topic, body } = event {
                 assert_eq!(&*topic, "hint");
-                *told.entry((by, from, (*body).into())).or_default() += 1;
+                *received.entry((by, from, (*body).into())).or_default() += 1;
             }
         }
     }
@@ -32,10 +32,10 @@ fn listen(world: &mut World, length: Duration, told: &mut Told) {
 fn missed(hosts: usize, loss: f64, messages: u64) -> (u64, u64) {
     let mut world = World::new(config(100).build().expect("valid"), hosts, 7);
     world.start_all();
-    let mut told = Told::new();
-    listen(&mut world, Duration::from_secs(20), &mut told);
+    let mut received = Received::new();
+    listen(&mut world, Duration::from_secs(20), &mut received);
     world.network.rules.extend([(0, Rule::Loss(loss)), (1, Rule::Duplicate(0.1))]);
-    listen(&mut world, Duration::from_secs(20), &mut told);
+    listen(&mut world, Duration::from_secs(20), &mut received);
     for number in 0..messages {
         let sender = world.rng.index(hosts);
         let now = world.hosts[sender].now(world.now);
@@ -43,12 +43,12 @@ fn missed(hosts: usize, loss: f64, messages: u64) -> (u64, u64) {
         let mut body = number.to_le_bytes().to_vec();
         body.resize(100, 7);
         node.broadcast(now, "hint", &body).expect("within the limits");
-        listen(&mut world, Duration::from_millis(130), &mut told);
+        listen(&mut world, Duration::from_millis(130), &mut received);
     }
-    listen(&mut world, Duration::from_secs(20), &mut told);
-    assert!(told.values().all(|&times| times == 1), "a message came twice");
+    listen(&mut world, Duration::from_secs(20), &mut received);
+    assert!(received.values().all(|&times| times == 1), "a message came twice");
     let all = messages * (hosts as u64 - 1);
-    (all - told.len() as u64, all)
+    (all - received.len() as u64, all)
 }
 
 #[test]

@@ -7,7 +7,7 @@ use gossip::clock::ClockOffset;
 use gossip::{Event, NodeId};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::Check as _;
-use gossip_sim::invariants::clocks::TruthInside;
+use gossip_sim::invariants::clocks::ClockBounds;
 use gossip_sim::mutants::clocks as broken;
 use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
@@ -23,7 +23,7 @@ fn scenario(seed: u64) -> Scenario {
     let mut scenario = Scenario::calm(seed, hosts, [50, 100, 200][rng.index(3)]);
     scenario.voters = 1 + rng.index(hosts.min(7));
     scenario.full_mesh_max = [4, 32][rng.index(2)];
-    scenario.rests = rng.chance(0.5);
+    scenario.defers_reads = rng.chance(0.5);
     for _ in 0..rng.between(3, 12) {
         let from = rng.between(20, 250);
         let until = from + rng.between(5, 120);
@@ -45,8 +45,8 @@ fn scenario(seed: u64) -> Scenario {
 }
 
 /// Runs a schedule, and checks every host after each of its steps.
-fn check(scenario: &Scenario, mutation: Mutation<'_>) -> Result<TruthInside, String> {
-    let mut checker = TruthInside::default();
+fn check(scenario: &Scenario, mutation: Mutation<'_>) -> Result<ClockBounds, String> {
+    let mut checker = ClockBounds::default();
     let mut run = Run::new(scenario, false, mutation);
     while let Some(touched) = run.advance() {
         for (host, events) in touched {
@@ -119,10 +119,10 @@ fn a_wrong_accusation_is_caught() {
     while run.advance().is_some() {}
     let ahead = ClockOffset { at_least: 300_000, at_most: 400_000 };
     let accuses = [Event::ClockOff { id: run.world.hosts[1].id.clone(), ahead }];
-    let look = |world: &World| TruthInside::default().after(world, 0, &accuses);
-    assert!(look(&run.world).is_err_and(|what| what.starts_with("C3")));
+    let check_once = |world: &World| ClockBounds::default().after(world, 0, &accuses);
+    assert!(check_once(&run.world).is_err_and(|what| what.starts_with("C3")));
     run.world.hosts[1].wall_ahead += 350 * MS.cast_signed();
-    assert_eq!(look(&run.world).err().filter(|what| what.starts_with("C3")), None);
+    assert_eq!(check_once(&run.world).err().filter(|what| what.starts_with("C3")), None);
 }
 
 /// The clock events of a run: when (in intervals), on which host, and which.

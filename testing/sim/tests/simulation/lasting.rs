@@ -43,5 +43,5 @@ fn a_node_that_does_not_learn_that_it_is_behind_is_caught() {
 
 #[test]
 fn a_driver_that_resolves_its_seeds_only_once_is_caught() {
-    caught(LastingFault::LaggingName, |world| world.lookups = false, "lagging name");
+    caught(LastingFault::LaggingName, |world| world.refreshes_seeds = false, "lagging name");
 }

@@ -37,22 +37,23 @@ fn assert_all_read(world: &World, hosts: impl Iterator<Item = usize>, wanted: Ve
 }
 
 /// How many verdicts all nodes together report within this time.
-fn told(world: &mut World, length: Duration) -> usize {
+fn verdict_events(world: &mut World, length: Duration) -> usize {
     let until = world.now + length.as_nanos() as Nanos;
-    let mut told = 0;
+    let mut verdict_events = 0;
     while let Some(step) = world.step(until) {
         if let Step::Host(_, events) = step {
-            told += events.iter().filter(|event| matches!(event, Event::Verdict { .. })).count();
+            verdict_events +=
+                events.iter().filter(|event| matches!(event, Event::Verdict { .. })).count();
         }
     }
-    told
+    verdict_events
 }
 
 #[test]
 fn followers_on_rings_read_all_as_alive_and_go_on_doing_so() {
     let mut world = cluster(config(100), 60);
     assert_all_read(&world, 0..60, Verdict::Alive);
-    assert_eq!(told(&mut world, Duration::from_secs(30)), 0);
+    assert_eq!(verdict_events(&mut world, Duration::from_secs(30)), 0);
 }
 
 /// There are more members than the node's event queue holds. It reports the newest events, and how
@@ -61,12 +62,12 @@ fn followers_on_rings_read_all_as_alive_and_go_on_doing_so() {
 fn what_is_read_of_more_members_than_there_is_room_for_events_is_counted() {
     let config = config(100).events_max(16).voters((0..VOTERS).map(|n| format!("n{n}")));
     let mut world = acquainted_by(config, 60, 7, &mut |_, _| {});
-    let (until, mut told, mut lost) = (world.now + 10 * SECOND, 0, 0);
+    let (until, mut verdict_events, mut lost) = (world.now + 10 * SECOND, 0, 0);
     while let Some(step) = world.step(until) {
         let Step::Host(59, events) = step else { continue };
         for event in events {
             match event {
-                Event::Verdict { .. } => told += 1,
+                Event::Verdict { .. } => verdict_events += 1,
                 Event::Lagged { lost: more } => lost += more,
                 _ => {}
             }
@@ -74,8 +75,11 @@ fn what_is_read_of_more_members_than_there_is_room_for_events_is_counted() {
     }
     // Each member is reported as undecided at first, and as alive once the voters are known to be
     // healthy.
-    assert!(told <= 2 * 16, "{told}");
-    assert!((120..=130).contains(&(told + lost)), "{lost} lost, and {told} told");
+    assert!(verdict_events <= 2 * 16, "{verdict_events}");
+    assert!(
+        (120..=130).contains(&(verdict_events + lost)),
+        "{lost} lost, and {verdict_events} reported"
+    );
     assert_all_read(&world, 0..60, Verdict::Alive);
 }
 
@@ -84,7 +88,7 @@ fn nor_do_readings_flicker_where_a_third_of_all_datagrams_is_lost() {
     let mut world = cluster(config(100), 60);
     world.network.rules.push((0, Rule::Loss(0.3)));
     world.run_for(Duration::from_secs(10));
-    assert_eq!(told(&mut world, Duration::from_secs(30)), 0);
+    assert_eq!(verdict_events(&mut world, Duration::from_secs(30)), 0);
 }
 
 #[test]
@@ -162,5 +166,5 @@ fn so_do_followers_that_are_set_for_economy() {
     let mut world = cluster(config(100).economy(), 60);
     world.run_for(Duration::from_secs(60));
     assert_all_read(&world, 0..60, Verdict::Alive);
-    assert_eq!(told(&mut world, Duration::from_secs(60)), 0);
+    assert_eq!(verdict_events(&mut world, Duration::from_secs(60)), 0);
 }

@@ -17,7 +17,7 @@ use gossip_sim::world::{World, config};
 fn cluster(config: &ConfigBuilder, hosts: usize, seed: u64) -> World {
     let mut world = World::new(config.clone().build().expect("valid"), hosts, seed);
     world.give_disks();
-    world.lookups = true;
+    world.refreshes_seeds = true;
     world.start_all();
     world.run_for(Duration::from_secs(10));
     world

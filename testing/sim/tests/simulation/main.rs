@@ -156,14 +156,14 @@ fn a_second_cluster_is_caught_unless_all_state_of_the_first_is_lost() {
         run(&Scenario::calm(seed, 5, 100).voters(1), false, &|_| {}).expect("nothing happens")
     };
     let (first, mut second) = (founded(1), founded(2));
-    let look = |second: &World| {
+    let check = |second: &World| {
         let mut checker = OneViewChain::default();
         checker.after(&first, 0, &[]).expect("the first one");
         checker.after(second, 1, &[])
     };
-    assert_eq!(look(&second), Ok(()));
+    assert_eq!(check(&second), Ok(()));
     second.hosts[4].durable = first.hosts[4].durable.clone();
-    assert!(look(&second).is_err_and(|what| what.starts_with("S7")), "one disk remembers");
+    assert!(check(&second).is_err_and(|what| what.starts_with("S7")), "one disk remembers");
 }
 
 /// S1, as subscribers see it: none receives an earlier view after a later one, and all receive the
@@ -172,32 +172,32 @@ fn a_second_cluster_is_caught_unless_all_state_of_the_first_is_lost() {
 fn verdicts_told_in_another_order_or_otherwise_are_caught() {
     let world = run(&Scenario::calm(1, 5, 100).voters(3), false, &|_| {})
         .unwrap_or_else(|f| panic!("{}", f.what));
-    let told = |epoch: u64, name: &str, incarnation: u64| Event::Verdict {
+    let reported = |epoch: u64, name: &str, incarnation: u64| Event::Verdict {
         id: gossip::NodeId::new(name).expect("a name"),
         incarnation: gossip::Incarnation::try_from(incarnation).expect("not 0"),
         verdict: Verdict::Dead { epoch: gossip::lease::Epoch::try_from(epoch).expect("small") },
     };
-    let holds = |tellings: &[(usize, Event)]| {
+    let holds = |reports: &[(usize, Event)]| {
         let mut checker = SameOrder::default();
-        tellings
+        reports
             .iter()
             .try_for_each(|(host, event)| checker.after(&world, *host, std::slice::from_ref(event)))
     };
     assert_eq!(
-        holds(&[(0, told(4, "n1", 1)), (0, told(4, "n2", 1)), (1, told(4, "n2", 1))]),
+        holds(&[(0, reported(4, "n1", 1)), (0, reported(4, "n2", 1)), (1, reported(4, "n2", 1))]),
         Ok(())
     );
     let again = Event::Started { incarnation: gossip::Incarnation::FIRST };
     assert_eq!(
-        holds(&[(0, told(5, "n1", 1)), (0, again), (0, told(4, "n2", 1))]),
+        holds(&[(0, reported(5, "n1", 1)), (0, again), (0, reported(4, "n2", 1))]),
         Ok(()),
         "another incarnation"
     );
     for broken in [
-        [(0, told(5, "n1", 1)), (0, told(4, "n2", 1))],
-        [(0, told(4, "n2", 1)), (0, told(4, "n1", 1))],
-        [(0, told(4, "n1", 1)), (0, told(4, "n1", 1))],
-        [(0, told(4, "n1", 1)), (1, told(4, "n1", 2))],
+        [(0, reported(5, "n1", 1)), (0, reported(4, "n2", 1))],
+        [(0, reported(4, "n2", 1)), (0, reported(4, "n1", 1))],
+        [(0, reported(4, "n1", 1)), (0, reported(4, "n1", 1))],
+        [(0, reported(4, "n1", 1)), (1, reported(4, "n1", 2))],
     ] {
         assert!(holds(&broken).is_err_and(|what| what.starts_with("S1")), "{broken:?}");
     }
@@ -215,8 +215,8 @@ fn a_suspension_that_no_observer_can_explain_is_caught() {
     }
     let mut world = run.world;
     let newest = newest_view(&world).epoch;
-    let told = (0..24).find(|&host| world.view(host).is_some_and(|view| view.epoch == newest));
-    let told = told.expect("some host has it");
+    let reported = (0..24).find(|&host| world.view(host).is_some_and(|view| view.epoch == newest));
+    let reported = reported.expect("some host has it");
     let judged = |world: &World, suspects: Option<Opinion>| {
         let mut checker = SuspectedByObservers::default();
         let (observer, target) = (world.hosts[3].id.clone(), world.hosts[20].id.clone());
@@ -229,7 +229,7 @@ fn a_suspension_that_no_observer_can_explain_is_caught() {
         };
         checker
             .after(world, 3, suspects.map(said).as_slice())
-            .and_then(|()| checker.after(world, told, &[]))
+            .and_then(|()| checker.after(world, reported, &[]))
     };
     assert_eq!(judged(&world, None), Ok(()), "a pause is going on");
     (world.faults_on, world.disturbed) = (0, 0);
@@ -402,7 +402,7 @@ fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
         });
     let stopped = stopped.with(62, 80, Fault::Net(Rule::OneWay(vec![3], vec![0, 1, 2])));
     let stopped = stopped.with(64, 80, Fault::Net(Rule::Partition(vec![3])));
-    let early: Mutation<'_> = &gossip_sim::mutants::quorum::looks_at_the_clocks_too_early;
+    let early: Mutation<'_> = &gossip_sim::mutants::quorum::reads_the_clocks_too_early;
     assert_eq!(caught(&stopped, early), "", "and without D7: S4");
 }
 
@@ -608,15 +608,15 @@ fn mutants_are_caught_by_the_checker_they_are_meant_for() {
 
 #[test]
 fn a_seed_replays_to_the_last_byte() {
-    let story = |seed| {
+    let log = |seed| {
         let world = run(&Scenario::random(seed), true, &|_| {});
         let world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
         (world.log, world.network.stats.bytes, world.network.stats.datagrams)
     };
     for seed in 1..6 {
-        assert_eq!(story(seed), story(seed));
+        assert_eq!(log(seed), log(seed));
     }
-    assert_ne!(story(1).0, story(2).0);
+    assert_ne!(log(1).0, log(2).0);
 }
 
 #[test]
@@ -634,7 +634,7 @@ fn nonsense_with_good_checksums_is_survived() {
     for seed in 0..20 {
         let mut scenario = Scenario::calm(seed, 6, 100);
         scenario.end = scenario.calm;
-        let outcome = run(&scenario, false, &mutants::membership::talks_nonsense);
+        let outcome = run(&scenario, false, &mutants::membership::garbles_datagrams);
         // Such a cluster cannot be healthy, and the checkers may say so.
         let Ok(world) = outcome else { continue };
         assert!(

@@ -342,8 +342,8 @@ fn a_second_process_of_the_same_name_and_incarnation_is_refused() {
     world.hosts[5].stored = 100;
     world.drain(5);
     let all = events(&mut world, 3 * SECOND);
-    let told = |e: &Event| matches!(e, Event::Refused { reason: Refusal::NameConflict, .. });
-    assert!(all.iter().any(|(h, e)| *h == 5 && told(e)), "{all:#?}");
+    let is_conflict = |e: &Event| matches!(e, Event::Refused { reason: Refusal::NameConflict, .. });
+    assert!(all.iter().any(|(h, e)| *h == 5 && is_conflict(e)), "{all:#?}");
     let conflicts = all.iter().filter(|(_, e)| matches!(e, Event::NameConflict { .. }));
     assert!((1..10).contains(&conflicts.count()), "reported, but not for ever");
     world.crash(5);

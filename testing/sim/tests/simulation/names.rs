@@ -58,12 +58,12 @@ fn copied(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
             return Err(format!("n{host} takes another process for {id}"));
         }
     }
-    let told = said.iter().any(|event| event.0 == copy && refuses_name(event));
+    let refused = said.iter().any(|event| event.0 == copy && refuses_name(event));
     let reported = said
         .iter()
         .any(|(host, event)| *host != copy && matches!(event, Event::NameConflict { .. }));
-    if !told || !reported {
-        return Err(format!("the copy was told: {told}; others reported it: {reported}"));
+    if !refused || !reported {
+        return Err(format!("the copy was told: {refused}; others reported it: {reported}"));
     }
     // Once the known process has ended, its name is free.
     world.crash(victim);

@@ -20,7 +20,7 @@ use gossip_sim::{MS, Nanos, SECOND};
 fn cluster(config: ConfigBuilder, hosts: usize, seed: u64) -> World {
     let config = config.voters((0..3.min(hosts)).map(|n| format!("n{n}"))).build().expect("valid");
     let mut world = World::new(config, hosts, seed);
-    world.rests = true;
+    world.defers_reads = true;
     world.give_disks();
     world.start_all();
     world.run_for(Duration::from_nanos(50 * world.interval()));
@@ -39,7 +39,7 @@ fn events(world: &mut World, length: Nanos) -> Vec<(Nanos, usize, Event)> {
 }
 
 /// When each host first learnt that some observer suspects `victim` because of refusals.
-fn told_of_refusal(events: &[(Nanos, usize, Event)], victim: usize) -> BTreeMap<usize, Nanos> {
+fn refusal_reported_at(events: &[(Nanos, usize, Event)], victim: usize) -> BTreeMap<usize, Nanos> {
     let name = format!("n{victim}");
     let tells = |event: &Event| {
         matches!(
@@ -79,9 +79,13 @@ fn processes_that_are_killed_and_restarted_in_turn_are_each_known_at_once() {
     let mut world = cluster(config(800).economy(), 20, 1);
     for victim in 10..18 {
         world.kill(victim);
-        let told = told_of_refusal(&events(&mut world, 900 * MS), victim);
-        let spread = told.values().max().zip(told.values().min()).map(|(last, first)| last - first);
-        assert!(told.len() == 19 && spread <= Some(30 * MS), "n{victim}: {told:?}");
+        let reported_at = refusal_reported_at(&events(&mut world, 900 * MS), victim);
+        let spread = reported_at
+            .values()
+            .max()
+            .zip(reported_at.values().min())
+            .map(|(last, first)| last - first);
+        assert!(reported_at.len() == 19 && spread <= Some(30 * MS), "n{victim}: {reported_at:?}");
         world.start(victim, 1_000);
         world.drain(victim);
         world.run_for(Duration::from_millis(1_500));
@@ -102,10 +106,12 @@ fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes
                 healthy.run_for(Duration::from_nanos(skew));
                 let (victim, mut world) = (healthy.rng.index(20), healthy.clone());
                 world.kill(victim);
-                let told =
-                    told_of_refusal(&events(&mut world, 2 * healthy.interval() + 20 * MS), victim);
-                assert_eq!(told.len(), 19, "{name}, seed {seed}: {told:?}");
-                times.extend(told.values().max().map(|at| at / MS));
+                let reported_at = refusal_reported_at(
+                    &events(&mut world, 2 * healthy.interval() + 20 * MS),
+                    victim,
+                );
+                assert_eq!(reported_at.len(), 19, "{name}, seed {seed}: {reported_at:?}");
+                times.extend(reported_at.values().max().map(|at| at / MS));
             }
         }
         times.sort_unstable();
@@ -127,7 +133,7 @@ fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes
 fn a_node_with_no_relay_to_ask_relies_on_its_own_probe() {
     let mut world = cluster(config(100), 2, 1);
     world.kill(1);
-    assert!(told_of_refusal(&events(&mut world, 110 * MS), 1).contains_key(&0));
+    assert!(refusal_reported_at(&events(&mut world, 110 * MS), 1).contains_key(&0));
 }
 
 #[test]
@@ -135,7 +141,7 @@ fn refusals_can_be_turned_off() {
     let mut world = cluster(config(100).icmp(false), 5, 1);
     world.kill(4);
     let events = events(&mut world, SECOND);
-    assert!(told_of_refusal(&events, 4).is_empty() && suspicions(&events) > 0, "{events:?}");
+    assert!(refusal_reported_at(&events, 4).is_empty() && suspicions(&events) > 0, "{events:?}");
 }
 
 /// How long after `end` has stopped host 5 some node declares it dead.
@@ -201,7 +207,7 @@ fn a_node_that_others_reach_is_not_suspected_and_its_refusals_are_then_ignored()
         // Any three relays include one that reaches n5.
         world.network.rules.push((0, Rule::Reject(vec![0, 1, 2], vec![5])));
         let events = events(&mut world, 2 * SECOND);
-        assert_eq!(told_of_refusal(&events, 5), BTreeMap::new(), "seed {seed}");
+        assert_eq!(refusal_reported_at(&events, 5), BTreeMap::new(), "seed {seed}");
         assert_eq!(total(&world, |counters| counters.refusals_wrong), 3, "one check on each link");
     }
 }
@@ -224,7 +230,7 @@ fn forged_refusals_cause_no_suspicion_that_outlasts_a_round_trip_and_none_later(
     world.network.rules.clear();
     world.run_for(Duration::from_secs(11));
     world.kill(5);
-    assert_eq!(told_of_refusal(&events(&mut world, 120 * MS), 5).len(), 5);
+    assert_eq!(refusal_reported_at(&events(&mut world, 120 * MS), 5).len(), 5);
 }
 
 #[test]
@@ -267,7 +273,7 @@ fn a_rejecting_firewall_costs_a_holder_nothing_that_a_dropping_one_would_not() {
                 let mut seen = events(&mut world, length_ms * MS);
                 world.network.rules.clear();
                 seen.extend(events(&mut world, 1_500 * MS));
-                suspected |= !told_of_refusal(&seen, 5).is_empty();
+                suspected |= !refusal_reported_at(&seen, 5).is_empty();
                 let any = |wanted: fn(&Event) -> bool| seen.iter().any(|(.., event)| wanted(event));
                 [
                     any(|event| {

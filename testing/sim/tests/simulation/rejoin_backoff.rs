@@ -8,11 +8,11 @@ use gossip_sim::world::{World, config};
 
 /// A cluster with or without rejoin backoff. In a large one, nodes that want no lease get no
 /// vouchers.
-fn cluster(hosts: usize, large: bool, waits: bool, seed: u64) -> World {
+fn cluster(hosts: usize, large: bool, backs_off: bool, seed: u64) -> World {
     let config = config(200).voters(["n0", "n1", "n2"]).full_mesh_max(if large { 4 } else { 16 });
     let mut world = World::new(config.build().expect("valid"), hosts, seed);
     world.give_disks();
-    (world.lookups, world.waits) = (true, waits);
+    (world.refreshes_seeds, world.backs_off) = (true, backs_off);
     world.start_all();
     world.run_for(Duration::from_secs(20));
     world
@@ -20,10 +20,10 @@ fn cluster(hosts: usize, large: bool, waits: bool, seed: u64) -> World {
 
 /// For an hour, one node hears the others but is hardly heard itself. Returns how many incarnations
 /// it has had, and whether it is healthy five minutes after the fault ends.
-fn incarnations(seed: u64, large: bool, waits: bool) -> (u64, bool) {
+fn incarnations(seed: u64, large: bool, backs_off: bool) -> (u64, bool) {
     let mut rng = Rng::new(seed);
     let hosts = if large { 12 } else { 5 + rng.index(3) };
-    let mut world = cluster(hosts, large, waits, seed);
+    let mut world = cluster(hosts, large, backs_off, seed);
     let lonely = 3 + rng.index(hosts - 3);
     // Voters that hear it keep it alive, and so do observers.
     let hears = rng.index(3);
@@ -54,8 +54,8 @@ fn a_node_that_few_others_hear_rejoins_with_backoff() {
 #[ignore = "slow: .ci/slow runs it"]
 fn a_node_that_comes_back_at_once_is_caught() {
     for (seed, large) in [(1, false), (2, true)] {
-        let (hasty, _) = incarnations(seed, large, false);
-        assert!(hasty > 100, "{hasty} incarnations");
+        let (without_backoff, _) = incarnations(seed, large, false);
+        assert!(without_backoff > 100, "{without_backoff} incarnations");
     }
 }
 

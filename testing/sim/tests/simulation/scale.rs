@@ -10,7 +10,7 @@ use gossip::NodeId;
 use gossip_sim::invariants::membership::converged;
 use gossip_sim::scale::acquainted::{acquainted, acquainted_by};
 use gossip_sim::scale::bootstrap::Bootstrap;
-use gossip_sim::scale::parted::Parted;
+use gossip_sim::scale::partition::Partition;
 use gossip_sim::scale::size::Size;
 use gossip_sim::world::{World, config};
 
@@ -28,7 +28,7 @@ fn cost_a_node_does_not_grow_up_to_a_thousand_nodes() {
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn halves_of_two_hundred_that_each_changed_meet_again() {
-    let halves = Parted::halves(200, 1, &mut |_, _| ()).expect("they meet");
+    let halves = Partition::halves(200, 1, &mut |_, _| ()).expect("they meet");
     println!("{halves:?}");
     halves.check().expect("as promised");
 }
@@ -36,7 +36,7 @@ fn halves_of_two_hundred_that_each_changed_meet_again() {
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn a_rack_that_was_cut_off_finds_back() {
-    let rack = Parted::rack(240, 1, &mut |_, _| ()).expect("it finds back");
+    let rack = Partition::rack(240, 1, &mut |_, _| ()).expect("it finds back");
     println!("{rack:?}");
     assert_eq!(rack.dead, 101, "the whole rack, and the one that started again");
     rack.check().expect("as promised");
@@ -86,17 +86,17 @@ fn in_the_economy_profile_all_know_within_an_interval_of_the_first_suspicion() {
             let node = world.hosts[host].node.as_ref().expect("it runs");
             node.member(&killed.1).is_none_or(|member| member.accusers > 0)
         };
-        let told = |world: &World| (0..killed.0).filter(|host| knows(world, *host)).count();
+        let informed = |world: &World| (0..killed.0).filter(|host| knows(world, *host)).count();
         let mut first = None;
         for at in (1..500).map(|steps| step * steps) {
             world.run_for(step);
-            let told = told(&world);
-            first = first.or((told > 0).then_some(at));
-            if told == killed.0 {
+            let informed = informed(&world);
+            first = first.or((informed > 0).then_some(at));
+            if informed == killed.0 {
                 slowest = slowest.max(at - first.expect("somebody was"));
                 break;
             }
-            assert!(at < step * 499, "seed {seed}: {told} of {} know of the crash", killed.0);
+            assert!(at < step * 499, "seed {seed}: {informed} of {} know of the crash", killed.0);
         }
     }
     println!("{slowest:?}");

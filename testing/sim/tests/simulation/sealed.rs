@@ -6,9 +6,9 @@ use std::net::SocketAddr;
 use gossip::core::{DATAGRAM_MAX, Member};
 use gossip::wire::Reject;
 use gossip::{Identity, Opinion};
+use gossip_sim::eavesdropper::Eavesdropper;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
-use gossip_sim::recorder::Recorder;
 use gossip_sim::run::{env, run};
 use gossip_sim::world::World;
 
@@ -21,10 +21,11 @@ fn replayed_datagrams_break_nothing() {
     let mut repeated = 0;
     for seed in first..first + seeds {
         let scenario = Scenario::random(seed);
-        let world =
-            run(&scenario, false, &|world| world.seal(&scenario, Some(Recorder::new(0.2, seed))));
+        let world = run(&scenario, false, &|world| {
+            world.seal(&scenario, Some(Eavesdropper::new(0.2, seed)))
+        });
         let world = world.unwrap_or_else(|failure| panic!("seed {seed}: {failure:?}"));
-        repeated += world.recorder.map_or(0, |recorder| recorder.repeated);
+        repeated += world.eavesdropper.map_or(0, |eavesdropper| eavesdropper.repeated);
     }
     println!("{repeated} datagrams were repeated in {seeds} schedules");
     assert!(repeated > 1000 * seeds);
@@ -38,10 +39,11 @@ fn recorded() -> (World, Vec<(SocketAddr, Vec<u8>)>) {
         .with(150, 170, Fault::Crash { host: 2, disk: false })
         .with(190, 205, Fault::Net(Rule::OneWay(vec![5], vec![4])))
         .with(200, 205, Fault::Kill(5));
-    let world = run(&scenario, false, &|world| world.seal(&scenario, Some(Recorder::new(1.0, 1))));
+    let world =
+        run(&scenario, false, &|world| world.seal(&scenario, Some(Eavesdropper::new(1.0, 1))));
     let mut world = world.unwrap_or_else(|failure| panic!("{failure:?}"));
-    let recorder = world.recorder.take().expect("he listened");
-    let heard = recorder.heard().map(|packet| (packet.from, packet.bytes.to_vec())).collect();
+    let eavesdropper = world.eavesdropper.take().expect("he listened");
+    let heard = eavesdropper.heard().map(|packet| (packet.from, packet.bytes.to_vec())).collect();
     (world, heard)
 }
 

@@ -9,13 +9,13 @@ use gossip::core::{DATAGRAM_MAX, Node, Setup};
 use gossip::state::{Batch, Status};
 use gossip::wire::{Head, Item, More, Reject, decode};
 use gossip_sim::MS;
+use gossip_sim::eavesdropper::Eavesdropper;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::Check as _;
 use gossip_sim::invariants::state::{
     LeaversHandOver, live_copies_are_current, state_has_converged,
 };
 use gossip_sim::network::Rule;
-use gossip_sim::recorder::Recorder;
 use gossip_sim::rng::Rng;
 use gossip_sim::run::{env, run};
 use gossip_sim::world::{Step, World};
@@ -55,7 +55,7 @@ fn state_converges_on_encrypted_links_with_replays() {
     let first = env("SIM_FIRST", 1);
     for scenario in (first..first + env("SIM_SEEDS", 4)).map(Scenario::random) {
         let world = run(&scenario, false, &|world| {
-            world.seal(&scenario, Some(Recorder::new(0.2, scenario.seed)));
+            world.seal(&scenario, Some(Eavesdropper::new(0.2, scenario.seed)));
             world.write_state(&scenario);
         });
         world.unwrap_or_else(|failure| panic!("seed {}: {failure:?}", scenario.seed));

@@ -29,9 +29,9 @@ pub enum Action {
     /// A voter vouches for itself.
     HearSelf(u8),
     /// The first holder checks its lease.
-    Look,
+    CheckLease,
     /// The first holder uses the resource with the token that it checked.
-    UseLookedAt,
+    UseCheckedToken,
     /// Another node is granted the lease, and uses the resource.
     GrantNext,
     /// The last holder exits.
@@ -81,7 +81,7 @@ impl Model for Leases {
         }
         actions.extend(state.parcels.iter().map(|&parcel| Action::Count(parcel)));
         if self.scope.resource {
-            actions.extend([Action::Look, Action::UseLookedAt, Action::GrantNext]);
+            actions.extend([Action::CheckLease, Action::UseCheckedToken, Action::GrantNext]);
         }
     }
 
@@ -112,8 +112,8 @@ impl Model for Leases {
                     self.act(s, host, |quorum| quorum.vouch_for_self(now));
                 }
             }
-            Action::Look => self.look(s)?,
-            Action::UseLookedAt => self.use_looked_at(s)?,
+            Action::CheckLease => self.check_lease(s)?,
+            Action::UseCheckedToken => self.use_checked_token(s)?,
             Action::GrantNext => self.grant_next(s)?,
             Action::Exit => s.exited = true,
             Action::Notice(voter) => self.notice(s, voter),

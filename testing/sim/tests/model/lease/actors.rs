@@ -15,7 +15,7 @@ use gossip::{Identity, Opinion};
 use super::bounds::Scope;
 use super::mutants::Mutant;
 use super::names::{disk, incarnation_of, length, name, voters};
-use super::state::{Host, Link, Said, State};
+use super::state::{Host, Link, SentMessage, State};
 use crate::stubs::{LastProposal, NOTHING, Sees};
 
 /// Always suspects every node. Runs in which a voter does not certify are covered by those in which
@@ -142,8 +142,8 @@ impl Leases {
             hosts: hosts.collect(),
             chain,
             parcels: BTreeSet::default(),
-            said: BTreeSet::default(),
-            told: BTreeSet::default(),
+            sent: BTreeSet::default(),
+            delivered: BTreeSet::default(),
             restarted: 0,
             resource: None,
             exited: false,
@@ -158,7 +158,7 @@ impl Leases {
     pub fn act(&self, state: &mut State, host: u8, act: impl FnOnce(&mut Quorum<LastProposal>)) {
         let at = usize::from(host);
         let epoch = state.hosts[at].epoch();
-        let said = &mut state.said;
+        let sent = &mut state.sent;
         let slow = self.scope.slow_disks && self.scope.mutant != Some(Mutant::VolatileView);
         let now = state.hosts[at].now;
         state.hosts[at] = state.hosts[at].with(|quorum| {
@@ -180,21 +180,21 @@ impl Leases {
                         quorum.handle_message(now, &SUSPICIOUS, Recipient::Voter(from), &envelope);
                     }
                     Output::Send { message: Message::Certificate { subject, since }, .. } => {
-                        said.insert(Said::Certificate(host, subject, since));
+                        sent.insert(SentMessage::Certificate(host, subject, since));
                     }
                     Output::Send { message: Message::Sealed { epoch, certified }, .. } => {
-                        said.insert(Said::Sealed(host, epoch, certified));
+                        sent.insert(SentMessage::Sealed(host, epoch, certified));
                     }
                     _ => {}
                 }
             }
         });
         if state.hosts[at].epoch() != epoch {
-            state.told.retain(|(told, _)| *told != host);
+            state.delivered.retain(|(receiver, _)| *receiver != host);
         }
     }
 
-    pub fn tell(
+    pub fn receive(
         &self,
         state: &mut State,
         host: u8,

@@ -15,12 +15,12 @@ mod actions;
 mod actors;
 mod bounds;
 mod exits;
+mod messages;
 mod mutants;
 mod names;
 mod properties;
 mod resource;
 mod state;
-mod talk;
 mod views;
 mod vouchers;
 

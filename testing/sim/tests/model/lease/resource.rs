@@ -146,14 +146,14 @@ impl Leases {
     }
 
     /// The first holder checks its lease.
-    pub fn look(&self, state: &mut State) -> Option<()> {
+    pub fn check_lease(&self, state: &mut State) -> Option<()> {
         let held = self.held(state)?;
         state.resource.as_mut()?.pending = Some(held);
         Some(())
     }
 
     /// The first holder uses the resource with the token that it checked.
-    pub fn use_looked_at(&self, state: &mut State) -> Option<()> {
+    pub fn use_checked_token(&self, state: &mut State) -> Option<()> {
         let resource = state.resource.as_mut()?;
         let token = resource.pending.take()?;
         resource.used_with(token, self.scope.mutant != Some(Mutant::NoGate));

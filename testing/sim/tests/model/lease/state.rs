@@ -54,7 +54,7 @@ pub struct Parcel {
 
 /// A message that stays in flight for ever, to all hosts that it concerns.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Said {
+pub enum SentMessage {
     Certificate(u8, Subject, Epoch),
     Sealed(u8, Epoch, Option<Epoch>),
 }
@@ -64,9 +64,9 @@ pub struct State {
     pub chain: Vec<Link>,
     pub hosts: Vec<Host>,
     pub parcels: BTreeSet<Parcel>,
-    pub said: BTreeSet<Said>,
+    pub sent: BTreeSet<SentMessage>,
     /// Which host has received which message since its last view or start.
-    pub told: BTreeSet<(u8, Said)>,
+    pub delivered: BTreeSet<(u8, SentMessage)>,
     /// How often voters have restarted, if that is limited.
     pub restarted: u32,
     pub resource: Option<Resource>,
@@ -96,8 +96,8 @@ impl Hash for State {
             host.key.hash(into);
         }
         self.parcels.hash(into);
-        self.said.hash(into);
-        self.told.hash(into);
+        self.sent.hash(into);
+        self.delivered.hash(into);
         self.restarted.hash(into);
         self.resource.hash(into);
         self.exited.hash(into);
@@ -114,6 +114,6 @@ impl fmt::Debug for State {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let at: Vec<_> =
             self.hosts.iter().map(|host| (host.epoch(), host.quorum.quorum_status())).collect();
-        write!(f, "{:?} {at:?} {:?} {:?}", self.tip().view, self.parcels, self.said)
+        write!(f, "{:?} {at:?} {:?} {:?}", self.tip().view, self.parcels, self.sent)
     }
 }

@@ -82,7 +82,7 @@ impl Leases {
                 Durable { founders, view: was, vouch_for_max: longest, ..Durable::default() };
             state.hosts[usize::from(host)].lost = Some(Arc::new(lost));
         }
-        self.tell(state, host, genesis, StorageId::default(), message);
+        self.receive(state, host, genesis, StorageId::default(), message);
         self.wake(state, host);
         self.forget(state, host);
         Some(())
@@ -97,7 +97,7 @@ impl Leases {
             let found = Durable { view, ..Durable::default() };
             state.hosts[usize::from(host)] =
                 Host::of(self.start(host, old.now, found), None, old.now);
-            state.told.retain(|(told, _)| *told != host);
+            state.delivered.retain(|(receiver, _)| *receiver != host);
         }
     }
 
@@ -136,7 +136,7 @@ impl Leases {
             state.restarted += 1;
         }
         let (now, lost) = (old.now, old.lost.clone());
-        state.told.retain(|(told, _)| *told != host);
+        state.delivered.retain(|(receiver, _)| *receiver != host);
         state.hosts[usize::from(host)] = Host::of(self.start(host, now, found), lost, now);
         self.wake(state, host);
         Some(())

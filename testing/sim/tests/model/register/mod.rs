@@ -10,11 +10,11 @@
 mod actions;
 mod actors;
 mod bounds;
+mod messages;
 mod mutants;
 mod names;
 mod properties;
 mod state;
-mod talk;
 
 use actors::Epochs;
 use bounds::Scope;

@@ -4,7 +4,7 @@ use gossip::core::quorum::Message;
 
 use super::actors::Leases;
 use super::mutants::Mutant;
-use super::state::{Host, Said, State};
+use super::state::{Host, SentMessage, State};
 
 impl Leases {
     /// Delivers every message to all voters that it concerns, as soon as it does.
@@ -16,40 +16,43 @@ impl Leases {
         let evictable = self.scope.order.is_empty() || next == Some(&"evict");
         loop {
             // A message that says less than the voter already knows may as well be lost.
-            let overtaken = |host: u8, said: &Said| match said {
-                Said::Sealed(from, _, None) => state.told.iter().any(|(told, known)| {
+            let overtaken = |host: u8, sent: &SentMessage| {
+                match sent {
+                SentMessage::Sealed(from, _, None) => state.delivered.iter().any(|(receiver, known)| {
                     matches!(
-                        known, Said::Sealed(by, _, Some(_)) if *told == host && by == from
+                        known, SentMessage::Sealed(by, _, Some(_)) if *receiver == host && by == from
                     )
                 }),
                 _ => false,
+            }
             };
-            let heard = |host: u8, said: &Said| state.told.contains(&(host, said.clone()));
+            let heard =
+                |host: u8, sent: &SentMessage| state.delivered.contains(&(host, sent.clone()));
             let next =
                 (0_u8..).zip(&state.hosts).take(self.scope.disks.len()).find_map(|(host, it)| {
-                    let mut new = state.said.iter().filter(|said| {
-                        self.concerns(it, said, evictable)
-                            && !heard(host, said)
-                            && !overtaken(host, said)
+                    let mut new = state.sent.iter().filter(|sent| {
+                        self.concerns(it, sent, evictable)
+                            && !heard(host, sent)
+                            && !overtaken(host, sent)
                     });
-                    new.next().map(|said| (host, said.clone()))
+                    new.next().map(|sent| (host, sent.clone()))
                 });
-            let Some((host, said)) = next else { return Some(()) };
-            state.told.insert((host, said.clone()));
-            self.say(state, host, said)?;
+            let Some((host, sent)) = next else { return Some(()) };
+            state.delivered.insert((host, sent.clone()));
+            self.deliver(state, host, sent)?;
         }
     }
 
-    fn say(&self, state: &mut State, host: u8, said: Said) -> Option<()> {
+    fn deliver(&self, state: &mut State, host: u8, sent: SentMessage) -> Option<()> {
         let view = state.hosts[usize::from(host)].quorum.view()?.clone();
-        let (from, message) = match said {
-            Said::Certificate(from, subject, mut since) => {
+        let (from, message) = match sent {
+            SentMessage::Certificate(from, subject, mut since) => {
                 if self.scope.mutant == Some(Mutant::CertificateUnbound) {
                     since = view.suspended.get(&subject.id)?.since;
                 }
                 (from, Message::Certificate { subject, since })
             }
-            Said::Sealed(from, epoch, mut certified) => {
+            SentMessage::Sealed(from, epoch, mut certified) => {
                 if self.scope.mutant == Some(Mutant::SealUnbound) {
                     certified = certified.map(|_| view.electorate.since);
                 }
@@ -57,18 +60,18 @@ impl Leases {
             }
         };
         let from = self.identity(from).storage;
-        self.tell(state, host, view.genesis, from, message);
+        self.receive(state, host, view.genesis, from, message);
         Some(())
     }
 
     /// Whether it makes a difference to a voter to receive this message.
-    pub fn concerns(&self, host: &Host, said: &Said, evictable: bool) -> bool {
+    pub fn concerns(&self, host: &Host, sent: &SentMessage, evictable: bool) -> bool {
         let Some(view) = host.quorum.view() else { return false };
-        match said {
+        match sent {
             // Where the order is given, certificates arrive when they can be used: a voter that can
             // evict proposes nothing else.
-            Said::Certificate(..) if !evictable => false,
-            Said::Certificate(_, subject, since) => {
+            SentMessage::Certificate(..) if !evictable => false,
+            SentMessage::Certificate(_, subject, since) => {
                 let unbound = self.scope.mutant == Some(Mutant::CertificateUnbound);
                 view.suspended.get(&subject.id).is_some_and(|s| {
                     s.incarnation == subject.incarnation && (unbound || s.since == *since)
@@ -76,7 +79,7 @@ impl Leases {
             }
             // A message about an earlier joint configuration has no effect, and would only displace
             // one about the current one.
-            Said::Sealed(_, epoch, _) => {
+            SentMessage::Sealed(_, epoch, _) => {
                 let unbound = self.scope.mutant == Some(Mutant::SealUnbound);
                 view.electorate.next.is_some() && (unbound || *epoch >= view.electorate.since)
             }

@@ -9,14 +9,14 @@ use crate::{Nanos, SECOND};
 /// Records a share of all datagrams that arrive, and for each of them delivers an earlier one: to
 /// the same host or to another, under the address of its sender.
 #[derive(Debug, Clone)]
-pub struct Recorder {
+pub struct Eavesdropper {
     share: f64,
     heard: Vec<Packet>,
     rng: Rng,
     pub repeated: u64,
 }
 
-impl Recorder {
+impl Eavesdropper {
     const KEPT: usize = 10_000;
 
     pub fn new(share: f64, seed: u64) -> Self {

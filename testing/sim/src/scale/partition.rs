@@ -21,7 +21,7 @@ pub const RACK: usize = 100;
 /// How the two sides of a partition merged. The partition lasted two minutes; each side changed
 /// meanwhile, and the side with the voters evicted the other.
 #[derive(Debug, Clone)]
-pub struct Parted {
+pub struct Partition {
     pub nodes: usize,
     /// How many of the nodes were cut off from the voters.
     pub cut_off: usize,
@@ -32,7 +32,7 @@ pub struct Parted {
     pub dead: usize,
 }
 
-impl Parted {
+impl Partition {
     /// Roughly how much progress, as reported to `Watch`, a measurement of this many nodes makes in
     /// all.
     pub fn takes(nodes: usize) -> Nanos {
