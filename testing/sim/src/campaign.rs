@@ -26,7 +26,7 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
     crash_at_writes(scenario, &chosen).map_err(|Crashed { write, after, end, failure }| {
         let longer = Scenario { end, ..scenario.clone() };
         let explanation =
-            explain(&longer, &failure, &|world| world.crash_at = Some((write, after)));
+            explain(&longer, &failure, &|world| world.disks.crash_at = Some((write, after)));
         let when = if after { "after" } else { "before" };
         format!("with a crash at write {write}, {when} (SIM_WRITES=all to replay): {explanation}")
     })?;
@@ -38,7 +38,7 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
 fn play_lasting_fault(mut run: Run<'_>, seed: u64) -> Result<(), String> {
     let Some(fault) = LastingFault::of_seed(seed) else { return Ok(()) };
     let began = run.world.now;
-    run.world.log = Some(String::new());
+    run.world.observers.log = Some(String::new());
     fault.play(&mut run, seed).map_err(|Failure { at, what, log }| {
         let log = log.unwrap_or_default();
         format!(

@@ -13,14 +13,6 @@ pub struct Exits {
     /// The notice of each fault, and its recipients.
     pub(crate) notices: BTreeMap<usize, (ExitNotice, Vec<SocketAddr>)>,
     pub(crate) commands: Vec<Command>,
-    /// A mutant: hosts report paused processes as ended, as after a check of a reused process id or
-    /// of a copied disk.
-    pub reports_paused: bool,
-    /// A mutant: every notice frees the leases, although commands may outlive the process.
-    pub ignores_commands: bool,
-    /// A mutant: notices name only the node, so that a late one is taken for one about its current
-    /// process.
-    pub names_only: bool,
 }
 
 /// A command that outlives its agent, and works under a lease for as long as it was promised.

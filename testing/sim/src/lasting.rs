@@ -87,7 +87,7 @@ fn partial_links(
     let mut pools = pools_of(run, others);
     let mut lost = others.to_vec();
     lost.remove(rng.index(lost.len()));
-    run.world.backs_off = true;
+    run.world.driver.backs_off = true;
     run.begin(Fault::Net(Rule::OneWay(vec![sick], lost.clone())))?;
     run.begin(Fault::Net(Rule::OneWay(lost, vec![sick])))?;
     let mut offered = 0;
@@ -116,7 +116,7 @@ fn pools_of(run: &Run<'_>, hosts: &[usize]) -> Vec<PoolKeeper> {
     let mut pools = Vec::new();
     for &host in hosts {
         let pool = PoolKeeper::of(&run.world.hosts[host]);
-        pools.push(if run.world.forgets_flaps { pool.forgetting_flaps() } else { pool });
+        pools.push(if run.world.mutants.forgets_flaps { pool.forgetting_flaps() } else { pool });
     }
     pools
 }

@@ -50,7 +50,7 @@ pub fn crash_at_writes(scenario: &Scenario, writes: &[Chosen]) -> Result<(), Cra
         }
         for after in [false, true] {
             let mut copy = run.clone();
-            copy.world.crash_at = Some((write, after));
+            copy.world.disks.crash_at = Some((write, after));
             let recovered = recover(&mut copy, scenario);
             recovered.map_err(|failure| Crashed { write, after, end: copy.end, failure })?;
         }
@@ -71,8 +71,8 @@ fn recover(run: &mut Run<'_>, scenario: &Scenario) -> Result<(), Failure> {
             continue;
         }
         next_check = now + 10 * interval;
-        let back =
-            run.world.powerless == 0 && run.world.hosts.iter().all(|host| !host.crash_after_write);
+        let back = run.world.faults.hosts_without_power == 0
+            && run.world.hosts.iter().all(|host| !host.crash_after_write);
         recovered_since =
             (back && run.check_recovered().is_ok()).then(|| recovered_since.unwrap_or(now));
         if recovered_since.is_some_and(|since: Nanos| now >= since + STABLE_INTERVALS * interval) {

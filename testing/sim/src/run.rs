@@ -37,11 +37,11 @@ impl Fingerprint {
     /// The fingerprint of a whole run, without checkers.
     pub fn of(scenario: &Scenario) -> Self {
         let mut run = Run::new(scenario, false, &|world| {
-            world.fingerprint = Some(WorldFingerprint::default());
+            world.observers.fingerprint = Some(WorldFingerprint::default());
         });
         run.unchecked = true;
         while run.step().expect("nothing is checked") {}
-        run.world.fingerprint.expect("it was set above").current
+        run.world.observers.fingerprint.expect("it was set above").current
     }
 }
 
@@ -90,10 +90,10 @@ impl<'a> Run<'a> {
             record.write(&mut world, scenario.voters);
         }
         world.full_mesh_max = scenario.full_mesh_max;
-        world.refreshes_seeds = true;
-        world.defers_reads = scenario.defers_reads;
-        world.crashes_refuse = scenario.refuses;
-        world.log = log.then(String::new);
+        world.driver.refreshes_seeds = true;
+        world.driver.defers_reads = scenario.defers_reads;
+        world.faults.crashes_refuse = scenario.refuses;
+        world.observers.log = log.then(String::new);
         mutation(&mut world);
         let checks = Checks::new(world.interval());
         let (end, faults) = (scenario.end, scenario.faults.len());
@@ -131,7 +131,7 @@ impl<'a> Run<'a> {
         for (host, events) in touched {
             self.check(host, &events)?;
         }
-        self.writes.resize(self.world.writes as usize, self.steps);
+        self.writes.resize(self.world.disks.writes as usize, self.steps);
         self.steps += 1;
         Ok(true)
     }
@@ -208,7 +208,7 @@ impl<'a> Run<'a> {
         if self.world.network.stats.longest > gossip::core::DATAGRAM_MAX {
             return Err(format!("a datagram of {} bytes", self.world.network.stats.longest));
         }
-        if self.world.rewound > 0 {
+        if self.world.disks.rollbacks_reported > 0 {
             return Err("I3: a disk was reported as rolled back, but none was".to_owned());
         }
         Ok(())
@@ -227,7 +227,7 @@ impl<'a> Run<'a> {
 
     /// A failure at the present moment.
     pub fn failed(&self, what: String) -> Failure {
-        Failure { at: self.world.now, what, log: self.world.log.clone() }
+        Failure { at: self.world.now, what, log: self.world.observers.log.clone() }
     }
 }
 

@@ -189,7 +189,7 @@ fn same_incarnation(world: &World, host: usize, target: usize) -> bool {
 
 /// How long a host has run since `from`, excluding pauses.
 fn awake_between(world: &World, host: usize, from: Nanos) -> Nanos {
-    let paused: Nanos = world.pauses[host]
+    let paused: Nanos = world.observers.pauses[host]
         .iter()
         .map(|&(start, end)| end.min(world.now).saturating_sub(start.max(from)))
         .sum();

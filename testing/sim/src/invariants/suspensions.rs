@@ -66,7 +66,7 @@ impl SuspectedByMajority {
 
     fn note_deaf(&mut self, world: &World, host: usize) {
         let Some(view) = world.view(host) else { return };
-        let (epoch, disks) = (view.epoch, world.old_disks.len());
+        let (epoch, disks) = (view.epoch, world.disks.replaced.len());
         // The time of the last heartbeat never decreases, so there is nothing to check before then.
         let known = self.deaf_from.get(&host).filter(|known| (known.1, known.2) == (epoch, disks));
         if known.is_some_and(|known| world.now < known.0) {
@@ -93,7 +93,7 @@ impl SuspectedByMajority {
 /// that itself.
 fn was_paused(world: &World, host: usize, recently: Nanos) -> bool {
     let deaf = SuspectedByMajority::DEAF * world.interval();
-    world.pauses[host]
+    world.observers.pauses[host]
         .last()
         .is_some_and(|&(from, until)| until >= recently && until.min(world.now) >= from + deaf)
 }

@@ -12,7 +12,7 @@ fn forge_heartbeats(
     mut change: impl FnMut(usize, &mut Heartbeat) + Clone + Send + 'static,
 ) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, move |from, frame, _| {
+    world.mutants.tamper = Some(forge(&config, move |from, frame, _| {
         if let Head::Heartbeat(heartbeat) = &mut frame.head {
             change(from, heartbeat);
         }
@@ -48,7 +48,7 @@ pub fn keeps_old_measurements(world: &mut World) {
 /// Nodes that send a time without its uncertainty.
 pub fn tells_an_exact_time(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |_, _, items| {
+    world.mutants.tamper = Some(forge(&config, |_, _, items| {
         for item in items {
             if let Item::More(More::Time(time)) = item {
                 time.earliest += i64::from(std::mem::take(&mut time.width));

@@ -14,7 +14,7 @@ use crate::world::World;
 /// A node that edits others' records while passing them on, without changing their versions.
 pub fn edits_records(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |from, _, items| {
+    world.mutants.tamper = Some(forge(&config, |from, _, items| {
         for item in items {
             if let Item::Record(record) = item
                 && from == 1
@@ -31,7 +31,7 @@ pub fn edits_records(world: &mut World) {
 /// A node that writes new versions of others' records.
 pub fn writes_for_others(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |from, _, items| {
+    world.mutants.tamper = Some(forge(&config, |from, _, items| {
         for item in items {
             if let Item::Record(record) = item
                 && from == 1
@@ -49,7 +49,7 @@ pub fn writes_for_others(world: &mut World) {
 pub fn invents_accusations(world: &mut World) {
     let config = world.config.clone();
     let victim = world.hosts[3].id.key();
-    world.tamper = Some(forge(&config, move |from, _, items| {
+    world.mutants.tamper = Some(forge(&config, move |from, _, items| {
         for item in items {
             if let Item::Opinions(opinions) = item
                 && from == 1
@@ -74,17 +74,17 @@ pub fn invents_accusations(world: &mut World) {
 /// A driver that replays missed timers one by one, as if it had not been paused, before it reads
 /// its socket.
 pub fn hides_its_pauses(world: &mut World) {
-    world.replays_timers = true;
+    world.mutants.replays_timers = true;
 }
 
 /// Nodes that reply to every datagram, including replies.
 pub fn answers_answers(world: &mut World) {
-    world.echoes_datagrams = true;
+    world.mutants.echoes_datagrams = true;
 }
 
 /// A node whose datagrams no other node can decode.
 pub fn speaks_another_version(world: &mut World) {
-    world.tamper = Some(Box::new(|from, mut bytes: Box<[u8]>| {
+    world.mutants.tamper = Some(Box::new(|from, mut bytes: Box<[u8]>| {
         if from == 1 {
             bytes[2] ^= 0xf0;
         }
@@ -95,7 +95,8 @@ pub fn speaks_another_version(world: &mut World) {
 /// Nodes that introduce members to each other, but never pass on a change of a member's record.
 pub fn passes_no_change_on(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |_, _, items| items.retain(|item| !tells_a_change(item))));
+    world.mutants.tamper =
+        Some(forge(&config, |_, _, items| items.retain(|item| !tells_a_change(item))));
 }
 
 fn tells_a_change(item: &Item) -> bool {
@@ -107,7 +108,7 @@ fn tells_a_change(item: &Item) -> bool {
 /// changed node could repair it with join requests to random members.
 pub fn digests_agree_always(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |_, frame, items| match &mut frame.head {
+    world.mutants.tamper = Some(forge(&config, |_, frame, items| match &mut frame.head {
         Head::Heartbeat(heartbeat) => heartbeat.survey = None,
         Head::Hello { .. } => items.retain(|item| !tells_a_change(item)),
         _ => {}
@@ -117,7 +118,7 @@ pub fn digests_agree_always(world: &mut World) {
 /// Nodes that go on passing on every record that they have ever seen, one in each heartbeat.
 pub fn passes_on_old_records(world: &mut World) {
     let (config, mut seen, mut turn) = (world.config.clone(), Vec::new(), 0);
-    world.tamper = Some(forge(&config, move |_, frame, items| {
+    world.mutants.tamper = Some(forge(&config, move |_, frame, items| {
         for item in items.iter().filter(|item| matches!(item, Item::Record(_))) {
             if !seen.contains(item) {
                 seen.push(item.clone());
@@ -143,7 +144,7 @@ pub fn stays_deaf(world: &mut World) {
 /// A node whose heartbeats all have the same sequence number.
 pub fn stutters(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |from, frame, _| {
+    world.mutants.tamper = Some(forge(&config, |from, frame, _| {
         if let Head::Heartbeat(heartbeat) = &mut frame.head
             && from == 1
         {
@@ -157,7 +158,7 @@ pub fn stutters(world: &mut World) {
 pub fn garbles_datagrams(world: &mut World) {
     let config = world.config.clone();
     let mut rng = crate::rng::Rng::new(world.rng.word());
-    world.tamper = Some(Box::new(move |_, mut bytes: Box<[u8]>| {
+    world.mutants.tamper = Some(Box::new(move |_, mut bytes: Box<[u8]>| {
         if rng.chance(0.05) {
             for _ in 0..rng.between(1, 5) {
                 let at = rng.between(8, bytes.len() as u64 - 4) as usize;

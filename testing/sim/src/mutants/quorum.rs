@@ -5,8 +5,9 @@ use gossip::lease::Epoch;
 use gossip::wire::{Frame, Head, Item, More, RegisterMessage};
 use gossip::{NodeId, Opinion};
 
+use super::Kept;
 use super::forge;
-use crate::world::{Kept, World};
+use crate::world::World;
 
 /// Changes the messages about views that nodes send. `change` gets the sender's index.
 fn forge_message(
@@ -14,7 +15,7 @@ fn forge_message(
     mut change: impl FnMut(usize, &mut Message) + Clone + Send + 'static,
 ) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, move |from, frame, items| {
+    world.mutants.tamper = Some(forge(&config, move |from, frame, items| {
         for_each_message(frame, items, |message| change(from, message));
     }));
 }
@@ -41,7 +42,7 @@ fn forge_around(
     // The tag by which other nodes address the node's current incarnation. It is known once that
     // incarnation has sent a datagram.
     let mut tag = None;
-    world.tamper = Some(forge(&config, move |from, frame, items| {
+    world.mutants.tamper = Some(forge(&config, move |from, frame, items| {
         if from == node {
             tag = Some(frame.from.tag());
         }
@@ -51,12 +52,12 @@ fn forge_around(
 
 /// A driver that reports a write as done when it has only begun.
 pub fn promises_before_writing(world: &mut World) {
-    world.early_write_acks = true;
+    world.mutants.early_write_acks = true;
 }
 
 /// A driver that reads the clocks, is paused, and then receives.
 pub fn reads_the_clocks_too_early(world: &mut World) {
-    world.early_clock_reads = true;
+    world.mutants.early_clock_reads = true;
 }
 
 /// Acceptors that accept every ballot, whatever they have promised.
@@ -81,7 +82,7 @@ pub fn accepts_everything(world: &mut World) {
 /// for too long.
 pub fn stretches_vouchers(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |_, frame, _| {
+    world.mutants.tamper = Some(forge(&config, |_, frame, _| {
         if let Head::Heartbeat(heartbeat) = &mut frame.head
             && let Some(voucher) = &mut heartbeat.voucher
         {
@@ -102,7 +103,7 @@ pub fn suspects_all(world: &mut World) {
 /// Voters that receive no reply to their probes, and count that as evidence against a healthy node.
 pub fn hears_no_answer(world: &mut World) {
     let config = world.config.clone();
-    world.tamper = Some(forge(&config, |_, frame, items| {
+    world.mutants.tamper = Some(forge(&config, |_, frame, items| {
         if let Head::Pong { .. } = frame.head {
             frame.head = Head::Who;
             // Any datagram from a member would show that it runs.
@@ -248,10 +249,10 @@ pub fn gives_back_for_another(world: &mut World) {
 /// Wiped disks that no node can recognise as such, since they keep their storage ids and the number
 /// of starts.
 pub fn forgets_promises(world: &mut World) {
-    world.wiping_keeps = Kept::IdAndCount;
+    world.mutants.wiping_keeps = Kept::IdAndCount;
 }
 
 /// The same, but the number of starts is lost too.
 pub fn forgets_promises_and_starts(world: &mut World) {
-    world.wiping_keeps = Kept::Id;
+    world.mutants.wiping_keeps = Kept::Id;
 }

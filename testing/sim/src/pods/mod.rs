@@ -63,8 +63,8 @@ impl Pods {
     /// `hosts` hosts, none of which runs yet, and a store with the initial record.
     pub fn new(config: Config, hosts: usize, seed: u64) -> Self {
         let mut world = World::new(config, hosts, seed);
-        world.records_heartbeats = false;
-        world.log = std::env::var_os("SIM_LOG").map(|_| String::new());
+        world.observers.records_heartbeats = false;
+        world.observers.log = std::env::var_os("SIM_LOG").map(|_| String::new());
         world.hosts.iter_mut().for_each(|host| host.has_store = true);
         let mut store = Store::default();
         store.content.put(INITIAL_RECORD.into());
@@ -342,7 +342,7 @@ impl Pods {
 impl Drop for Pods {
     fn drop(&mut self) {
         if let (true, Some(path), Some(log)) =
-            (std::thread::panicking(), std::env::var_os("SIM_LOG"), &self.world.log)
+            (std::thread::panicking(), std::env::var_os("SIM_LOG"), &self.world.observers.log)
         {
             _ = std::fs::write(path, log);
         }

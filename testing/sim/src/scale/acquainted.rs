@@ -25,7 +25,7 @@ pub fn acquainted_by(config: ConfigBuilder, nodes: usize, seed: u64, watch: Watc
 
 /// Starts the first `nodes` hosts in this incarnation, and introduces them to each other.
 pub fn introduced(mut world: World, nodes: usize, incarnation: u64, watch: Watch<'_>) -> World {
-    world.records_heartbeats = false;
+    world.observers.records_heartbeats = false;
     for index in 0..nodes {
         world.start(index, incarnation);
     }

@@ -35,7 +35,7 @@ impl Bootstrap {
         let config = config(INTERVAL / MS).members_max(2 * nodes.max(8_192));
         let config = config.voters((0..5).map(|n| format!("n{n}")));
         let mut world = World::new(config.build().expect("valid"), nodes, seed);
-        world.records_heartbeats = false;
+        world.observers.records_heartbeats = false;
         world.give_disks();
         world.start_all();
         // How many of the first hosts are known to have all members, and to have a view. A host

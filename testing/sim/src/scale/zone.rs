@@ -150,7 +150,7 @@ impl Zone {
         outcome.bytes = mean(Sample::of(&world).sent.bytes - samples[0].sent.bytes);
         outcome.views = epoch(&world) - first_epoch;
         outcome.dropped = world.cpu.as_ref().map_or(0, |cpu| cpu.dropped);
-        let kinds = world.traffic.iter().flat_map(|traffic| &traffic.0);
+        let kinds = world.observers.traffic.iter().flat_map(|traffic| &traffic.0);
         outcome.kinds =
             kinds.map(|(kind, sent)| (*kind, mean(sent.datagrams), mean(sent.bytes))).collect();
         Ok(outcome)
@@ -161,7 +161,7 @@ impl Zone {
         let config = config(INTERVAL / MS).voters((0..self.voters).map(|n| format!("n{n}")));
         let config = config.members_max(2 * self.nodes.max(8_192)).build().expect("valid");
         let mut world = World::new(config, self.nodes, self.seed);
-        world.defers_reads = true;
+        world.driver.defers_reads = true;
         for host in &mut world.hosts[..self.voters] {
             host.new_disk(&mut world.rng);
         }
@@ -196,7 +196,7 @@ impl Zone {
             }
         }
         world.network.rules.push((0, Rule::Loss(self.loss)));
-        world.traffic = Some(Traffic::default());
+        world.observers.traffic = Some(Traffic::default());
         victims
     }
 

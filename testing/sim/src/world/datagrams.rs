@@ -1,13 +1,13 @@
 //! Carries datagrams from one host to another.
 
-use super::{Heard, Next, Step, World};
+use super::{Next, Step, World};
 use crate::host::{Packet, SOCKET_BUFFER};
 use std::net::SocketAddr;
 
 impl World {
     pub(crate) fn send(&mut self, from: usize, to: SocketAddr, plain: &[u8]) {
         self.charge_datagram(from, plain.len());
-        self.traffic.iter_mut().for_each(|traffic| traffic.count(&self.config, plain));
+        self.observers.traffic.iter_mut().for_each(|traffic| traffic.count(&self.config, plain));
         let mut sealed = Vec::new();
         match &mut self.hosts[from].sealer {
             Some(sealer) => sealer.seal(plain, |bytes| sealed.push(bytes.to_vec())),
@@ -19,7 +19,7 @@ impl World {
 
     fn carry(&mut self, from: usize, to: SocketAddr, bytes: &[u8], sealed: Option<[u8; 5]>) {
         self.hosts[from].sent += 1;
-        if let Some(fingerprint) = &mut self.fingerprint {
+        if let Some(fingerprint) = &mut self.observers.fingerprint {
             fingerprint.current.sent(self.now, from, to, bytes);
         }
         let host = self.addrs.get(&to).copied();
@@ -27,7 +27,7 @@ impl World {
         let arrivals = self.network.carry(from, host, bytes.len(), self.now, &mut self.rng);
         for (at, damaged) in arrivals.into_iter().flatten() {
             let mut bytes: Box<[u8]> = bytes.into();
-            if let Some(tamper) = &mut self.tamper {
+            if let Some(tamper) = &mut self.mutants.tamper {
                 bytes = tamper.apply(from, bytes);
             }
             if damaged {
@@ -47,7 +47,8 @@ impl World {
         self.eavesdrop(&packet);
         // A host that has moved no longer receives at its old address.
         let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
-        if let Some(dead) = to.filter(|&to| self.answers_for_dead && self.hosts[to].node.is_none())
+        if let Some(dead) =
+            to.filter(|&to| self.mutants.answers_for_dead && self.hosts[to].node.is_none())
         {
             self.answer_for_dead(dead, &packet);
         }
@@ -58,31 +59,9 @@ impl World {
         if self.hosts[to].paused && self.hosts[to].inbox.len() >= SOCKET_BUFFER {
             return Step::Nothing;
         }
-        if self.records_heartbeats
-            && packet.is_heartbeat()
-            && !self.hosts[to]
-                .node
-                .as_ref()
-                .is_some_and(|node| packet.is_for_another(node.identity().instance_id()))
-            && let Some(&from) = self.addrs.get(&packet.from)
-        {
-            let hosts = self.hosts.len();
-            if self.heard.len() < hosts {
-                self.heard.resize_with(hosts, Vec::new);
-            }
-            let of = &mut self.heard[to];
-            if of.len() < hosts {
-                of.resize_with(hosts, Heard::default);
-            }
-            let heard = &mut of[from];
-            // A late heartbeat of a previous incarnation says nothing about the current one.
-            let started = self.hosts[from].started;
-            if packet.sent > heard.sent && packet.sent >= started {
-                let first = if heard.sent < started { self.now } else { heard.first };
-                *heard = Heard { at: self.now, sent: packet.sent, first };
-            }
-        }
-        let (from, bytes) = (packet.from, self.echoes_datagrams.then(|| packet.bytes.clone()));
+        self.record_heartbeat(to, &packet);
+        let (from, bytes) =
+            (packet.from, self.mutants.echoes_datagrams.then(|| packet.bytes.clone()));
         let step = self.arrive(to, packet);
         if let Some(bytes) = bytes.filter(|_| !self.hosts[to].paused) {
             self.send(to, from, &bytes);

@@ -1,13 +1,45 @@
 //! The hosts' disks: writes that take time or fail, and power failures at any of them.
 
+use std::collections::BTreeMap;
+
+use gossip::core::quorum::Durable;
+use gossip::member::StorageId;
+
 use super::{Next, Step, World};
-use crate::MS;
+use crate::{MS, Nanos};
+
+/// What all disks have in common. The contents of each are in its host.
+#[derive(Debug, Clone)]
+pub struct Disks {
+    /// How long a write takes, at least and at most.
+    pub write_latency: (Nanos, Nanos),
+    /// How many writes have begun.
+    pub writes: u64,
+    /// The write at which its host is to crash, and whether that write is durable by then.
+    pub crash_at: Option<(u64, bool)>,
+    /// Disks that were replaced, with their contents.
+    pub replaced: BTreeMap<StorageId, Durable>,
+    /// How often a node was told that its storage had been rolled back.
+    pub rollbacks_reported: u64,
+}
+
+impl Default for Disks {
+    fn default() -> Self {
+        Self {
+            write_latency: (MS / 2, 5 * MS),
+            writes: 0,
+            crash_at: None,
+            replaced: BTreeMap::new(),
+            rollbacks_reported: 0,
+        }
+    }
+}
 
 impl World {
     /// Replaces a host's disk by an empty one.
     pub fn replace_disk(&mut self, index: usize) {
         let host = &mut self.hosts[index];
-        self.old_disks.insert(host.disk, std::mem::take(&mut host.durable));
+        self.disks.replaced.insert(host.disk, std::mem::take(&mut host.durable));
         host.disk_replaced = true;
         host.new_disk(&mut self.rng);
     }
@@ -52,12 +84,12 @@ impl World {
         self.crash(index);
         let again = self.now + 20 * self.interval();
         self.schedule(again, Next::Restart(index));
-        self.powerless += 1;
+        self.faults.hosts_without_power += 1;
         Step::Host(index, Vec::new())
     }
 
     pub(super) fn restart(&mut self, index: usize) -> Step {
-        self.powerless -= 1;
+        self.faults.hosts_without_power -= 1;
         if self.hosts[index].node.is_some() || self.hosts[index].leaving {
             return Step::Nothing;
         }
@@ -72,13 +104,14 @@ impl World {
         let Some(durable) = host.node.as_mut().and_then(|node| node.poll_write().cloned()) else {
             return;
         };
-        if let Some(fingerprint) = &mut self.fingerprint {
+        if let Some(fingerprint) = &mut self.observers.fingerprint {
             fingerprint.current.wrote(self.now, index, &durable);
         }
         host.writing = Some(durable);
         let starts = host.starts;
-        let chosen = self.crash_at.filter(|&(at, _)| at == self.writes).map(|(_, after)| after);
-        self.writes += 1;
+        let chosen =
+            self.disks.crash_at.filter(|&(at, _)| at == self.disks.writes).map(|(_, after)| after);
+        self.disks.writes += 1;
         if let Some(after) = host.power_fails.take().or(chosen) {
             host.crash_after_write = after;
             if !after {
@@ -88,7 +121,7 @@ impl World {
             }
         }
         let host = &mut self.hosts[index];
-        if self.early_write_acks {
+        if self.mutants.early_write_acks {
             let now = host.now(self.now);
             if let Some(node) = &mut host.node {
                 node.handle_written(now, true);
@@ -97,7 +130,7 @@ impl World {
             self.schedule(self.now + 5_000 * MS, Next::Written(index, starts));
             return;
         }
-        let takes = self.rng.between(self.write_latency.0, self.write_latency.1);
+        let takes = self.rng.between(self.disks.write_latency.0, self.disks.write_latency.1);
         self.schedule(self.now + takes, Next::Written(index, starts));
     }
 }

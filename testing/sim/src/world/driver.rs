@@ -8,6 +8,17 @@ use gossip::crypto::Sealer;
 use gossip::member::Refusal;
 use gossip::voters::QuorumStatus;
 
+/// Which of the real driver's optional behaviours the hosts have. By default they have none.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Driver {
+    /// Processes leave heartbeats unread for a while when no peer waits for a reply.
+    pub defers_reads: bool,
+    /// A process whose seeds are silent looks up their names again.
+    pub refreshes_seeds: bool,
+    /// An evicted node backs off before it rejoins. Random schedules are too short for that.
+    pub backs_off: bool,
+}
+
 impl World {
     pub(super) fn wake(&mut self, index: usize, at: Nanos) -> Step {
         let host = &mut self.hosts[index];
@@ -56,7 +67,7 @@ impl World {
             self.hosts[index].node.as_mut().and_then(gossip::core::Node::poll_event)
         {
             self.log(|| format!("n{index}: {event:?}"));
-            if let Some(fingerprint) = &mut self.fingerprint {
+            if let Some(fingerprint) = &mut self.observers.fingerprint {
                 fingerprint.current.reported(self.now, index, &event);
             }
             let host = &mut self.hosts[index];
@@ -68,7 +79,7 @@ impl World {
             self.hosts[index].rejoin_backoff.note(now, well);
         }
         self.handle_events(index, &events);
-        if self.refreshes_seeds
+        if self.driver.refreshes_seeds
             && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
         {
             self.refresh_seeds(index);
@@ -113,7 +124,7 @@ impl World {
                     self.hosts[index].left = *told > 0 && 2 * acknowledged >= *told;
                     continue;
                 }
-                Event::SeedsSilent { .. } if self.refreshes_seeds => {
+                Event::SeedsSilent { .. } if self.driver.refreshes_seeds => {
                     self.refresh_seeds(index);
                     continue;
                 }
@@ -123,14 +134,14 @@ impl World {
                 } => highest.get(),
                 Event::Refused { reason: Refusal::Rewound { highest }, .. } => {
                     self.replace_disk(index);
-                    self.rewound += 1;
+                    self.disks.rollbacks_reported += 1;
                     highest.get()
                 }
                 Event::Standing { standing: QuorumStatus::Evicted, .. } => self.hosts[index].stored,
                 _ => continue,
             };
             let up = self.hosts[index].is_up() && !self.hosts[index].leaving;
-            if up && self.backs_off && self.hosts[index].stored <= wanted {
+            if up && self.driver.backs_off && self.hosts[index].stored <= wanted {
                 self.schedule_rejoin(index, wanted + 1);
                 return;
             }

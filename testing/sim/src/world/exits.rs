@@ -29,10 +29,12 @@ impl World {
                 until,
             }));
         }
-        let notice =
-            ExitNotice::new(node.identity().clone(), !commands || self.exits.ignores_commands);
+        let notice = ExitNotice::new(
+            node.identity().clone(),
+            !commands || self.mutants.notices_ignore_commands,
+        );
         self.exits.notices.insert(fault, (notice, node.exit_recipients().collect()));
-        if self.exits.reports_paused {
+        if self.mutants.reports_paused_as_exited {
             self.pause(host);
         } else {
             self.crash(host);
@@ -45,7 +47,9 @@ impl World {
         let Some((mut notice, recipients)) = self.exits.notices.get(&fault).cloned() else {
             return;
         };
-        if let Some(node) = self.hosts[host].node.as_ref().filter(|_| self.exits.names_only) {
+        if let Some(node) =
+            self.hosts[host].node.as_ref().filter(|_| self.mutants.notices_omit_process)
+        {
             notice.process = node.identity().clone();
         }
         // The sender is another process, with nonces of its own.
@@ -61,7 +65,8 @@ impl World {
         };
         let bytes =
             encoded(&self.config, &frame, &[Item::More(More::Exit(Box::new(notice.clone())))]);
-        let sealer = self.keys.clone().map(|keys| Sealer::new(&self.config, keys, &sender));
+        let sealer =
+            self.encryption.keys.clone().map(|keys| Sealer::new(&self.config, keys, &sender));
         let own = std::mem::replace(&mut self.hosts[host].sealer, sealer);
         recipients.into_iter().for_each(|to| self.send(host, to, &bytes));
         self.hosts[host].sealer = own;

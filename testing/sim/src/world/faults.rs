@@ -1,21 +1,38 @@
 //! Begins and ends the faults of a schedule.
 
-use super::{Kept, World};
+use super::World;
+use crate::Nanos;
 use crate::fault::{Fault, Scheduled};
+use crate::mutants::Kept;
 use gossip::Metadata;
 use gossip::core::quorum::Durable;
 use gossip::member::StorageId;
 use std::net::SocketAddr;
 
+/// The state of the faults that belong to no single host or link.
+#[derive(Debug, Clone, Default)]
+pub struct Faults {
+    /// How many scheduled faults are active.
+    pub active: usize,
+    /// How many hosts wait for their power to return.
+    pub hosts_without_power: usize,
+    /// When a host or the network was last disturbed.
+    pub last_disturbance: Nanos,
+    /// Whether the seeds' name gives each host only a part of the cluster.
+    pub name_lags: bool,
+    /// Whether the hosts of scheduled crashes stay up, and so refuse datagrams.
+    pub crashes_refuse: bool,
+}
+
 impl World {
     /// Begins a fault, and returns the hosts that it touched.
     pub fn begin(&mut self, number: usize, scheduled: &Scheduled) -> Vec<usize> {
         self.log(|| format!("fault {number} begins: {:?}", scheduled.fault));
-        self.faults_on += usize::from(!scheduled.fault.is_request());
+        self.faults.active += usize::from(!scheduled.fault.is_request());
         let now = self.now;
         match &scheduled.fault {
             Fault::Net(rule) => self.network.rules.push((number, rule.clone())),
-            Fault::LaggingName => self.name_lags = true,
+            Fault::LaggingName => self.faults.name_lags = true,
             &Fault::Pause(host) => self.pause(host),
             &Fault::Crash { host, .. } | &Fault::Kill(host) => self.end_process(host),
             &Fault::Exit { host, commands, .. } => self.exit(number, host, commands),
@@ -99,8 +116,8 @@ impl World {
     ) -> Vec<(usize, Vec<gossip::Event>)> {
         self.log(|| format!("fault {number} ends: {:?}", scheduled.fault));
         if !scheduled.fault.is_request() {
-            self.faults_on -= 1;
-            self.disturbed = self.now;
+            self.faults.active -= 1;
+            self.faults.last_disturbance = self.now;
         }
         self.network.rules.retain(|(of, _)| *of != number);
         match scheduled.fault {
@@ -139,7 +156,7 @@ impl World {
                 let now = self.now;
                 self.hosts[host].clock.set_rate(now, 0.0);
             }
-            Fault::LaggingName => self.name_lags = false,
+            Fault::LaggingName => self.faults.name_lags = false,
             Fault::Starve(host, _) => self.hosts[host].starved = 0,
             Fault::PowerFails { host, .. } => self.hosts[host].power_fails = None,
             _ => {}
@@ -148,14 +165,14 @@ impl World {
     }
 
     fn end_process(&mut self, index: usize) {
-        if self.crashes_refuse { self.kill(index) } else { self.crash(index) }
+        if self.faults.crashes_refuse { self.kill(index) } else { self.crash(index) }
     }
 
     /// Wipes a host's disk, if it has one, and returns the incarnation in which the host starts
     /// again.
     fn wipe(&mut self, index: usize) -> u64 {
         let host = &mut self.hosts[index];
-        match self.wiping_keeps {
+        match self.mutants.wiping_keeps {
             // Without a disk, the driver derives the incarnation from the clock, so a later one is
             // always higher.
             _ if host.disk == StorageId::default() => return host.stored + 1,
@@ -164,7 +181,7 @@ impl World {
                 (host.durable, host.disk_replaced) = (Durable::default(), true);
             }
         }
-        if self.wiping_keeps == Kept::IdAndCount { self.hosts[index].stored + 1 } else { 1 }
+        if self.mutants.wiping_keeps == Kept::IdAndCount { self.hosts[index].stored + 1 } else { 1 }
     }
 
     /// Gives a command to a process. Returns whether the process is running and has accepted it.

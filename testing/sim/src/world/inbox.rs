@@ -69,7 +69,7 @@ impl World {
     fn defers_heartbeats(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;
-        self.defers_reads
+        self.driver.defers_reads
             && host.node.as_ref().is_some_and(|node: &Node| node.heartbeats_can_wait(now))
     }
 
@@ -78,7 +78,7 @@ impl World {
     fn polls_socket(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;
-        self.defers_reads && host.node.as_ref().is_some_and(|node: &Node| node.can_wait(now))
+        self.driver.defers_reads && host.node.as_ref().is_some_and(|node: &Node| node.can_wait(now))
     }
 
     fn read_delay_max(&self) -> Nanos {

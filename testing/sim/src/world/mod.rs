@@ -10,6 +10,7 @@ mod encryption;
 mod exits;
 mod faults;
 mod inbox;
+mod observers;
 mod processes;
 mod queries;
 pub mod refusals;
@@ -17,26 +18,24 @@ mod run_queue;
 pub mod snapshot;
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::core::quorum::Durable;
-use gossip::crypto::Keys;
-use gossip::member::StorageId;
 use gossip::{Config, Event, NodeId};
 
 pub use self::addrs::Addrs;
 use self::agenda::Agenda;
+pub use self::disks::Disks;
+pub use self::driver::Driver;
+pub use self::encryption::Encryption;
+pub use self::faults::Faults;
+pub use self::observers::Observers;
 use crate::cpu::Cpu;
-use crate::eavesdropper::Eavesdropper;
 use crate::exits::Exits;
-use crate::fingerprint::WorldFingerprint;
 use crate::host::{Host, Packet};
-use crate::mutants::Tamper;
+use crate::mutants::Mutants;
 use crate::network::Network;
 use crate::rng::Rng;
-use crate::traffic::Traffic;
 use crate::writers::Writers;
 use crate::{MS, Nanos};
 
@@ -61,15 +60,6 @@ pub enum Next {
     Mark(usize),
 }
 
-/// What a wiped disk keeps.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kept {
-    Nothing,
-    Id,
-    /// Its storage id, and the number of starts.
-    IdAndCount,
-}
-
 /// The result of a step.
 #[derive(Debug)]
 pub enum Step {
@@ -85,89 +75,30 @@ pub enum Step {
 #[derive(Clone)]
 pub struct World {
     pub now: Nanos,
+    pub rng: Rng,
     pub config: Config,
     /// The hosts that start with another configuration.
     pub own_configs: BTreeMap<usize, Config>,
-    pub hosts: Vec<Host>,
-    pub network: Network,
-    pub rng: Rng,
-    /// The heartbeats that each host has received from each other, if `records_heartbeats` is set.
-    heard: Vec<Vec<Heard>>,
-    pub records_heartbeats: bool,
-    /// Every address that a host has ever had.
-    pub addrs: Addrs,
-    /// Changes every datagram as it leaves, for tests of the checkers.
-    pub tamper: Option<Tamper>,
-    pub log: Option<String>,
-    /// The hash of all that the nodes do, if enabled.
-    pub fingerprint: Option<WorldFingerprint>,
-    /// Processes leave heartbeats unread for a while, as the driver does when no peer waits for a
-    /// reply.
-    pub defers_reads: bool,
-    /// Limits the CPU time and the sockets of the hosts, if set.
-    pub cpu: Option<Cpu>,
-    /// Counts what all hosts send, if set.
-    pub traffic: Option<Traffic>,
-    /// A mutant: drivers catch up on missed timers one by one before they read their sockets.
-    pub replays_timers: bool,
-    /// A mutant: drivers read the clocks before they receive, and may be paused in between.
-    pub early_clock_reads: bool,
-    /// How long a write takes, at least and at most.
-    pub write_latency: (Nanos, Nanos),
-    /// A mutant: disks report writes as done before they are.
-    pub early_write_acks: bool,
-    /// What wiped disks keep. Anything but `Kept::Nothing` is a mutant.
-    pub wiping_keeps: Kept,
-    /// A mutant: every node returns each datagram that it receives to its sender.
-    pub echoes_datagrams: bool,
-    /// A mutant: probes to a crashed process are answered in its name.
-    pub answers_for_dead: bool,
-    /// How many writes have begun; and the write at which its host is to crash, with whether that
-    /// write is durable by then.
-    pub writes: u64,
-    pub crash_at: Option<(u64, bool)>,
-    /// How many hosts without power wait for it to return.
-    pub powerless: usize,
-    /// How many faults are active, and when a host or the network was last disturbed.
-    pub faults_on: usize,
-    pub disturbed: Nanos,
-    /// How often a node was told that its storage had been rolled back.
-    pub rewound: u64,
-    /// Disks that were replaced, with their contents.
-    pub old_disks: BTreeMap<StorageId, Durable>,
-    /// Whether a process whose seeds are silent looks up their names again, as the driver does.
-    pub refreshes_seeds: bool,
-    /// Whether that name gives each host only a part of the cluster.
-    pub name_lags: bool,
-    /// A mutant: pools do not count flaps.
-    pub forgets_flaps: bool,
-    /// Whether an evicted node backs off before it rejoins, as the driver does. Random schedules
-    /// are too short for that.
-    pub backs_off: bool,
     /// The largest cluster in which all members observe each other.
     pub full_mesh_max: usize,
-    /// The cluster's keys, and the attacker who records datagrams without them.
-    pub keys: Option<Keys>,
-    pub eavesdropper: Option<Eavesdropper>,
-    /// When each host was paused, from and until.
-    pub pauses: Vec<Vec<(Nanos, Nanos)>>,
+    pub hosts: Vec<Host>,
+    /// Every address that a host has ever had.
+    pub addrs: Addrs,
+    pub network: Network,
+    pub driver: Driver,
+    pub disks: Disks,
+    pub encryption: Encryption,
     pub exits: Exits,
+    pub faults: Faults,
+    pub mutants: Mutants,
+    pub observers: Observers,
+    /// Limits the CPU time and the sockets of the hosts, if set.
+    pub cpu: Option<Cpu>,
     /// The applications that write key/value state, if there are any.
     pub writers: Option<Writers>,
-    /// Whether the hosts of scheduled crashes stay up, and so refuse datagrams.
-    pub crashes_refuse: bool,
     refusal_limits: refusals::RateLimits,
     agenda: Agenda<Next>,
     steps_at_same_time: usize,
-}
-
-/// When the newest heartbeat from another host arrived, and when it was sent; and when the first
-/// one of that host's current incarnation arrived.
-#[derive(Debug, Clone, Copy, Default)]
-struct Heard {
-    at: Nanos,
-    sent: Nanos,
-    first: Nanos,
 }
 
 impl World {
@@ -177,45 +108,22 @@ impl World {
         let addrs = hosts.iter().enumerate().map(|(index, host)| (host.addr, index)).collect();
         Self {
             now: 0,
-            config,
-            own_configs: Default::default(),
-            hosts,
-            network: Network::default(),
             rng,
-            heard: vec![Vec::new(); count],
-            records_heartbeats: true,
-            addrs,
-            tamper: None,
-            log: None,
-            fingerprint: WorldFingerprint::from_environment(),
-            defers_reads: false,
-            cpu: None,
-            traffic: None,
-            replays_timers: false,
-            early_clock_reads: false,
-            write_latency: (MS / 2, 5 * MS),
-            early_write_acks: false,
-            wiping_keeps: Kept::Nothing,
-            echoes_datagrams: false,
-            answers_for_dead: false,
-            writes: 0,
-            crash_at: None,
-            powerless: 0,
-            faults_on: 0,
-            disturbed: 0,
-            rewound: 0,
-            old_disks: BTreeMap::new(),
-            refreshes_seeds: false,
-            name_lags: false,
-            forgets_flaps: false,
-            backs_off: false,
+            config,
+            own_configs: BTreeMap::new(),
             full_mesh_max: 32,
-            keys: None,
-            eavesdropper: None,
-            pauses: vec![Vec::new(); count],
+            hosts,
+            addrs,
+            network: Network::default(),
+            driver: Driver::default(),
+            disks: Disks::default(),
+            encryption: Encryption::default(),
             exits: Exits::default(),
+            faults: Faults::default(),
+            mutants: Mutants::default(),
+            observers: Observers::new(count),
+            cpu: None,
             writers: None,
-            crashes_refuse: false,
             refusal_limits: refusals::RateLimits::default(),
             agenda: Agenda::default(),
             steps_at_same_time: 0,
@@ -224,13 +132,6 @@ impl World {
 
     pub fn schedule(&mut self, at: Nanos, next: Next) {
         self.agenda.push(at.max(self.now), next);
-    }
-
-    pub fn log(&mut self, what: impl FnOnce() -> String) {
-        let now = self.now;
-        if let Some(log) = &mut self.log {
-            let _ = writeln!(log, "{:>10.3} s  {}", now as f64 / 1e9, what());
-        }
     }
 
     /// The host with this name.
@@ -247,7 +148,9 @@ impl World {
     /// What a name that lags gives a host: the first of its group of three, unless that is itself.
     fn lagging_seeds(&self, index: usize) -> Option<Vec<SocketAddr>> {
         let first = Some(index - index % 3).filter(|&first| first != index);
-        self.name_lags.then(|| first.map(|first| self.hosts[first].addr).into_iter().collect())
+        self.faults
+            .name_lags
+            .then(|| first.map(|first| self.hosts[first].addr).into_iter().collect())
     }
 
     /// Runs the next scheduled event. Returns `None` if there is none before `until`.
@@ -279,22 +182,6 @@ impl World {
             Next::Deliver(packet) => self.deliver(packet),
             Next::Refuse(refusal) => self.deliver_refusal(refusal),
         })
-    }
-
-    /// When one host last got a fresh heartbeat from another; zero if it never did.
-    pub fn heard(&self, host: usize, from: usize) -> Nanos {
-        self.heard_of(host, from).at
-    }
-
-    /// Whether a host, at the time `then`, had received no heartbeat from another's current
-    /// incarnation.
-    pub fn had_not_heard(&self, host: usize, from: usize, then: Nanos) -> bool {
-        let heard = self.heard_of(host, from);
-        heard.sent < self.hosts[from].started || heard.first > then
-    }
-
-    fn heard_of(&self, host: usize, from: usize) -> Heard {
-        self.heard.get(host).and_then(|heard| heard.get(from)).copied().unwrap_or_default()
     }
 
     /// Runs without scheduled faults or checkers.

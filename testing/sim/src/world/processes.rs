@@ -13,7 +13,7 @@ impl World {
         let config = self.own_configs.get(&index).unwrap_or(&self.config);
         self.hosts[index].start(self.now, config, seeds, incarnation, &mut self.rng);
         self.give_key(index);
-        self.disturbed = self.now;
+        self.faults.last_disturbance = self.now;
         self.log(|| format!("n{index} starts in incarnation {incarnation}"));
     }
 
@@ -21,7 +21,7 @@ impl World {
         let host = &mut self.hosts[index];
         if host.is_up() && !host.paused {
             host.paused = true;
-            self.pauses[index].push((self.now, Nanos::MAX));
+            self.observers.pauses[index].push((self.now, Nanos::MAX));
             self.log(|| format!("n{index} is paused"));
         }
     }
@@ -31,17 +31,17 @@ impl World {
         if !std::mem::take(&mut host.paused) {
             return Vec::new();
         }
-        if let Some(last) = self.pauses[index].last_mut() {
+        if let Some(last) = self.observers.pauses[index].last_mut() {
             last.1 = self.now;
         }
         let waiting = host.inbox.len();
         self.log(|| format!("n{index} goes on, {waiting} datagrams waiting"));
-        let naive = self.replays_timers;
+        let naive = self.mutants.replays_timers;
         if naive {
             self.catch_up(index);
         }
-        let last = self.pauses[index].last().map_or(self.now, |pause| pause.0);
-        let read = if self.early_clock_reads { last } else { self.now };
+        let last = self.observers.pauses[index].last().map_or(self.now, |pause| pause.0);
+        let read = if self.mutants.early_clock_reads { last } else { self.now };
         self.read_inbox(index, read);
         self.time_out(index);
         self.drain(index)
@@ -71,18 +71,22 @@ impl World {
         self.hosts[index].crash_after_write = false;
         self.hosts[index].node = None;
         if std::mem::take(&mut self.hosts[index].paused)
-            && let Some(last) = self.pauses[index].last_mut()
+            && let Some(last) = self.observers.pauses[index].last_mut()
         {
             last.1 = self.now;
         }
         self.hosts[index].inbox.clear();
-        self.disturbed = self.now;
+        self.faults.last_disturbance = self.now;
         self.log(|| format!("n{index} crashes"));
     }
 
     /// The time of the last fault: now, if a fault is active or a host is without power.
     pub fn last_fault(&self) -> Nanos {
-        if self.faults_on + self.powerless > 0 { self.now } else { self.disturbed }
+        if self.faults.active + self.faults.hosts_without_power > 0 {
+            self.now
+        } else {
+            self.faults.last_disturbance
+        }
     }
 
     /// Gives a host another address, and tells its node.

@@ -41,7 +41,7 @@ impl World {
             .iter()
             .find(|host| host.disk == *id)
             .map(|host| &host.durable)
-            .or_else(|| self.old_disks.get(id))
+            .or_else(|| self.disks.replaced.get(id))
     }
 
     pub fn host_of(&self, disk: &StorageId) -> Option<&Host> {

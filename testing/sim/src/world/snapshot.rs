@@ -34,7 +34,7 @@ impl World {
         host.starts = self.hosts[index].starts + 1;
         host.addr = self.hosts[index].addr;
         self.hosts[index] = host;
-        self.disturbed = self.now;
+        self.faults.last_disturbance = self.now;
         self.log(|| format!("n{index} is set back to a snapshot"));
         self.drain(index)
     }

@@ -24,7 +24,7 @@ fn moves(
     let mut world = World::new(config, hosts, seed);
     world.give_disks();
     world.hosts.iter_mut().for_each(|host| host.learns_addr = true);
-    world.refreshes_seeds = true;
+    world.driver.refreshes_seeds = true;
     world.start_all();
     world.run_for(Duration::from_secs(15));
     converged(&world).map_err(|what| format!("before: {what}"))?;
@@ -97,7 +97,7 @@ fn two_voters_that_move_together_find_each_other_through_the_third() {
 fn nodes_that_never_learn_their_address_are_caught() {
     let keeps_it_back = |world: &mut World| {
         let config = world.config.clone();
-        world.tamper = Some(forge(&config, |_, frame, _| {
+        world.mutants.tamper = Some(forge(&config, |_, frame, _| {
             if let Head::Welcome { observed } = &mut frame.head {
                 *observed = SocketAddr::from(([0, 0, 0, 0], 7000));
             }

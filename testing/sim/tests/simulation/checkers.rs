@@ -49,7 +49,7 @@ fn with_disks_changed(change: Change<'_>) -> Result<(), String> {
         let disk = &mut run.world.hosts[host].durable;
         let (view, ballots) = (Some(changed.clone()), Ballots::default());
         *disk = Durable { view, ballots, ..std::mem::take(disk) };
-        run.world.powerless += 1;
+        run.world.faults.hosts_without_power += 1;
         run.world.schedule(run.world.now + 20 * interval, Next::Restart(host));
     }
     run.end = run.world.now + 60 * interval;

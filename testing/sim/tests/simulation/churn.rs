@@ -34,7 +34,7 @@ enum Voters {
 fn cluster(config: ConfigBuilder, nodes: usize, voters: Voters, seed: u64) -> World {
     let founders = (0..if voters == Voters::None { 0 } else { 3 }).map(|n| format!("n{n}"));
     let mut world = World::new(config.voters(founders).build().expect("valid"), nodes, seed);
-    (world.refreshes_seeds, world.records_heartbeats) = (true, false);
+    (world.driver.refreshes_seeds, world.observers.records_heartbeats) = (true, false);
     if voters != Voters::None {
         world.give_disks();
     }
@@ -63,7 +63,7 @@ fn add_node(world: &mut World) -> usize {
     let host = Host::new(index, &mut world.rng);
     world.addrs.insert(host.addr, index);
     world.hosts.push(host);
-    world.pauses.push(Vec::new());
+    world.observers.pauses.push(Vec::new());
     world.start(index, 1);
     world.drain(index);
     index
@@ -386,7 +386,7 @@ fn a_running_member_that_is_forgotten_rejoins() {
 #[test]
 fn a_partition_heals_after_both_sides_have_forgotten_each_other() {
     let mut world = cluster(config(100).forget_after(Duration::from_secs(5)), 11, Voters::None, 1);
-    world.refreshes_seeds = false;
+    world.driver.refreshes_seeds = false;
     let gone = world.seeds();
     for host in &mut world.hosts {
         let now = host.now(world.now);
@@ -475,10 +475,10 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
                 !matches!(item, Item::Opinions(_) | Item::More(More::Reachability(_)))
             });
         };
-        world.tamper = Some(forge(&world.config.clone(), drop_reports));
+        world.mutants.tamper = Some(forge(&world.config.clone(), drop_reports));
     };
     // Probes to a crashed process are answered in its name, so no check ever fails.
-    let answers_for_the_dead = |world: &mut World| world.answers_for_dead = true;
+    let answers_for_the_dead = |world: &mut World| world.mutants.answers_for_dead = true;
     crate::all_caught(&[
         (&scenario, &keeps_findings_to_itself, &["L5"], "keeps its findings to itself"),
         (&scenario, &answers_for_the_dead, &["L5"], "answers for the dead"),
@@ -492,7 +492,7 @@ fn killed_members_leave_every_pool_in_time_in_the_economy_profile() {
     for seed in 0..env("SIM_CHURN_SEEDS", 3) {
         let mut world = cluster(config(800).economy(), 8, Voters::None, seed);
         world.run_for(Duration::from_secs(45));
-        world.refreshes_seeds = false;
+        world.driver.refreshes_seeds = false;
         let (mut killed_at, mut longest) = (Vec::new(), 0);
         for victim in 0..24 {
             world.kill(victim);

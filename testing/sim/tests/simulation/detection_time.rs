@@ -54,7 +54,7 @@ impl Setting {
         let config = config(self.interval_ms).full_mesh_max(16).voters(voters);
         let config = if self.name == "economy" { config.economy() } else { config };
         let mut world = World::new(config.build().expect("valid"), HOSTS, seed);
-        world.defers_reads = true;
+        world.driver.defers_reads = true;
         world.give_disks();
         world.start_all();
         world.run_for(Duration::from_millis((100 * self.interval_ms).max(20_000)));

@@ -145,15 +145,15 @@ fn false_notices_are_caught() {
     let cases: [(Scenario, Mutation<'_>, &str); 3] = [
         (
             contest(5, 5, 3, 200, exit(3)),
-            &|world| world.exits.reports_paused = true,
+            &|world| world.mutants.reports_paused_as_exited = true,
             "S5: n3 and n4 both hold",
         ),
         (
             with_commands,
-            &|world| world.exits.ignores_commands = true,
+            &|world| world.mutants.notices_ignore_commands = true,
             "S5: n4 holds lease-0 while a command",
         ),
-        (replayed, &|world| world.exits.names_only = true, "S5: n3 and n4 both hold"),
+        (replayed, &|world| world.mutants.notices_omit_process = true, "S5: n3 and n4 both hold"),
     ];
     for (scenario, mutation, expected) in cases {
         run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));

@@ -105,7 +105,7 @@ fn nodes_that_restart_at_once_meet_the_others_again() {
         }
         let mut run = Run::new(&scenario, false, &|_| {});
         // Looking up the seeds' names gives no other addresses.
-        run.world.refreshes_seeds = false;
+        run.world.driver.refreshes_seeds = false;
         run.finish().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         assert_eq!(run.world.hosts[3].stored, 1, "seed {seed}: it keeps its incarnation");
     }

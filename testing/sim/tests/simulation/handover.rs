@@ -36,11 +36,11 @@ fn hand_over(world: &mut World, host: usize, away: Nanos) -> Option<Pending> {
     }
     let state = unpack(&pack(&node.handover(now)?)).expect("it is readable");
     world.pause(host);
-    world.disturbed = world.now;
+    world.faults.last_disturbance = world.now;
     Some(Pending {
         host,
         process: world.hosts[host].starts,
-        pauses: world.pauses[host].len(),
+        pauses: world.observers.pauses[host].len(),
         state,
         due: world.now + away,
     })
@@ -54,7 +54,8 @@ fn take_over(
 ) -> bool {
     let (seeds, rng_seed) = (world.seeds(), world.rng.word());
     let host = &mut world.hosts[index];
-    let stopped = host.paused && host.starts == process && world.pauses[index].len() == pauses;
+    let stopped =
+        host.paused && host.starts == process && world.observers.pauses[index].len() == pauses;
     let Some(record) = host.node.as_ref().filter(|_| stopped).map(|node| node.record().clone())
     else {
         return false;
@@ -76,7 +77,7 @@ fn take_over(
         (host.wake, host.excused) = (Nanos::MAX, 0);
         host.inbox.clear();
     }
-    world.disturbed = world.now;
+    world.faults.last_disturbance = world.now;
     world.unpause(index);
     started
 }

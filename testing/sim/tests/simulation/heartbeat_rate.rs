@@ -21,7 +21,7 @@ const INTERVAL: Duration = Duration::from_millis(100);
 fn cluster(watch_interval: Duration) -> World {
     let config = config(100).watch_interval(watch_interval).voters((0..5).map(|n| format!("n{n}")));
     let mut world = World::new(config.build().expect("valid"), HOSTS, 1);
-    world.defers_reads = true;
+    world.driver.defers_reads = true;
     world.give_disks();
     world.start_all();
     world.run_for(150 * INTERVAL);

@@ -145,7 +145,7 @@ fn a_restart_at_another_address_raises_no_alarm() {
 fn default_world(hosts: usize, voters: usize, seed: u64) -> World {
     let config = Config::builder("sim").voters((0..voters).map(|n| format!("n{n}")));
     let mut world = World::new(config.build().expect("valid"), hosts, seed);
-    world.records_heartbeats = false;
+    world.observers.records_heartbeats = false;
     if voters > 0 {
         world.give_disks();
     }
@@ -270,7 +270,7 @@ fn pods_behind_a_lagging_name_merge_within_ten_seconds() {
         for node in world.hosts.iter_mut().flat_map(|host| &mut host.node) {
             node.poll_seed_refresh();
         }
-        world.refreshes_seeds = true;
+        world.driver.refreshes_seeds = true;
         times.push((time_until_whole(&mut world), seed));
     }
     assert_within("a lagging name", times, 10 * SECOND);

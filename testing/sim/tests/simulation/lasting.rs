@@ -21,7 +21,7 @@ fn caught(fault: LastingFault, mutation: impl Fn(&mut World), as_what: &str) {
 /// Makes the network drop the items of datagrams that are `unwanted`.
 fn drop_items(world: &mut World, unwanted: fn(&Item) -> bool) {
     let tamper = forge(&world.config, move |_, _, items| items.retain(|item| !unwanted(item)));
-    world.tamper = Some(tamper);
+    world.mutants.tamper = Some(tamper);
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn a_member_that_hides_its_partial_links_is_caught() {
 
 #[test]
 fn a_pool_that_forgets_flaps_is_caught() {
-    caught(LastingFault::Flapping, |world| world.forgets_flaps = true, "flapping");
+    caught(LastingFault::Flapping, |world| world.mutants.forgets_flaps = true, "flapping");
 }
 
 #[test]
@@ -43,5 +43,5 @@ fn a_node_that_does_not_learn_that_it_is_behind_is_caught() {
 
 #[test]
 fn a_driver_that_resolves_its_seeds_only_once_is_caught() {
-    caught(LastingFault::LaggingName, |world| world.refreshes_seeds = false, "lagging name");
+    caught(LastingFault::LaggingName, |world| world.driver.refreshes_seeds = false, "lagging name");
 }

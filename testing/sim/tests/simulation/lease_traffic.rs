@@ -26,7 +26,7 @@ fn turn(world: &mut World, held: &mut [bool; HOSTS]) {
 fn dead_after(seed: u64) -> u64 {
     let voters = (0..VOTERS).map(|n| format!("n{n}"));
     let mut world = World::new(config(100).voters(voters).build().expect("valid"), HOSTS, seed);
-    world.write_latency = (MS, 21 * MS);
+    world.disks.write_latency = (MS, 21 * MS);
     world.give_disks();
     world.start_all();
     world.run_for(Duration::from_secs(20));

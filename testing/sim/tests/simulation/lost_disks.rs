@@ -17,7 +17,7 @@ use gossip_sim::world::{World, config};
 fn cluster(config: &ConfigBuilder, hosts: usize, seed: u64) -> World {
     let mut world = World::new(config.clone().build().expect("valid"), hosts, seed);
     world.give_disks();
-    world.refreshes_seeds = true;
+    world.driver.refreshes_seeds = true;
     world.start_all();
     world.run_for(Duration::from_secs(10));
     world
@@ -95,7 +95,7 @@ fn voters_that_lost_their_disks_are_admitted_again() {
 fn voters_that_stay_without_a_vote_are_caught() {
     let silent = |world: &mut World| {
         let config = world.config.clone();
-        world.tamper = Some(forge(&config, |_, frame, _| {
+        world.mutants.tamper = Some(forge(&config, |_, frame, _| {
             if let Head::Quorum(envelope) = &mut frame.head
                 && matches!(envelope.message, Message::Enlisted { .. })
             {

@@ -232,7 +232,7 @@ fn a_suspension_that_no_observer_can_explain_is_caught() {
             .and_then(|()| checker.after(world, reported, &[]))
     };
     assert_eq!(judged(&world, None), Ok(()), "a pause is going on");
-    (world.faults_on, world.disturbed) = (0, 0);
+    (world.faults.active, world.faults.last_disturbance) = (0, 0);
     assert!(judged(&world, None).is_err_and(|what| what.starts_with("S3")));
     assert_eq!(judged(&world, Some(Opinion::Suspect)), Ok(()));
 }
@@ -309,12 +309,13 @@ fn a_copy_of_a_run_goes_on_in_the_same_way() {
         }
         let mut copy = copied.clone();
         copied.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
-        copy.world.crash_at = Some((write, true));
+        copy.world.disks.crash_at = Some((write, true));
         copy.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
-        let from_the_start = run(&scenario, true, &|world| world.crash_at = Some((write, true)));
+        let from_the_start =
+            run(&scenario, true, &|world| world.disks.crash_at = Some((write, true)));
         let from_the_start = from_the_start.unwrap_or_else(|failure| panic!("{}", failure.what));
-        assert_eq!(copy.world.log, from_the_start.log);
-        assert_ne!(copy.world.log, copied.world.log, "nothing crashed");
+        assert_eq!(copy.world.observers.log, from_the_start.observers.log);
+        assert_ne!(copy.world.observers.log, copied.world.observers.log, "nothing crashed");
     }
 }
 
@@ -402,7 +403,7 @@ fn a_voter_whose_clocks_were_read_too_early_waits_for_the_silence() {
         });
     let stopped = stopped.with(62, 80, Fault::Net(Rule::OneWay(vec![3], vec![0, 1, 2])));
     let stopped = stopped.with(64, 80, Fault::Net(Rule::Partition(vec![3])));
-    let early: Mutation<'_> = &gossip_sim::mutants::quorum::reads_the_clocks_too_early;
+    let early: Mutation<'_> = &mutants::quorum::reads_the_clocks_too_early;
     assert_eq!(caught(&stopped, early), "", "and without D7: S4");
 }
 
@@ -485,7 +486,7 @@ fn no_node_is_dead_after_all_were_cut_off_from_each_other() {
 /// Removes the vouchers from all heartbeats with these sequence numbers.
 fn loses_vouchers(world: &mut World, heartbeats: std::ops::Range<u64>) {
     let config = world.config.clone();
-    world.tamper = Some(mutants::forge(&config, move |_, frame, _| {
+    world.mutants.tamper = Some(mutants::forge(&config, move |_, frame, _| {
         if let Head::Heartbeat(beat) = &mut frame.head
             && heartbeats.contains(&beat.seq.get())
         {
@@ -611,7 +612,7 @@ fn a_seed_replays_to_the_last_byte() {
     let log = |seed| {
         let world = run(&Scenario::random(seed), true, &|_| {});
         let world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
-        (world.log, world.network.stats.bytes, world.network.stats.datagrams)
+        (world.observers.log, world.network.stats.bytes, world.network.stats.datagrams)
     };
     for seed in 1..6 {
         assert_eq!(log(seed), log(seed));

@@ -337,7 +337,7 @@ fn a_second_process_of_the_same_name_and_incarnation_is_refused() {
     twin.id = world.hosts[1].id.clone();
     world.addrs.insert(twin.addr, world.hosts.len());
     world.hosts.push(twin);
-    world.pauses.push(Vec::new());
+    world.observers.pauses.push(Vec::new());
     world.start(5, 1);
     world.hosts[5].stored = 100;
     world.drain(5);
@@ -358,7 +358,7 @@ fn an_older_process_gives_way_to_its_successor() {
     twin.id = world.hosts[1].id.clone();
     world.addrs.insert(twin.addr, world.hosts.len());
     world.hosts.push(twin);
-    world.pauses.push(Vec::new());
+    world.observers.pauses.push(Vec::new());
     // While the known process answers, the newcomer is refused, whatever incarnation it claims.
     world.start(5, 2);
     world.drain(5);

@@ -94,7 +94,7 @@ fn a_copied_configuration_ends_no_running_node() {
 fn a_node_that_helps_a_copy_above_the_running_node_is_caught() {
     let helps = |world: &mut World| {
         let config = world.config.clone();
-        world.tamper = Some(forge(&config, |_, frame, _| {
+        world.mutants.tamper = Some(forge(&config, |_, frame, _| {
             if let Head::Refused(refusal @ Refusal::NameConflict) = &mut frame.head {
                 *refusal = Refusal::Incarnation { highest: Incarnation::new(9).expect("in range") };
             }
@@ -139,7 +139,7 @@ fn a_machine_that_was_built_anew_gets_in_under_its_old_name() {
 fn a_node_that_refuses_a_rebuilt_machine_for_ever_is_caught() {
     let refuses = |world: &mut World| {
         let config = world.config.clone();
-        world.tamper = Some(forge(&config, |_, frame, _| {
+        world.mutants.tamper = Some(forge(&config, |_, frame, _| {
             if let Head::Refused(refusal) = &mut frame.head {
                 *refusal = Refusal::NameConflict;
             }
@@ -232,7 +232,7 @@ fn two_clusters_of_one_name_stay_apart_even_if_a_node_knows_both() {
 fn clusters_that_do_not_tell_each_other_apart_are_caught() {
     let says_nothing = |world: &mut World| {
         let config = world.config.clone();
-        world.tamper =
+        world.mutants.tamper =
             Some(forge(&config, |_, _, items| items.retain(|item| !matches!(item, Item::More(_)))));
     };
     assert!((0..5).all(|seed| two_clusters(seed, &says_nothing).is_err()));

@@ -221,7 +221,7 @@ fn next_voters_whose_old_word_still_counts_are_caught() {
     let mut world = cluster(1);
     let said: Arc<Mutex<Vec<Said>>> = Arc::default();
     let (config, heard) = (world.config.clone(), said.clone());
-    world.tamper = Some(Box::new(move |from, bytes: Box<[u8]>| {
+    world.mutants.tamper = Some(Box::new(move |from, bytes: Box<[u8]>| {
         let frame = decode(&config, &bytes, &mut Vec::new());
         let counts = |message: &Message| {
             matches!(message, Message::Sealed { .. } | Message::Enlisted { .. })

@@ -20,7 +20,7 @@ use gossip_sim::{MS, Nanos, SECOND};
 fn cluster(config: ConfigBuilder, hosts: usize, seed: u64) -> World {
     let config = config.voters((0..3.min(hosts)).map(|n| format!("n{n}"))).build().expect("valid");
     let mut world = World::new(config, hosts, seed);
-    world.defers_reads = true;
+    world.driver.defers_reads = true;
     world.give_disks();
     world.start_all();
     world.run_for(Duration::from_nanos(50 * world.interval()));

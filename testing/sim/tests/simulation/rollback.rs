@@ -19,7 +19,8 @@ fn restore_snapshot(seed: u64, mutation: Mutation<'_>) -> Result<(), String> {
     let config =
         config(100).sealed(sealed).voters((0..[0, 3][rng.index(2)]).map(|n| format!("n{n}")));
     let mut world = World::new(config.build().expect("valid"), hosts, rng.word());
-    world.keys = sealed.then(|| Keys::parse(KEY, world.config.cluster()).expect("a key"));
+    world.encryption.keys =
+        sealed.then(|| Keys::parse(KEY, world.config.cluster()).expect("a key"));
     world.give_disks();
     world.start_all();
     mutation(&mut world);

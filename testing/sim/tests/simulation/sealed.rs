@@ -25,7 +25,7 @@ fn replayed_datagrams_break_nothing() {
             world.seal(&scenario, Some(Eavesdropper::new(0.2, seed)))
         });
         let world = world.unwrap_or_else(|failure| panic!("seed {seed}: {failure:?}"));
-        repeated += world.eavesdropper.map_or(0, |eavesdropper| eavesdropper.repeated);
+        repeated += world.encryption.eavesdropper.map_or(0, |eavesdropper| eavesdropper.repeated);
     }
     println!("{repeated} datagrams were repeated in {seeds} schedules");
     assert!(repeated > 1000 * seeds);
@@ -42,7 +42,7 @@ fn recorded() -> (World, Vec<(SocketAddr, Vec<u8>)>) {
     let world =
         run(&scenario, false, &|world| world.seal(&scenario, Some(Eavesdropper::new(1.0, 1))));
     let mut world = world.unwrap_or_else(|failure| panic!("{failure:?}"));
-    let eavesdropper = world.eavesdropper.take().expect("he listened");
+    let eavesdropper = world.encryption.eavesdropper.take().expect("he listened");
     let heard = eavesdropper.heard().map(|packet| (packet.from, packet.bytes.to_vec())).collect();
     (world, heard)
 }
