@@ -95,6 +95,7 @@ pub(crate) mod state;
 pub(crate) mod status;
 pub(crate) mod types;
 pub(crate) mod view;
+mod voting;
 
 /// Consensus on the next view: the trait [`Register`](register::Register) and its built-in engine,
 /// [`Paxos`](register::Paxos).

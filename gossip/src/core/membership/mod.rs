@@ -44,6 +44,7 @@ use crate::core::types::identity::{Identity, Key, StorageId};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
 use crate::core::view::{ClusterId, Subject, View};
+use crate::input_error::SetError;
 use crate::wire::Encoder;
 
 /// The most previous incarnations that wait for a tombstone. It is a round figure. With fewer, a
@@ -124,6 +125,31 @@ impl Membership {
         self.members.learn(Arc::new(record), cx.now.boot);
         self.updates.push(Topic { key: self.own, kind: Kind::Record, stamp });
         self.changed(cx);
+    }
+
+    /// Sets one entry of this node's metadata. Returns whether that changed it.
+    pub(crate) fn set_metadata(
+        &mut self,
+        cx: &mut Context,
+        key: &str,
+        value: &str,
+    ) -> Result<bool, SetError> {
+        let mut metadata = self.own().metadata.clone();
+        let changed = metadata.set(key, value)?;
+        if changed {
+            self.rewrite(cx, |record| record.metadata = metadata);
+        }
+        Ok(changed)
+    }
+
+    /// Removes one entry of this node's metadata. Returns whether it existed.
+    pub(crate) fn remove_metadata(&mut self, cx: &mut Context, key: &str) -> bool {
+        let mut metadata = self.own().metadata.clone();
+        let changed = metadata.remove(key);
+        if changed {
+            self.rewrite(cx, |record| record.metadata = metadata);
+        }
+        changed
     }
 
     /// Stores this node's own new opinions, and returns the previous ones. They are not

@@ -5,19 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
-use super::auto_voters::names_of;
 use crate::core::context::timers::Timer;
 use crate::core::membership::roster::Roster;
-use crate::core::status::cluster_version;
 use crate::core::types::identity::NodeId;
 use crate::core::types::record::{Pause, Record, Status};
 use crate::core::types::time::Now;
 use crate::input_error::{BroadcastError, CommandError, SetError};
-use crate::wire::{Head, Minor};
-
-/// The grace period spans at least this many lease lengths. Vouchers must end within it (K2), so
-/// with fewer, even a short outage of the store would end the leases.
-const LEASES_PER_GRACE_MIN: u32 = 10;
+use crate::wire::Head;
 
 /// Commands.
 impl Node {
@@ -29,16 +23,7 @@ impl Node {
     /// metadata is then unchanged.
     pub fn set_metadata(&mut self, now: Now, key: &str, value: &str) -> Result<bool, SetError> {
         self.begin_command(now)?;
-        self.write_metadata(key, value)
-    }
-
-    pub(super) fn write_metadata(&mut self, key: &str, value: &str) -> Result<bool, SetError> {
-        let mut metadata = self.record().metadata.clone();
-        let changed = metadata.set(key, value)?;
-        if changed {
-            self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
-        }
-        Ok(changed)
+        self.membership.set_metadata(&mut self.cx, key, value)
     }
 
     /// Removes one metadata entry of this node. Returns true if the entry existed.
@@ -48,16 +33,7 @@ impl Node {
     /// [`CommandError`] if the node is leaving or has stopped.
     pub fn remove_metadata(&mut self, now: Now, key: &str) -> Result<bool, CommandError> {
         self.begin_command(now)?;
-        Ok(self.erase_metadata(key))
-    }
-
-    pub(super) fn erase_metadata(&mut self, key: &str) -> bool {
-        let mut metadata = self.record().metadata.clone();
-        let changed = metadata.remove(key);
-        if changed {
-            self.membership.rewrite(&mut self.cx, |record| record.metadata = metadata);
-        }
-        changed
+        Ok(self.membership.remove_metadata(&mut self.cx, key))
     }
 
     /// Broadcasts a small message to all members, best effort. They receive it as
@@ -132,7 +108,7 @@ impl Node {
             let key = record.identity.id.key();
             let is_new = self.membership.introduce(&self.cx, record);
             if is_new {
-                self.verdicts.reset_estimate(key);
+                self.voting.reset_estimate(key);
             }
         }
         self.on_introduced();
@@ -148,7 +124,7 @@ impl Node {
             return self.introduce(now, roster.records());
         }
         for key in self.membership.members.keys().filter(|&key| key != self.cx.key) {
-            self.verdicts.reset_estimate(key);
+            self.voting.reset_estimate(key);
         }
         self.on_introduced();
     }
@@ -215,22 +191,22 @@ impl Node {
         // The leases need not wait for the state. The record of the leave must, because the other
         // nodes then stop talking to this one.
         self.lifecycle.flush(self.cx.now.boot + self.cx.config.leave_timeout);
-        self.quorum.leave(false);
-        self.drain_quorum();
+        self.voting.release_all();
+        self.drain_voting();
         self.flush_state(now);
         Ok(())
     }
 
     /// The part of a leave that follows the flush of key/value state.
     pub(super) fn depart(&mut self) {
-        let records_leave = self.view().is_some() && !self.is_voter();
-        self.quorum.leave(records_leave);
-        self.drain_quorum();
-        let hands_over_vote = self.begin_voter_leave();
+        self.voting.request_leave(&self.cx);
+        self.drain_voting();
+        let (voting, mut env) = self.voting_and_surroundings();
+        let hands_over_vote = voting.begin_voter_leave(&mut env);
         if hands_over_vote {
             return;
         }
-        if self.quorum.is_idle() {
+        if self.voting.is_idle() {
             self.start_leave();
         } else {
             self.lifecycle.depart(self.cx.now.boot + self.cx.config.leave_timeout);
@@ -255,10 +231,10 @@ impl Node {
     /// [`CommandError`] if the node has stopped.
     pub fn acquire(&mut self, now: Now, lease: &NodeId) -> Result<bool, CommandError> {
         self.begin_command(now)?;
-        let new = self.quorum.acquire(lease);
+        let new = self.voting.acquire(lease);
         // A holder needs vouchers, so the voters become its neighbours.
         self.update_neighbours();
-        self.drain_quorum();
+        self.drain_voting();
         Ok(new)
     }
 
@@ -270,8 +246,8 @@ impl Node {
     /// [`CommandError`] if the node has stopped.
     pub fn release(&mut self, now: Now, lease: &NodeId) -> Result<bool, CommandError> {
         self.begin_command(now)?;
-        let held = self.quorum.release(lease);
-        self.drain_quorum();
+        let held = self.voting.release(lease);
+        self.drain_voting();
         Ok(held)
     }
 
@@ -284,12 +260,8 @@ impl Node {
     /// or too long.
     pub fn change_voters(&mut self, now: Now, names: &[NodeId]) -> Result<(), CommandError> {
         self.begin_command(now)?;
-        let voters = names_of(names).ok_or(CommandError::Voters)?;
-        if voters.is_empty() {
-            return Err(CommandError::Voters);
-        }
-        self.quorum.change_voters(voters);
-        self.drain_quorum();
+        self.voting.change_voters(names)?;
+        self.drain_voting();
         Ok(())
     }
 
@@ -302,16 +274,8 @@ impl Node {
     /// stopped.
     pub fn change_lease_length(&mut self, now: Now, length: Duration) -> Result<(), SetError> {
         self.begin_command(now)?;
-        if self.has_store() {
-            crate::range::duration(
-                "lease, which is at most a tenth of store_grace,",
-                length,
-                Duration::ZERO,
-                self.cx.config.store_grace / LEASES_PER_GRACE_MIN,
-            )?;
-        }
-        self.quorum.set_lease_length(length)?;
-        self.drain_quorum();
+        self.voting.change_lease_length(&self.cx, length)?;
+        self.drain_voting();
         Ok(())
     }
 
@@ -326,13 +290,10 @@ impl Node {
     /// [`cluster_version`](Self::cluster_version)). [`CommandError`] if the node has stopped.
     pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), CommandError> {
         self.begin_command(now)?;
-        let view = self.view().ok_or(CommandError::Behind)?;
-        if view.cluster_version() >= Minor::LEVEL {
-            return Ok(());
+        let is_requested = self.voting.raise_cluster_version(&self.membership)?;
+        if is_requested {
+            self.drain_voting();
         }
-        let version = cluster_version::supported_by_voters(view, &self.membership);
-        self.quorum.raise_cluster_version(version.ok_or(CommandError::Behind)?);
-        self.drain_quorum();
         Ok(())
     }
 }

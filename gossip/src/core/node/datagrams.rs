@@ -55,7 +55,9 @@ impl Node {
             Head::Delta => self.on_delta(from, frame, items),
             Head::Leave => self.on_leave(from, frame, items),
             Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
-            Head::Quorum(envelope) => self.on_quorum(from, frame, envelope, items),
+            Head::Quorum(envelope) => self.offer_to_voting(|voting, env| {
+                voting.on_message(env, from, frame, envelope, items)
+            }),
         }
         self.publish_changed_opinions();
     }
@@ -190,7 +192,7 @@ impl Node {
         if key == self.cx.key {
             return self.learn_own_record(record);
         }
-        let view = self.quorum.view().map(Arc::as_ref);
+        let view = self.voting.view();
         if let Some(highest) = self.membership.gone_up_to(view, record) {
             return Merged::Ended { highest };
         }
@@ -208,7 +210,7 @@ impl Node {
         match &merged {
             Merged::New | Merged::NewIncarnation(_) => {
                 if matches!(merged, Merged::New) {
-                    self.verdicts.reset_estimate(key);
+                    self.voting.reset_estimate(key);
                 }
                 // What was measured of the previous incarnation says nothing about this one.
                 self.detection.remove_peer(key);

@@ -17,11 +17,11 @@ impl Node {
             return;
         }
         if matches!(reason, Refusal::Rewound { .. }) {
-            self.quorum.disable_storage();
+            self.voting.disable_storage();
         }
         // A leaving node may learn that it has already left.
         if !self.is_leaving() {
-            self.quorum.handle_own_refusal();
+            self.voting.handle_own_refusal();
         }
     }
 

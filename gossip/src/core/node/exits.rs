@@ -36,7 +36,8 @@ impl Node {
     pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
         self.advance(now);
         if !self.is_stopped() {
-            self.note_predecessor(&notice.process);
+            let (voting, env) = self.voting_and_surroundings();
+            voting.note_predecessor(&env, &notice.process);
             self.on_exit(notice);
         }
     }
@@ -45,8 +46,6 @@ impl Node {
     pub(super) fn on_exit(&mut self, notice: &ExitNotice) {
         self.detection.on_exit(&mut self.cx, notice.process.instance_id());
         self.publish_opinions();
-        let (quorum, observations) = self.quorum_and_observations();
-        quorum.handle_exit(observations.cx.now, &observations, notice);
-        self.drain_quorum();
+        self.with_voting(|voting, env| voting.handle_exit(env, notice));
     }
 }

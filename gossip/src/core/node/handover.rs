@@ -58,7 +58,7 @@ impl Node {
     pub fn handover(&mut self, now: Now) -> Option<Handover> {
         self.advance(now);
         Some(Handover {
-            quorum: self.quorum.handover()?,
+            quorum: self.voting.handover()?,
             identity: self.cx.identity.clone(),
             record_version: self.record().version,
             opinions_version: self.membership.own_opinions().map(|opinions| opinions.version),
@@ -97,8 +97,8 @@ impl Node {
             node.detection.exceed(version);
             node.publish_opinions();
         }
-        node.quorum.take_over(handover.quorum);
-        node.drain_quorum();
+        node.voting.take_over(handover.quorum);
+        node.drain_voting();
         Some(node)
     }
 }

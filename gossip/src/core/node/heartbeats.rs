@@ -24,7 +24,7 @@ impl Node {
         // A sender with a view proves that a cluster exists. But an unknown one may be in the
         // cluster that this node abandoned.
         if known.is_some() || self.cx.config.abandoned.is_none() {
-            self.quorum.note_cluster_epoch(beat.epoch);
+            self.voting.note_cluster_epoch(beat.epoch);
         }
         let Some(at) = known else {
             // The sender's updates are ignored until it has joined. A sender that only answers this
@@ -75,13 +75,15 @@ impl Node {
             }
             if let Some(Survey { contact: Some(contact), .. }) = &beat.survey {
                 let written = written_after(&self.cx, beat, sent);
-                self.verdicts.contacts.merge(contact, beat.interval.get(), written);
+                self.voting.on_contact(contact, beat.interval.get(), written);
             }
             if let Some(voucher) = &beat.voucher {
-                self.on_voucher(at, voucher, sent);
+                let (voting, mut env) = self.voting_and_surroundings();
+                voting.on_voucher(&mut env, at, voucher, sent);
             }
         }
-        self.on_peer_epoch(at, beat.epoch);
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.on_peer_epoch(&mut env, at, beat.epoch);
         if has_moved {
             self.report_move(key, from);
         }
@@ -94,7 +96,7 @@ impl Node {
             self.mark_reachable(key, from);
             self.publish_opinions();
             // A suspicion round or a ballot may be waiting for this peer.
-            self.run_quorum();
+            self.run_voting();
         }
         // Choosing new neighbours may have moved the peer.
         if let Some(survey) = &beat.survey

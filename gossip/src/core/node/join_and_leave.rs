@@ -9,7 +9,6 @@ use crate::core::detection::peer::Peer;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
-use crate::core::quorum::Recipient;
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::core::view::{ClusterId, Epoch};
@@ -136,12 +135,13 @@ impl Node {
         let ours = self.membership.adopt_cluster_id(&self.cx, theirs);
         if ours == theirs {
             // A cluster id proves that view 0 exists, so this node must not bootstrap another.
-            self.quorum.note_cluster_epoch(Some(Epoch::GENESIS));
+            self.voting.note_cluster_epoch(Some(Epoch::GENESIS));
             return false;
         }
         self.reply(from, frame, &Head::Refused(Refusal::OtherCluster { genesis: ours }));
         self.report_foreign(from, frame.from, theirs);
-        self.warn_foreign_voter(Recipient::Sender(from, frame.from.tag()), &sender.identity.id);
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.warn_foreign_voter(&mut env, (from, frame.from.tag()), &sender.identity.id);
         true
     }
 
@@ -184,7 +184,7 @@ impl Node {
     /// a `fresh` request is remembered or reported: the refused node repeats any other to this
     /// incarnation.
     fn refusal_for(&mut self, record: &Record, liveness: Liveness, fresh: bool) -> Option<Refusal> {
-        let view = self.quorum.view().map(Arc::as_ref);
+        let view = self.voting.view();
         if let Some(highest) = self.membership.rolled_back_from(view, &record.identity, fresh) {
             return Some(Refusal::Rewound { highest });
         }
@@ -297,10 +297,10 @@ impl Node {
         self.seeds.note_refusal();
         self.seeds.note_rejection(by);
         if let Refusal::BelowFloor { highest } = reason
-            && self.quorum.ignores_floor_refusal(highest)
+            && self.voting.ignores_floor_refusal(highest)
         {
             self.cx.counters.senseless += 1;
-            if self.quorum.outlives_floor(highest) {
+            if self.voting.outlives_floor(highest) {
                 // The refuser does not know this node and may refuse all that do. Without this
                 // reply, the partition might never heal.
                 self.membership.welcome(
@@ -345,7 +345,7 @@ impl Node {
     /// may never arrive.
     pub(super) fn handle_refusal(&mut self, by: SocketAddr, reason: Refusal) {
         self.step_down(reason);
-        self.drain_quorum();
+        self.drain_voting();
         if self.is_leaving() && reason.highest() >= Some(self.cx.identity.incarnation) {
             // The leave is recorded, and the refusing nodes have removed this node.
             if self.lifecycle.is_departing() {

@@ -3,10 +3,6 @@
 use std::sync::Arc;
 
 use super::Node;
-use crate::core::context::Route;
-use crate::core::detection::peer::Peer;
-use crate::core::mass_failure::Audience;
-use crate::core::quorum::{Message, View};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::Opinions;
 use crate::wire::FailureReport;
@@ -103,7 +99,8 @@ impl Node {
         self.mass_failure.tick(&mut self.cx, &mut self.membership);
         self.membership.drop_void_opinions(&mut self.cx);
         if self.mass_failure.is_burst_due(self.cx.now.boot) {
-            self.send_held_views();
+            let (voting, mut env) = self.voting_and_surroundings();
+            voting.send_held_views(&mut env);
         }
         self.apply_reports();
         self.mass_failure.verify_reports(&mut self.cx, &self.membership.members);
@@ -121,95 +118,7 @@ impl Node {
         let has_news =
             self.mass_failure.advance_sweep(&mut self.cx, &self.membership, &self.detection);
         if has_news {
-            self.run_quorum();
+            self.run_voting();
         }
     }
-}
-
-/// Views and the voters' messages.
-impl Node {
-    /// Sends a view to the peers that may lack it. In a full mesh, only the node that decided the
-    /// view does so.
-    pub(super) fn disseminate_view(
-        &mut self,
-        view: &View,
-        before: Option<&View>,
-        decided_here: bool,
-    ) {
-        let Some(decision) = self.quorum.decision(view.epoch) else { return };
-        if self.membership.is_full_mesh() && !decided_here {
-            return;
-        }
-        let is_voter = self.is_voter();
-        let audience = self.mass_failure.on_view(
-            &self.cx,
-            &self.membership.members,
-            (view, before),
-            &decision,
-            is_voter,
-        );
-        if audience != Audience::Voters {
-            self.send_held_views();
-        }
-        let voters = if is_voter { self.voter_keys() } else { Vec::new() };
-        for at in 0..self.detection.peers().len() {
-            let peer = &self.detection.peers()[at];
-            if audience.includes(peer, &voters, self.cx.now.boot) && lacks_view(peer, view, before)
-            {
-                self.send_quorum_to_peer(at, decision.clone());
-            }
-        }
-    }
-
-    fn send_held_views(&mut self) {
-        let (voters, version) = (self.voter_keys(), self.decided_version());
-        for (at, decision) in self.mass_failure.release_views(
-            self.cx.now.boot,
-            self.detection.peers(),
-            &voters,
-            version,
-        ) {
-            self.send_quorum_to_peer(at, decision);
-        }
-    }
-
-    /// Notes a fetch or a decision from a peer.
-    pub(super) fn note_view_message(&mut self, from: InstanceId, message: &Message) {
-        let Some(at) = self.detection.peers().position(from) else { return };
-        let fetch = self.mass_failure.on_quorum_message(
-            &self.cx,
-            self.detection.notes_mut(at),
-            message,
-            self.quorum.newest_epoch(),
-        );
-        if let Some(fetch) = fetch {
-            self.send_quorum_to_peer(at, fetch);
-        }
-    }
-
-    /// Whether this node waits for the next burst of views from its parent. Voters and nodes that
-    /// want a lease never do.
-    pub(super) fn awaits_views(&self) -> bool {
-        self.mass_failure.awaits_burst(self.cx.now.boot, &self.membership.members)
-            && !self.quorum.relies_on_vouchers()
-    }
-
-    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go
-    /// alone.
-    pub(super) fn batch(&mut self, to: Route, message: Message) -> Option<Message> {
-        self.mass_failure.batch(self.detection.peers(), to, message)
-    }
-
-    pub(super) fn send_batches(&mut self) {
-        self.mass_failure.send_batches(&mut self.cx, &self.quorum);
-    }
-}
-
-/// Whether a peer may lack a view, and can use it.
-fn lacks_view(peer: &Peer, view: &View, before: Option<&View>) -> bool {
-    // A node that does not support the cluster version gets the decision that raises it, if it can
-    // read that, and no later one.
-    let can_read = peer.reads.can_be_sent(view.cluster_version())
-        && before.is_none_or(|before| peer.reads >= before.cluster_version());
-    can_read && peer.notes.views.newest() < Some(view.epoch)
 }

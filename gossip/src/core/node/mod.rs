@@ -2,7 +2,6 @@
 //! and only it routes between them.
 
 mod addresses;
-mod auto_voters;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
@@ -13,32 +12,22 @@ mod join_and_leave;
 mod mass_failure;
 pub(crate) mod member;
 mod neighbours;
-mod next_holder;
-mod observations;
 mod probe_replies;
 mod queries;
-mod quorum;
 mod reachability;
 mod state;
 mod state_flush;
 mod store;
 mod transmit;
 mod views;
-mod voter_leave;
-mod vouchers;
+mod voting;
 
 use std::net::SocketAddr;
-use std::sync::Arc;
 use std::time::Duration;
 
-use self::auto_voters::AutoVoters;
-use self::observations::LocalObservations;
 use self::state::Replication;
-use self::store::StoreState;
-use self::voter_leave::VoterLeave;
 use super::context::Context;
-use super::quorum::{Durable, Quorum, Start};
-use super::register::Paxos;
+use super::quorum::Durable;
 use crate::config::Config;
 use crate::core::clock_offset::Clocks;
 use crate::core::context::timers::Timer;
@@ -54,15 +43,13 @@ use crate::core::membership::broadcast::Broadcasts;
 use crate::core::probing::Prober;
 use crate::core::reachability::ReachabilityTracker;
 use crate::core::state::Departures;
-use crate::core::status::cluster_version::VersionUpgrade;
 use crate::core::status::knowledge::Knowledge;
-use crate::core::status::verdicts::Verdicts;
-use crate::core::status::voter_monitor::{HealthSources, VoterMonitor};
 use crate::core::types::identity::{Identity, Version};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::{Moment, Now};
 use crate::core::view::View;
+use crate::core::voting::Voting;
 use crate::wire::{self, Heartbeat, Item, More};
 
 /// What a node needs to start.
@@ -117,14 +104,8 @@ pub struct Node {
     reachability: ReachabilityTracker,
     mass_failure: MassFailure,
     seeds: Seeds,
-    quorum: Quorum,
-    verdicts: Verdicts,
-    health: VoterMonitor,
-    auto_voters: AutoVoters,
-    voter_leave: VoterLeave,
-    store: StoreState,
+    voting: Voting,
     broadcasts: Broadcasts,
-    upgrade: VersionUpgrade,
     own_address: OwnAddress,
     clocks: Clocks,
     state: Replication,
@@ -149,14 +130,6 @@ impl Node {
             // The vouchers given in the abandoned cluster must still expire (V3).
             durable = Durable { vouch_for_max: durable.vouch_for_max, ..Durable::default() };
         }
-        let start = Start {
-            identity: identity.clone(),
-            settings: config.quorum_settings(),
-            found: durable,
-            register: Paxos::new(config.ballot_timeout),
-            // The quorum draws from a sequence of its own.
-            rng_seed: rng_seed ^ 1,
-        };
         let record = Record {
             identity: identity.clone(),
             version: Version::FIRST,
@@ -174,14 +147,8 @@ impl Node {
             reachability: ReachabilityTracker::default(),
             mass_failure: MassFailure::default(),
             seeds: Seeds::new(seeds, now.boot),
-            quorum: Quorum::new(now, start),
-            verdicts: Verdicts::default(),
-            health: VoterMonitor::default(),
-            auto_voters: AutoVoters::default(),
-            voter_leave: VoterLeave::default(),
-            store: StoreState::default(),
+            voting: Voting::new(&cx, durable, rng_seed),
             broadcasts: Broadcasts::default(),
-            upgrade: VersionUpgrade::default(),
             own_address: OwnAddress::new(addr),
             clocks: Clocks::default(),
             state: Replication::default(),
@@ -192,7 +159,7 @@ impl Node {
         };
         node.cx.events.push(Event::Started { incarnation: node.cx.identity.incarnation });
         node.cx.events.extend(abandoned.map(|view| Event::HistoryAbandoned { view }));
-        if let Some(view) = node.quorum.view().cloned() {
+        if let Some(view) = node.quorum().view().cloned() {
             node.membership.set_cluster_id(view.genesis);
             node.check_lease_owners(&view);
             node.cx.events.push(Event::View { view: view.clone() });
@@ -207,10 +174,10 @@ impl Node {
         let phase = self.cx.config.interval.mul_f64(self.cx.rng.unit());
         self.cx.timers.set(Timer::Tick, now + phase);
         self.cx.timers.set(Timer::Join, now);
-        if self.seeds.is_empty() && !self.has_store() {
+        if self.seeds.is_empty() && !self.voting.has_store() {
             self.become_ready();
         } else {
-            self.quorum.set_awaiting_seeds(true);
+            self.voting.set_awaiting_seeds(true);
             self.membership
                 .await_seeds(now + Seeds::AWAITED_RETRIES * self.cx.config.seed_retry_max);
         }
@@ -275,12 +242,12 @@ impl Node {
                 Timer::Reports => self.forward_reports(),
                 Timer::Sweep => self.advance_sweep(),
                 Timer::Join => {
-                    let absent = !self.absent_voters().is_empty();
+                    let absent = !self.voting.absent_voters(&self.cx, &self.membership).is_empty();
                     self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
                     self.confirm_own_addr();
                 }
                 Timer::Resume => self.end_pause(),
-                Timer::Quorum => self.run_quorum(),
+                Timer::Quorum => self.run_voting(),
             }
         }
     }
@@ -291,7 +258,7 @@ impl Node {
         self.clocks
             .read(&mut self.cx, self.detection.all_notes_mut().map(|notes| &mut notes.clock));
         // An expired lease must end before the new input is handled.
-        self.quorum.advance(self.cx.now);
+        self.voting.advance(self.cx.now);
         // A timer that is long overdue shows that this process has not run.
         let Some(due) = self.cx.timers.next() else { return };
         let Some(length) =
@@ -302,7 +269,7 @@ impl Node {
         self.detection.handle_local_pause(&mut self.cx, length);
         self.membership.handle_local_pause(&self.cx, length);
         self.mass_failure.handle_local_pause(length);
-        self.quorum.handle_local_pause(length);
+        self.voting.handle_local_pause(length);
         if length >= self.cx.config.pause_reported {
             self.cx.events.push(Event::ProcessPaused { length });
             self.end_pause();
@@ -333,8 +300,9 @@ impl Node {
         self.judge_connectivity();
         self.name_probes.tick(&mut self.cx);
         self.tick_reachability();
-        if self.detection.has_old_voucher_links() && !self.quorum.relies_on_vouchers() {
-            self.assign_rates();
+        if self.detection.has_old_voucher_links() && !self.voting.relies_on_vouchers() {
+            let (voting, mut env) = self.voting_and_surroundings();
+            voting.assign_rates(&mut env);
         }
         self.seeds.tick(&mut self.cx, &self.membership, &self.detection);
         self.join_absent_voters();
@@ -343,23 +311,7 @@ impl Node {
         self.membership.members.forget_left(self.cx.now.boot, self.cx.config.left_kept);
         self.membership.stale.tick(&self.cx);
         self.tick_mass_failure();
-        // Views arrive through the neighbours, so a node that has lost them asks the voters.
-        if !self.membership.is_full_mesh() && !self.is_voter() && self.detection.lacks_neighbours()
-        {
-            self.quorum.poll_voters(self.detection.schedule.seq().wrapping_add(self.cx.instance.0));
-        }
-        self.quorum.vouch_for_self(self.cx.now.into());
-        self.run_quorum();
-        if let Some(view) = self.quorum.view().cloned() {
-            let dirty = self.membership.members.take_dirty();
-            let sources = (&self.membership, &self.detection);
-            self.verdicts.update(&mut self.cx, sources, dirty, &view, self.quorum.quorum_status());
-            self.update_voter_health(&view);
-            self.update_cluster_version(&view);
-            self.choose_voters(&view);
-        }
-        self.tick_store();
-        self.continue_voter_leave();
+        self.tick_voting();
         self.continue_flush();
     }
 
@@ -390,42 +342,8 @@ impl Node {
 
     fn update_clocks(&mut self) {
         let surveys = self.detection.schedule.surveys(self.cx.instance, 0);
-        let view = self.quorum.view().map(Arc::as_ref);
+        let view = self.voting.view();
         self.clocks.on_tick(&mut self.cx, &self.detection, view, surveys);
-    }
-
-    /// Reports outdated neighbours, and proposes the next cluster version when it is due.
-    fn update_cluster_version(&mut self, view: &View) {
-        self.upgrade.report_outdated(&mut self.cx, view, &self.membership, &self.detection);
-        if self.is_voter()
-            && let Some(version) =
-                self.upgrade.due(&self.cx, view, &self.membership, self.quorum.quorum_status())
-        {
-            self.quorum.raise_cluster_version(version);
-            self.drain_quorum();
-        }
-    }
-
-    /// Reports the voters' health and any missing requested voters, and readmits voters that have
-    /// lost their storage.
-    fn update_voter_health(&mut self, view: &View) {
-        let Self { cx, membership, detection, quorum, verdicts, health, .. } = self;
-        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
-        health.update(cx, view, &sources);
-        health.report_missing_voters(
-            cx,
-            (membership, detection),
-            quorum.requested_voters(),
-            view.cluster_version(),
-        );
-        if cx.config.readmit_voters
-            && quorum.requested_voters().is_none()
-            && view.electorate.next.is_none()
-            && let Some(names) = health.to_readmit(cx, view, membership)
-        {
-            quorum.change_voters(names);
-            self.drain_quorum();
-        }
     }
 
     /// When to call [`handle_timeout`](Self::handle_timeout) next, on the `boot` clock. `None` once
@@ -441,34 +359,24 @@ impl Node {
         self.cx.events.pop()
     }
 
-    /// The quorum, and the local observations that it needs.
-    fn quorum_and_observations(&mut self) -> (&mut Quorum, LocalObservations<'_>) {
-        let judges_unreachable =
-            self.membership.has_unreachable() && self.knowledge().has_majority();
-        let Self { cx, membership, detection, mass_failure, quorum, .. } = self;
-        (quorum, LocalObservations { cx, membership, detection, mass_failure, judges_unreachable })
-    }
-
     /// The stored view. It borrows the whole node, so code that changes a component meanwhile asks
-    /// the quorum instead.
+    /// `voting` instead.
     fn view(&self) -> Option<&View> {
-        self.quorum.view().map(Arc::as_ref)
+        self.voting.view()
     }
 
     fn knowledge(&self) -> Knowledge<'_> {
-        Knowledge {
-            own: self.cx.key,
-            membership: &self.membership,
-            detection: &self.detection,
-            view: self.view(),
-            in_touch: self.verdicts.in_touch,
-        }
+        self.voting.knowledge(&self.cx, &self.membership, &self.detection)
+    }
+
+    fn is_voter(&self) -> bool {
+        self.voting.is_voter(&self.cx)
     }
 
     fn become_ready(&mut self) {
         if !self.is_ready() {
             self.seeds.mark_ready();
-            self.quorum.set_awaiting_seeds(false);
+            self.voting.set_awaiting_seeds(false);
             self.cx.events.push(Event::Ready);
         }
     }

@@ -15,7 +15,7 @@ const DIRECT_RECIPIENTS_MAX: usize = 128;
 impl Node {
     /// Recomputes the neighbours after the members or voters have changed.
     pub(super) fn update_neighbours(&mut self) {
-        let mut needed = self.needed();
+        let mut needed = self.voting.needed(&self.cx, &self.membership);
         needed.extend(self.state_relay());
         let wanted = self.membership.neighbours(needed);
         self.detection.observe(&wanted, self.cx.now.boot);
@@ -32,23 +32,10 @@ impl Node {
         self.detection.withdraw_stale_opinions(|key, instance| {
             members.by_instance(instance).map(|_| members.of(key).is_some())
         });
-        // In a large cluster, a node that is no voter gets vouchers only while it wants a lease.
-        let renews = self.membership.is_full_mesh() || self.is_voter();
-        self.quorum.set_renewing(renews);
-        self.assign_rates();
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.on_neighbours_chosen(env.cx, env.membership.is_full_mesh());
+        voting.assign_rates(&mut env);
         self.publish_opinions();
-    }
-
-    /// Marks the links that carry vouchers, which need the full heartbeat rate.
-    pub(super) fn assign_rates(&mut self) {
-        let to_all = self.membership.is_full_mesh() && self.is_voter();
-        let voters = if self.quorum.relies_on_vouchers() { self.voter_keys() } else { Vec::new() };
-        self.detection.assign_rates(
-            &self.cx,
-            |key| to_all || voters.contains(&key),
-            |key| self.membership.place_of(key),
-        );
-        self.quorum.drop_unused_vouchers();
     }
 
     /// Once an interval: says in this node's metadata whether it is partially connected.
@@ -67,11 +54,18 @@ impl Node {
                 let mut trial = self.record().metadata.clone();
                 let fits = trial.set(Metadata::DRAINING, "true").is_ok()
                     && trial.set(Metadata::CONNECTED, "partially").is_ok();
-                if fits && self.write_metadata(Metadata::CONNECTED, "partially").is_ok() {
+                if fits
+                    && self
+                        .membership
+                        .set_metadata(&mut self.cx, Metadata::CONNECTED, "partially")
+                        .is_ok()
+                {
                     self.send_own_record_to_members();
                 }
             }
-            Links::Working if is_published => _ = self.erase_metadata(Metadata::CONNECTED),
+            Links::Working if is_published => {
+                self.membership.remove_metadata(&mut self.cx, Metadata::CONNECTED);
+            }
             _ => {}
         }
     }

@@ -4,9 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::context::route_to;
-use crate::core::probing::{Prober, Purpose, Reply};
-use crate::core::types::identity::{Identity, Key};
+use crate::core::probing::Purpose;
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Item};
 
@@ -51,29 +49,10 @@ impl Node {
                     self.name_probes.on_probe_reply(reply.from, self.cx.now.boot);
                 }
                 Purpose::Sweep => self.note_heard(reply.from),
-                Purpose::ObserverPoll => self.on_poll_reply(reply),
+                Purpose::ObserverPoll => {
+                    self.offer_to_voting(|voting, env| voting.on_poll_reply(env, reply));
+                }
             }
-        }
-    }
-
-    /// Probes a member for the quorum's poll with this number.
-    pub(super) fn probe_for_poll(&mut self, key: Key, number: u32) {
-        match self.membership.members.record(key) {
-            Some(record) => {
-                Prober::probe(&mut self.cx, route_to(record), Prober::poll_nonce(number));
-            }
-            None => self.quorum.handle_address_unknown(number),
-        }
-    }
-
-    fn on_poll_reply(&mut self, reply: Reply) {
-        let members = &self.membership.members;
-        if let Some(key) = members.by_instance(reply.from)
-            && let Some(record) = members.record(key)
-        {
-            let Identity { id, incarnation, .. } = &record.identity;
-            self.quorum.handle_probe_reply(self.cx.now, reply.nonce.0, id, *incarnation);
-            self.drain_quorum();
         }
     }
 }

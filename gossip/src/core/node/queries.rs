@@ -17,7 +17,6 @@ use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Quorum, QuorumStatus};
 use crate::core::status::cluster_version::ClusterVersion;
-use crate::core::status::voter_monitor::HealthSources;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
@@ -257,7 +256,7 @@ impl Node {
     /// passed for five intervals or 0.5 s. Also true during a mass failure, when CPU time is
     /// scarce, unless this node relies on vouchers.
     pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
-        self.is_idle(now) || (self.is_in_mass_failure() && !self.quorum.relies_on_vouchers())
+        self.is_idle(now) || (self.is_in_mass_failure() && !self.voting.relies_on_vouchers())
     }
 
     /// Whether only heartbeats have passed for a while, and this node's vouchers are far from
@@ -266,7 +265,7 @@ impl Node {
         let interval = self.cx.config.interval;
         let is_busy = now < self.last_exchange + BUSY_READ_DELAYS * read_delay_max(interval);
         let needs_vouchers =
-            self.quorum.warns_of_expiry_by(now + EXPIRY_MARGIN_INTERVALS * interval);
+            self.voting.warns_of_expiry_by(now + EXPIRY_MARGIN_INTERVALS * interval);
         !is_busy && !needs_vouchers
     }
 
@@ -309,7 +308,7 @@ impl Node {
 
     /// The verdict on a member, or on a former member.
     pub fn verdict(&self, id: &NodeId) -> Verdict {
-        self.verdicts.verdict(&self.membership, self.view(), id)
+        self.voting.verdict(&self.membership, id)
     }
 
     /// Whether this node has caught up with another node's member list, or has no seeds and so is
@@ -349,7 +348,7 @@ impl Node {
     /// Whether other nodes hear this one: it is in quorum or, if it needs no vouchers, its
     /// neighbours have acknowledged its heartbeats for some time.
     pub fn is_well(&self) -> bool {
-        match self.quorum.quorum_status() {
+        match self.voting.quorum_status() {
             QuorumStatus::InQuorum => true,
             // In a full mesh the voters observe and vouch for every node, so only they count.
             QuorumStatus::Unvoted if self.view().is_some() && !self.membership.is_full_mesh() => {
@@ -362,7 +361,7 @@ impl Node {
     /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or
     /// stopped, when refusals are expected.
     pub fn must_rejoin(&self) -> Option<Rejoin> {
-        self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.quorum.quorum_status())
+        self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.voting.quorum_status())
     }
 
     /// Whether this node's storage was rolled back: other nodes have seen a later state of it. If
@@ -379,9 +378,7 @@ impl Node {
 
     /// The health of the voters as this node sees it. `None` before bootstrap.
     pub fn voter_health(&self) -> Option<VoterHealth> {
-        let Self { cx, membership, detection, quorum, verdicts, .. } = self;
-        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
-        Some(sources.votes(cx, quorum.view()?))
+        self.voting.voter_health(&self.cx, &self.membership, &self.detection)
     }
 
     /// The cluster version and the nodes that prevent raising it. `None` before bootstrap. Takes
@@ -392,6 +389,6 @@ impl Node {
 
     /// Read access to this node's quorum state.
     pub fn quorum(&self) -> &Quorum {
-        &self.quorum
+        self.voting.quorum()
     }
 }

@@ -9,7 +9,6 @@ use crate::core::probing::Reply;
 use crate::core::reachability::{
     CHECK_AFTER_INTERVALS, Change, Failure, ReachabilityTracker, Surroundings,
 };
-use crate::core::status::knowledge::Knowledge;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::time::Now;
 use crate::input_error::CommandError;
@@ -24,10 +23,8 @@ impl Node {
     pub(super) fn reachability_and_surroundings(
         &mut self,
     ) -> (&mut ReachabilityTracker, Surroundings<'_>) {
-        let Self { cx, prober, membership, detection, quorum, verdicts, reachability, .. } = self;
-        let view = quorum.view().map(|view| &**view);
-        let known =
-            Knowledge { own: cx.key, membership, detection, view, in_touch: verdicts.in_touch };
+        let Self { cx, prober, membership, detection, voting, reachability, .. } = self;
+        let known = voting.knowledge(cx, membership, detection);
         (reachability, Surroundings { cx, prober, known })
     }
 
@@ -163,7 +160,7 @@ impl Node {
         self.report_opinions();
         // Heartbeats to the voters go on, so that leases and ballots resume as soon as the network
         // allows.
-        if !self.needed().contains(&key) {
+        if !self.voting.needed(&self.cx, &self.membership).contains(&key) {
             self.detection.retire(key, self.cx.now.boot);
         }
         self.membership.mark_unreachable(&mut self.cx, key, addr)
@@ -184,7 +181,7 @@ impl Node {
         self.detection.withdraw_doubts(|instance, _| {
             self.membership.members.by_instance(instance) != Some(key)
         });
-        self.verdicts.reset_estimate(key);
+        self.voting.reset_estimate(key);
         self.update_neighbours();
         if let Some(at) = self.detection.peers().position_of_key(key) {
             self.detection.move_peer(at, addr);

@@ -53,14 +53,15 @@ impl Node {
         let at = self.detection.peers().position(instance)?;
         let interval = HeartbeatInterval::clamped(self.cx.config.interval);
         let mesh = self.membership.is_full_mesh();
-        let voucher = self.write_voucher(at);
+        let (voting, env) = self.voting_and_surroundings();
+        let voucher = voting.write_voucher(&env, at);
         let peer = &self.detection.peers()[at];
         let pace = peer.rate.announced();
         let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
         let survey = surveys.then(|| Survey {
             digest: Tag(self.membership.members.table_for(peer.reads).digest()),
             wall: self.clocks.wall_to_send(self.cx.now),
-            contact: if mesh { None } else { self.verdicts.contacts.report(interval.get(), now) },
+            contact: if mesh { None } else { self.voting.write_contact(interval.get(), now) },
         });
 
         let ack_lag = match peer.acks.newest() {
@@ -73,7 +74,7 @@ impl Node {
             interval,
             ack: peer.silence.ack(self.cx.now.into()),
             ack_lag,
-            standing: self.quorum.quorum_status(),
+            standing: self.voting.quorum_status(),
             epoch: self.view().map(|view| view.epoch),
             returning: !peer.neighbour,
             voucher,

@@ -1,8 +1,6 @@
-//! The effects of an adopted view on members, neighbours and this node, and the voters that it
-//! names.
+//! The effects of an adopted view on members, neighbours and this node.
 
 use std::collections::BTreeMap;
-use std::net::SocketAddr;
 use std::sync::Arc;
 
 use super::Node;
@@ -10,7 +8,7 @@ use crate::core::events::event::Event;
 use crate::core::membership::Removal;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Cause, View};
-use crate::core::types::identity::{Identity, Key, NodeId};
+use crate::core::types::identity::{Identity, Key};
 
 /// The number of intervals between two join requests to an absent voter. A sole initial voter
 /// listens for twice as long (I5), so with more, it could bootstrap before a request arrives. Fewer
@@ -25,16 +23,18 @@ impl Node {
         decided_here: bool,
     ) {
         self.membership.set_cluster_id(view.genesis);
-        self.verdicts.report_decided(&mut self.cx, view, before);
+        self.voting.report_decided(&mut self.cx, view, before);
         self.check_lease_owners(view);
         self.remove_gone(view, before);
         self.forget_outranked(view);
         self.membership.prune_superseded(view);
         if decided_here {
-            self.inform_next_holders(view, before);
+            let (voting, mut env) = self.voting_and_surroundings();
+            voting.inform_next_holders(&mut env, view, before);
         }
         self.note_restored(view, before);
-        self.disseminate_view(view, before, decided_here);
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.disseminate_view(&mut env, view, before, decided_here);
         if before.is_none_or(|before| before.electorate.since != view.electorate.since) {
             self.update_neighbours();
         }
@@ -100,7 +100,7 @@ impl Node {
 
     /// The same, but the caller has to choose the neighbours anew.
     fn remove_member(&mut self, key: Key, left: bool) {
-        let view = self.quorum.view().map(Arc::as_ref);
+        let view = self.voting.view();
         let Some(record) = self.membership.remove_ended(key, view) else { return };
         self.departures.insert(&record.identity);
         self.membership.note_removal(if left { Removal::Left } else { Removal::Lost });
@@ -122,74 +122,25 @@ impl Node {
         for (former, owner) in self.membership.outranked(view) {
             self.remove_ended(former.id.key(), false);
             if former.incarnation < owner.incarnation {
-                self.membership.note_superseded(self.quorum.view().map(Arc::as_ref), &former);
+                self.membership.note_superseded(self.voting.view(), &former);
             }
         }
     }
 
     /// Announces the leave once the view has recorded it.
     fn on_left_decided(&mut self, view: &View) {
-        let Identity { id, incarnation, .. } = &self.cx.identity;
-        let is_recorded = view.is_gone(id, *incarnation) || self.quorum.is_idle();
-        if self.lifecycle.is_departing() && is_recorded && !self.awaits_successor() {
+        if self.lifecycle.is_departing() && self.voting.has_settled_leave(&self.cx, view) {
             self.start_leave();
         }
-    }
-
-    /// If this node votes: the last addresses of the voters that are not members. They may return
-    /// and know no current member.
-    pub(super) fn absent_voters(&self) -> Vec<(SocketAddr, Key)> {
-        let mut absent = Vec::new();
-        if self.is_voter()
-            && let Some(view) = self.view()
-        {
-            for (&storage, name) in view.electorate.voters.iter() {
-                let key = name.key();
-                if self.membership.runs_from(key, storage) {
-                    continue;
-                }
-                if let Some(addr) = self.membership.voter_addrs.of(storage) {
-                    absent.push((addr, key));
-                } else if let Some(record) = self.membership.members.leave_record(key) {
-                    absent.push((record.addr, key));
-                }
-            }
-        }
-        absent
     }
 
     /// Sends join requests to the absent voters, so that one that has lost its storage finds this
     /// cluster before it bootstraps another.
     pub(super) fn join_absent_voters(&mut self) {
         if self.detection.schedule.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
-            for voter in self.absent_voters() {
+            for voter in self.voting.absent_voters(&self.cx, &self.membership) {
                 self.seeds.contact_member(&mut self.cx, &self.membership, voter);
             }
         }
-    }
-
-    pub(super) fn is_voter(&self) -> bool {
-        self.view().is_some_and(|view| view.electorate.vouches(&self.cx.identity.storage))
-    }
-
-    /// The current and next voters or, before bootstrap, the initial voters.
-    pub(super) fn voter_keys(&self) -> Vec<Key> {
-        match self.view() {
-            Some(_) => self.knowledge().voter_keys(),
-            None => self.cx.config.voters.iter().map(NodeId::key).collect(),
-        }
-    }
-
-    /// The members that this node must observe in a cluster of any size. Voters observe each other,
-    /// as do the initial voters before bootstrap, and a node that holds or requests a lease
-    /// observes the voters.
-    pub(super) fn needed(&self) -> Vec<Key> {
-        let needs = match self.view() {
-            None => self.cx.config.voters.contains(&self.cx.identity.id),
-            Some(_) => self.is_voter() || self.quorum.wants_vouchers(),
-        };
-        let mut keys = if needs { self.voter_keys() } else { Vec::new() };
-        keys.retain(|&key| key != self.cx.key && self.membership.members.listed(key).is_some());
-        keys
     }
 }

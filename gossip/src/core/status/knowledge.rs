@@ -33,10 +33,7 @@ impl<'a> Knowledge<'a> {
 
     /// The current and the next voters. None before the bootstrap.
     pub(crate) fn voter_keys(self) -> Vec<Key> {
-        let Some(view) = self.view else { return Vec::new() };
-        let config = &view.electorate;
-        let next = config.next.iter().flat_map(|next| next.iter());
-        config.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
+        self.view.map(voter_keys).unwrap_or_default()
     }
 
     /// Whether a majority of the voters has been alive lately and is not accused, so that verdicts
@@ -117,4 +114,11 @@ impl<'a> Knowledge<'a> {
             .filter(|(observer, doubt)| doubt.is_suspicion() && self.is_credible(*observer));
         accusers.take(2).count() == 2
     }
+}
+
+/// The current and the next voters of a view.
+pub(crate) fn voter_keys(view: &View) -> Vec<Key> {
+    let config = &view.electorate;
+    let next = config.next.iter().flat_map(|next| next.iter());
+    config.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
 }

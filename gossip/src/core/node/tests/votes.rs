@@ -93,14 +93,14 @@ impl Voter {
     fn poll_reply(&mut self, subject: Subject) -> Option<Opinion> {
         let message = Message::Inquire { question: 4, subject };
         let envelope = Envelope { genesis: self.view.genesis, from: identity(2).storage, message };
-        let head = Head::Quorum(Box::new(envelope.clone()));
+        let head = Head::Quorum(Box::new(envelope));
         let frame = Frame {
             from: identity(2).instance_id(),
             to: self.node.cx.instance.tag(),
             reads: Minor::OURS,
             head,
         };
-        self.node.on_quorum(addr(2), &frame, &envelope, &[]);
+        self.node.on_frame(addr(2), &frame, &[], 0);
         self.wait(Duration::from_millis(20)).into_iter().find_map(|message| match message {
             Message::Testimony { question: 4, opinion, .. } => Some(opinion),
             _ => None,
@@ -133,13 +133,9 @@ impl Voter {
                 message: message.clone(),
             };
             let (from, to) = (identity(by).instance_id(), self.node.cx.instance.tag());
-            let frame = Frame {
-                from,
-                to,
-                reads: Minor::OURS,
-                head: Head::Quorum(Box::new(envelope.clone())),
-            };
-            self.node.on_quorum(addr(by), &frame, &envelope, &[]);
+            let frame =
+                Frame { from, to, reads: Minor::OURS, head: Head::Quorum(Box::new(envelope)) };
+            self.node.on_frame(addr(by), &frame, &[], 0);
         }
         let said = self.wait(Duration::from_millis(20));
         said.iter().any(|message| matches!(message, Message::Register { .. }))

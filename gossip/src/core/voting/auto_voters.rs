@@ -3,9 +3,11 @@
 
 use std::time::Duration;
 
-use super::Node;
+use super::{Surroundings, Voting};
 use crate::codec::Minor;
+use crate::core::context::Context;
 use crate::core::events::voter_health::VoterCondition;
+use crate::core::membership::Membership;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, View};
 use crate::core::status::voter_choice::{Candidate, choose};
@@ -55,13 +57,14 @@ pub(super) struct AutoVoters {
     skipped: Vec<(NodeId, Duration)>,
 }
 
-impl Node {
-    /// Starts or continues a change of voters, if one is due. Called once per interval.
-    pub(super) fn choose_voters(&mut self, view: &View) {
-        if !self.chooses_voters() || !view.electorate.votes(&self.cx.identity.storage) {
-            return;
+impl Voting {
+    /// Starts or continues a change of voters, if one is due. Called once per interval. Returns
+    /// whether there may be [effects](Self::poll_effect).
+    pub(crate) fn choose_voters(&mut self, env: &mut Surroundings<'_>, view: &View) -> bool {
+        if !self.chooses_voters(env.cx) || !view.electorate.votes(&env.cx.identity.storage) {
+            return false;
         }
-        let now = self.cx.now.boot;
+        let now = env.cx.now.boot;
         let auto = &mut self.auto_voters;
         if auto.configuration != view.electorate.since {
             auto.configuration = view.electorate.since;
@@ -69,24 +72,24 @@ impl Node {
             auto.asked = None;
         }
         auto.skipped.retain(|(_, until)| now < *until);
-        let is_idle = auto.wanted.is_none() && !self.membership.is_full_mesh();
+        let is_idle = auto.wanted.is_none() && !env.membership.is_full_mesh();
         // A change that is under way must end before the next one starts.
         if view.electorate.next.is_some()
-            || (is_idle && !self.detection.schedule.seq().is_multiple_of(IDLE_INTERVALS))
+            || (is_idle && !env.detection.schedule.seq().is_multiple_of(IDLE_INTERVALS))
         {
-            return;
+            return false;
         }
-        let rank = self.note_unhealthy();
+        let rank = self.note_unhealthy(env);
         // Without a majority or without the store, this voter could not get a change decided.
-        let decides = self.knowledge().has_majority()
-            && self.voter_mark(&self.cx.identity.id) != Some(NO_STORE);
-        let wanted = if decides { self.wanted_voters(view) } else { None };
+        let decides = self.knowledge(env.cx, env.membership, env.detection).has_majority()
+            && voter_mark(env.membership, &env.cx.identity.id) != Some(NO_STORE);
+        let wanted = if decides { self.wanted_voters(env, view) } else { None };
         let auto = &mut self.auto_voters;
         let Some((names, settle)) = wanted else {
             // No other candidates are left to try, and the skipped ones may only have been slow.
             auto.skipped.clear();
             auto.wanted = None;
-            return self.ask_candidates(view, None);
+            return self.ask_candidates(env, view, None);
         };
         // The wait starts again when the urgency changes.
         let since = match auto.wanted {
@@ -94,24 +97,24 @@ impl Node {
             _ => now,
         };
         auto.wanted = Some((since, settle));
-        let is_due = now >= since + settle + rank * RANK_INTERVALS * self.cx.config.interval;
-        self.ask_candidates(view, is_due.then_some(names));
+        let is_due = now >= since + settle + rank * RANK_INTERVALS * env.cx.config.interval;
+        self.ask_candidates(env, view, is_due.then_some(names))
     }
 
-    pub(super) fn chooses_voters(&self) -> bool {
-        self.cx.config.auto_voters || self.has_store()
+    pub(super) fn chooses_voters(&self, cx: &Context) -> bool {
+        cx.config.auto_voters || self.has_store()
     }
 
     /// Whether there are enough other members for voters without this one, which is leaving.
-    pub(super) fn can_be_replaced(&self) -> bool {
+    pub(super) fn can_be_replaced(&self, env: &Surroundings<'_>) -> bool {
         let Some(view) = self.quorum.view() else { return false };
-        let own = &self.cx.identity.id;
+        let own = &env.cx.identity.id;
         let others = if self.has_store() {
             // This voter can retire instead, so it waits only for healthy members.
-            self.candidates(view).iter().filter(|other| other.name != own).count()
+            self.candidates(env, view).iter().filter(|other| other.name != own).count()
         } else {
             // A vote that is not handed over stays lost, so a silent member gets time to recover.
-            self.membership
+            env.membership
                 .members
                 .iter()
                 .filter(|(_, Slot { record, .. })| {
@@ -135,18 +138,20 @@ impl Node {
     }
 
     /// Updates the list of unhealthy voters. Returns the number of healthy voters before this one.
-    fn note_unhealthy(&mut self) -> u32 {
+    fn note_unhealthy(&mut self, env: &Surroundings<'_>) -> u32 {
         let earlier = std::mem::take(&mut self.auto_voters.unhealthy);
-        let Some(health) = self.voter_health() else { return 0 };
+        let Some(health) = self.voter_health(env.cx, env.membership, env.detection) else {
+            return 0;
+        };
         let mut rank = None;
         let mut healthy = 0;
         for (name, condition) in health.voters {
             if condition != VoterCondition::Well {
-                let since = time_of(&earlier, &name).unwrap_or(self.cx.now.boot);
+                let since = time_of(&earlier, &name).unwrap_or(env.cx.now.boot);
                 self.auto_voters.unhealthy.push((name, since));
                 continue;
             }
-            if name == self.cx.identity.id {
+            if name == env.cx.identity.id {
                 rank.get_or_insert(healthy);
             }
             healthy += 1;
@@ -157,10 +162,13 @@ impl Node {
 
     /// The voters to change to, if they differ from the current ones, and for how long they must
     /// have been wanted.
-    fn wanted_voters(&self, view: &View) -> Option<(Names, Duration)> {
-        let config = &self.cx.config;
-        let is_leaving =
-            view.electorate.voters.iter().any(|(_, name)| self.voter_mark(name) == Some(LEAVING));
+    fn wanted_voters(&self, env: &Surroundings<'_>, view: &View) -> Option<(Names, Duration)> {
+        let config = &env.cx.config;
+        let is_leaving = view
+            .electorate
+            .voters
+            .iter()
+            .any(|(_, name)| voter_mark(env.membership, name) == Some(LEAVING));
         // A voter with a disk may come back with it, but a leaving voter cannot wait for that.
         // Otherwise a voter is replaced after its eviction and the next grant, which a joint
         // configuration would delay.
@@ -170,12 +178,12 @@ impl Node {
             config.replace_voter_after
         };
         let unhealthy = &self.auto_voters.unhealthy;
-        if unhealthy.iter().any(|(_, since)| self.cx.now.boot < *since + delay) {
+        if unhealthy.iter().any(|(_, since)| env.cx.now.boot < *since + delay) {
             // A change needs a reply from every voter that stays.
             return None;
         }
         let current = view.electorate.voters.len();
-        let chosen = choose(&self.candidates(view), self.fewest_voters(view, is_leaving))?;
+        let chosen = choose(&self.candidates(env, view), self.fewest_voters(view, is_leaving))?;
         if chosen.len() == current && chosen.iter().all(|voter| voter.votes) {
             return None;
         }
@@ -193,9 +201,9 @@ impl Node {
     }
 
     /// The members that could vote.
-    fn candidates(&self, view: &View) -> Vec<Candidate<'_>> {
+    fn candidates<'a>(&self, env: &'a Surroundings<'_>, view: &View) -> Vec<Candidate<'a>> {
         let mut candidates = Vec::new();
-        for (key, Slot { record, suspected_by, .. }) in self.membership.members.iter() {
+        for (key, Slot { record, suspected_by, .. }) in env.membership.members.iter() {
             let name = &record.identity.id;
             let votes = view.electorate.votes(&record.identity.storage);
             // A voter keeps its place until the voters' health says otherwise, but a newcomer must
@@ -206,7 +214,7 @@ impl Node {
                 record.status == Status::Running
                     && view.is_good(name, record.identity.incarnation)
                     && *suspected_by < 2
-                    && !self.detection.doubts(key)
+                    && !env.detection.doubts(key)
                     && time_of(&self.auto_voters.skipped, name).is_none()
             };
             if is_healthy && may_vote(record, view) {
@@ -222,13 +230,18 @@ impl Node {
     }
 
     /// Asks the candidates for their storage ids until all have replied, or skips those that do
-    /// not.
-    fn ask_candidates(&mut self, view: &View, names: Option<Names>) {
-        let now = self.cx.now.boot;
-        let config = &self.cx.config;
+    /// not. Returns false if none are asked, and none were.
+    fn ask_candidates(
+        &mut self,
+        env: &mut Surroundings<'_>,
+        view: &View,
+        names: Option<Names>,
+    ) -> bool {
+        let now = env.cx.now.boot;
+        let config = &env.cx.config;
         let auto = &mut self.auto_voters;
         auto.asked = match (auto.asked.take(), names) {
-            (None, None) => return,
+            (None, None) => return false,
             (Some(_), None) => None,
             (Some((asked, since)), Some(names)) if asked == names => Some((asked, since)),
             (_, Some(names)) => Some((names, now)),
@@ -243,13 +256,13 @@ impl Node {
             }
         }
         self.quorum.enlist(auto.asked.as_ref().map(|(names, _)| names));
-        self.drain_quorum();
+        true
     }
+}
 
-    /// The value of [`Metadata::VOTER`] in a member's metadata.
-    pub(super) fn voter_mark(&self, name: &NodeId) -> Option<&str> {
-        self.membership.members.of(name.key())?.record.metadata.value(Metadata::VOTER)
-    }
+/// The value of [`Metadata::VOTER`] in a member's metadata.
+pub(super) fn voter_mark<'a>(membership: &'a Membership, name: &NodeId) -> Option<&'a str> {
+    membership.members.of(name.key())?.record.metadata.value(Metadata::VOTER)
 }
 
 /// The names as a set. `None` if there are more than there can be voters.

@@ -2,31 +2,47 @@
 
 use std::time::Duration;
 
+use super::{Surroundings, Voting};
 use crate::core::context::Context;
 use crate::core::detection::Detection;
 use crate::core::detection::peer::Peer;
 use crate::core::mass_failure::MassFailure;
 use crate::core::membership::Membership;
-use crate::core::quorum::{Observation, Observations, Subject};
+use crate::core::quorum::{Observation, Observations, Quorum, Subject};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::Status;
 
 /// The components from which the observations come.
-pub(crate) struct LocalObservations<'a> {
-    pub(crate) cx: &'a Context,
-    pub(crate) membership: &'a Membership,
-    pub(crate) detection: &'a Detection,
-    pub(crate) mass_failure: &'a MassFailure,
+pub(super) struct LocalObservations<'a> {
+    cx: &'a Context,
+    membership: &'a Membership,
+    detection: &'a Detection,
+    mass_failure: &'a MassFailure,
     /// Whether unreachable members are suspects. Without a majority, polling about them would only
     /// cause traffic.
-    pub(crate) judges_unreachable: bool,
+    judges_unreachable: bool,
 }
 
 /// The most unreachable members that are suspects at a time. The others follow once these have
 /// verdicts. It is a round figure. With fewer, a large failure would take more rounds to decide.
 /// With more, the voters would be polled about all of them at once.
 const UNREACHABLE_SUSPECTS_MAX: usize = 128;
+
+impl Voting {
+    /// The quorum, and the local observations that it needs.
+    pub(super) fn quorum_and_observations<'a>(
+        &mut self,
+        env: &'a Surroundings<'_>,
+    ) -> (&mut Quorum, LocalObservations<'a>) {
+        let Surroundings { cx, membership, detection, mass_failure, .. } = env;
+        let judges_unreachable = membership.has_unreachable()
+            && self.knowledge(cx, membership, detection).has_majority();
+        let observations =
+            LocalObservations { cx, membership, detection, mass_failure, judges_unreachable };
+        (&mut self.quorum, observations)
+    }
+}
 
 impl LocalObservations<'_> {
     /// What the probe sweep has observed of a member that is no neighbour. Only its observers know

@@ -1,0 +1,86 @@
+//! Gives voting its inputs, and applies its effects to the rest of the node.
+
+use super::Node;
+use crate::core::events::event::Refusal;
+use crate::core::quorum::Durable;
+use crate::core::types::time::Now;
+use crate::core::voting::{Effect, LeaveStep, Surroundings, Voting};
+
+impl Node {
+    /// The next state to store durably, if any. Output that depends on it waits for
+    /// [`handle_written`](Self::handle_written).
+    pub fn poll_write(&mut self) -> Option<&Durable> {
+        self.voting.poll_write()
+    }
+
+    /// Completes a [write](Self::poll_write). If it failed (`good` is false), the node reports that
+    /// once, and stops voting and vouching.
+    pub fn handle_written(&mut self, now: Now, good: bool) {
+        self.advance(now);
+        self.with_voting(|voting, env| voting.handle_written(env, good));
+    }
+
+    /// Runs voting when its timer is due, or an opinion has changed.
+    pub(super) fn run_voting(&mut self) {
+        self.with_voting(Voting::handle_timeout);
+    }
+
+    /// Runs once per interval. Each step sees the effects of those before it.
+    pub(super) fn tick_voting(&mut self) {
+        self.with_voting(Voting::tick);
+        if let Some(view) = self.quorum().view().cloned() {
+            let (voting, mut env) = self.voting_and_surroundings();
+            voting.update_verdicts(&mut env, &view);
+            self.offer_to_voting(|voting, env| voting.update_voter_health(env, &view));
+            self.offer_to_voting(|voting, env| voting.update_cluster_version(env, &view));
+            self.offer_to_voting(|voting, env| voting.choose_voters(env, &view));
+        }
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.tick_store(&mut env);
+        match voting.continue_voter_leave(&mut env) {
+            LeaveStep::Wait => {}
+            LeaveStep::Record => self.drain_voting(),
+            LeaveStep::Announce => self.start_leave(),
+        }
+    }
+
+    /// Gives voting an input, and applies the effects.
+    pub(super) fn with_voting(&mut self, input: impl FnOnce(&mut Voting, &mut Surroundings<'_>)) {
+        let (voting, mut env) = self.voting_and_surroundings();
+        input(voting, &mut env);
+        self.drain_voting();
+    }
+
+    /// The same for an input that returns whether there may be effects.
+    pub(super) fn offer_to_voting(
+        &mut self,
+        input: impl FnOnce(&mut Voting, &mut Surroundings<'_>) -> bool,
+    ) {
+        let (voting, mut env) = self.voting_and_surroundings();
+        let may_have_effects = input(voting, &mut env);
+        if may_have_effects {
+            self.drain_voting();
+        }
+    }
+
+    /// Applies all effects of the inputs so far.
+    pub(super) fn drain_voting(&mut self) {
+        loop {
+            let (voting, mut env) = self.voting_and_surroundings();
+            match voting.poll_effect(&mut env) {
+                Some(Effect::Adopted { view, before, decided_here }) => {
+                    self.on_adopted(&view, before.as_deref(), decided_here);
+                }
+                Some(Effect::BelowFloor { floor: highest }) => {
+                    self.report_refusal(self.record().addr, Refusal::BelowFloor { highest });
+                }
+                None => return,
+            }
+        }
+    }
+
+    pub(super) fn voting_and_surroundings(&mut self) -> (&mut Voting, Surroundings<'_>) {
+        let Self { cx, lifecycle, membership, detection, mass_failure, voting, .. } = self;
+        (voting, Surroundings { cx, lifecycle, membership, detection, mass_failure })
+    }
+}

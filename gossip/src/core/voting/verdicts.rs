@@ -1,0 +1,63 @@
+//! The verdicts on members, and which voters are in touch.
+
+use std::time::Duration;
+
+use super::{Surroundings, Voting};
+use crate::core::context::Context;
+use crate::core::detection::Detection;
+use crate::core::events::event::Verdict;
+use crate::core::membership::Membership;
+use crate::core::status::knowledge::Knowledge;
+use crate::core::types::identity::{Key, NodeId};
+use crate::core::view::View;
+use crate::wire::Contact;
+
+impl Voting {
+    /// What follows from the member list, this node's opinions and the view together.
+    pub(crate) fn knowledge<'a>(
+        &'a self,
+        cx: &Context,
+        membership: &'a Membership,
+        detection: &'a Detection,
+    ) -> Knowledge<'a> {
+        Knowledge {
+            own: cx.key,
+            membership,
+            detection,
+            view: self.view(),
+            in_touch: self.verdicts.in_touch,
+        }
+    }
+
+    /// The verdict on a member, or on a former member.
+    pub(crate) fn verdict(&self, membership: &Membership, id: &NodeId) -> Verdict {
+        self.verdicts.verdict(membership, self.view(), id)
+    }
+
+    /// Forgets the estimated verdict on a member, so that the next one is reported.
+    pub(crate) fn reset_estimate(&mut self, key: Key) {
+        self.verdicts.reset_estimate(key);
+    }
+
+    /// Reports the verdicts that are new in `view`.
+    pub(crate) fn report_decided(&mut self, cx: &mut Context, view: &View, before: Option<&View>) {
+        self.verdicts.report_decided(cx, view, before);
+    }
+
+    /// Once an interval: estimates the verdicts on the members that have changed.
+    pub(crate) fn update_verdicts(&mut self, env: &mut Surroundings<'_>, view: &View) {
+        let dirty = env.membership.members.take_dirty();
+        let sources = (&*env.membership, &*env.detection);
+        self.verdicts.update(env.cx, sources, dirty, view, self.quorum.quorum_status());
+    }
+
+    /// When each voter was last known to be alive, for a heartbeat.
+    pub(crate) fn write_contact(&self, interval: Duration, now: Duration) -> Option<Contact> {
+        self.verdicts.contacts.report(interval, now)
+    }
+
+    /// Merges the same from a peer's heartbeat, which was `written` no earlier than that.
+    pub(crate) fn on_contact(&mut self, contact: &Contact, interval: Duration, written: Duration) {
+        self.verdicts.contacts.merge(contact, interval, written);
+    }
+}
