@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use super::Node;
+use super::incoming::Incoming;
 use crate::core::detection::peer::Peer;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::End;
@@ -19,10 +20,12 @@ impl Node {
             self.cx.counters.senseless += 1;
             return;
         }
-        if let (Head::Delta, [Item::More(More::State(message))]) = (&frame.head, items) {
+        let incoming = Incoming::classify(frame, items);
+        // A transfer of state can be long, and its datagrams say nothing about membership.
+        if let Incoming::State(message) = incoming {
             return self.on_state_message(from, frame, message);
         }
-        if !matches!(frame.head, Head::Heartbeat(_)) {
+        if !matches!(incoming, Incoming::Heartbeat(_)) {
             // More is likely to follow, so the driver must keep reading promptly.
             self.last_exchange = self.cx.now.boot;
         }
@@ -40,24 +43,38 @@ impl Node {
             self.membership.stale.confirm(&self.cx, key);
         }
         self.note_heard(frame.from);
-        match &frame.head {
-            Head::Heartbeat(heartbeat) => self.on_heartbeat(from, frame, heartbeat, items),
-            Head::Hello { reply } => self.on_hello(from, frame, *reply, items, len),
-            Head::Welcome { observed } => self.on_welcome(from, frame, *observed, items),
-            Head::Refused(reason) => self.on_refused(from, frame, *reason),
-            Head::Who => self.on_who(from, frame),
-            Head::Probe { .. } | Head::Ping { .. } | Head::Pong { .. } | Head::Alive { .. } => {
-                self.on_probe_message(from, frame, items);
+        match incoming {
+            Incoming::Heartbeat(heartbeat) => self.on_heartbeat(from, frame, heartbeat, items),
+            Incoming::Hello { sender, reply } => {
+                self.on_hello(from, frame, sender, reply, items, len);
             }
-            Head::Summary { .. } | Head::Versions { .. } | Head::Want => {
-                self.on_anti_entropy(frame, items);
+            Incoming::Welcome { sender, observed } => {
+                self.on_welcome(from, frame, sender, observed, items);
             }
-            Head::Delta => self.on_delta(from, frame, items),
-            Head::Leave => self.on_leave(from, frame, items),
-            Head::LeaveAck { version } => self.lifecycle.on_leave_ack(frame.from, *version),
-            Head::Quorum(envelope) => self.offer_to_voting(|voting, env| {
-                voting.on_message(env, from, frame, envelope, items)
-            }),
+            Incoming::Refused(reason) => self.on_refused(from, frame, reason),
+            Incoming::Who => self.on_who(from, frame),
+            Incoming::Probe => self.on_probe_message(from, frame, items),
+            Incoming::AntiEntropy => self.on_anti_entropy(frame, items),
+            // Such a member may have no peer that it reaches, so any member takes its record.
+            Incoming::PartiallyConnected(record) if !self.is_stranger(frame.from) => {
+                self.on_record(from, record, true);
+            }
+            Incoming::Updates | Incoming::PartiallyConnected(_) => {
+                self.on_updates(from, frame, items);
+            }
+            Incoming::UnreachableMembers if !self.is_stranger(frame.from) => {
+                self.on_unreachable_members(items);
+            }
+            Incoming::UnreachableMembers | Incoming::State(_) => {}
+            Incoming::Exit(notice) => self.on_exit(notice),
+            Incoming::Leave(record) => self.on_leave(from, frame, record),
+            Incoming::LeaveAck(version) => self.lifecycle.on_leave_ack(frame.from, version),
+            Incoming::Quorum { envelope, batch } => {
+                self.offer_to_voting(|voting, env| {
+                    voting.on_message(env, from, frame, envelope, batch)
+                });
+            }
+            Incoming::Invalid => self.cx.counters.senseless += 1,
         }
         self.publish_changed_opinions();
     }
@@ -115,25 +132,7 @@ impl Node {
 
     /// Merges what anti-entropy found missing. Other nodes have it already, so only the sender's
     /// own new opinions are disseminated.
-    fn on_delta(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
-        // The sender of an exit notice is no member.
-        if let [Item::More(More::Exit(notice))] = items {
-            return self.on_exit(notice);
-        }
-        if let [Item::More(More::Reachability(_)), Item::Record(_), ..] = items {
-            if !self.is_stranger(frame.from) {
-                self.on_unreachable_members(items);
-            }
-            return;
-        }
-        // A partially connected member may have no peer that it reaches.
-        if let [Item::Record(record)] = items
-            && record.metadata.is_partially_connected()
-            && record.identity.instance_id() == frame.from
-            && !self.is_stranger(frame.from)
-        {
-            return self.on_record(from, record, true);
-        }
+    fn on_updates(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
         let Some(&Peer { key, .. }) = self.detection.peers().by_instance(frame.from) else {
             return;
         };

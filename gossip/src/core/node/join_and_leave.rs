@@ -10,7 +10,7 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::types::identity::{Identity, InstanceId, Key};
-use crate::core::types::record::{Record, Status};
+use crate::core::types::record::Record;
 use crate::core::view::{ClusterId, Epoch};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
 
@@ -23,11 +23,11 @@ impl Node {
         &mut self,
         from: SocketAddr,
         frame: &Frame,
+        record: &Arc<Record>,
         reply: bool,
         items: &[Item],
         len: usize,
     ) {
-        let Some(record) = self.sender_record(frame, items) else { return };
         let cluster = cluster_id_item(items);
         // A sender that can state its cluster id must do so to this incarnation. Otherwise the
         // request may be a dead node's replay.
@@ -222,18 +222,6 @@ impl Node {
         }
     }
 
-    /// The sender's own record, which must be the first item of a join request or welcome.
-    fn sender_record<'a>(&mut self, frame: &Frame, items: &'a [Item]) -> Option<&'a Arc<Record>> {
-        if let Some(Item::Record(record)) = items.first()
-            && record.identity.instance_id() == frame.from
-            && record.status != Status::Left
-        {
-            return Some(record);
-        }
-        self.cx.counters.senseless += 1;
-        None
-    }
-
     /// Adds a node as a guest, so that its heartbeats are answered. Ignores an ended incarnation,
     /// whose welcome may arrive late.
     pub(super) fn add_guest(&mut self, record: &Record) {
@@ -253,10 +241,10 @@ impl Node {
         &mut self,
         from: SocketAddr,
         frame: &Frame,
+        record: &Arc<Record>,
         observed: SocketAddr,
         items: &[Item],
     ) {
-        let Some(record) = self.sender_record(frame, items) else { return };
         let key = record.identity.id.key();
         let cluster = cluster_id_item(items);
         let is_stranger = self.is_stranger(frame.from);
@@ -379,16 +367,8 @@ impl Node {
         self.membership.answer(&mut self.cx, from, (frame.from, frame.reads), addressee);
     }
 
-    pub(super) fn on_leave(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
-        // Only a node itself can announce its leave.
-        if let [Item::Record(record)] = items
-            && record.status == Status::Left
-            && record.identity.instance_id() == frame.from
-        {
-            self.learn_record(record, true);
-            self.reply(from, frame, &Head::LeaveAck { version: record.version });
-        } else {
-            self.cx.counters.senseless += 1;
-        }
+    pub(super) fn on_leave(&mut self, from: SocketAddr, frame: &Frame, record: &Arc<Record>) {
+        self.learn_record(record, true);
+        self.reply(from, frame, &Head::LeaveAck { version: record.version });
     }
 }

@@ -8,6 +8,7 @@ mod end_of_incarnation;
 mod exits;
 pub(crate) mod handover;
 mod heartbeats;
+mod incoming;
 mod join_and_leave;
 mod mass_failure;
 pub(crate) mod member;

@@ -10,7 +10,7 @@ use crate::core::detection::Detection;
 use crate::core::probing::{Prober, Reply};
 use crate::core::quorum::{Envelope, Epoch, Message, Recipient, View};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
-use crate::wire::{Frame, Head, Item, Minor, More, Tag};
+use crate::wire::{Frame, Head, Minor, Tag};
 
 impl Voting {
     /// Handles a datagram with messages for the quorum. Returns whether it was accepted, so that
@@ -21,7 +21,7 @@ impl Voting {
         from: SocketAddr,
         frame: &Frame,
         envelope: &Envelope,
-        items: &[Item],
+        batch: &[Message],
     ) -> bool {
         let addressed = frame.to == env.cx.instance.tag();
         // Ignore messages for an earlier incarnation. An unaddressed one may be a replay, which is
@@ -77,11 +77,9 @@ impl Voting {
         }
         self.note_view_message(env, frame.from, &envelope.message);
         self.deliver_quorum(env, sender, envelope);
-        if let [Item::More(More::Batch(batch))] = items {
-            for message in batch.messages.iter().cloned() {
-                self.note_view_message(env, frame.from, &message);
-                self.deliver_quorum(env, sender, &Envelope { message, ..*envelope });
-            }
+        for message in batch.iter().cloned() {
+            self.note_view_message(env, frame.from, &message);
+            self.deliver_quorum(env, sender, &Envelope { message, ..*envelope });
         }
         true
     }
