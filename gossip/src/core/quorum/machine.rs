@@ -1,7 +1,5 @@
-//! The state machine, which owns the parts of the quorum and routes messages, timers and new views
-//! to them.
+//! The state machine, which owns the parts of the quorum, with its inputs and outputs.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use super::bootstrap::Bootstrap;
@@ -13,23 +11,22 @@ use super::eviction::rounds::Eviction;
 use super::exits::Exits;
 use super::hard_state::{Durable, HardState};
 use super::leases::holder::Leases;
-use super::leases::requests::{Request, RequestQueue};
+use super::leases::requests::RequestQueue;
 use super::message::{Envelope, Message, Recipient};
 use super::observations::Observations;
 use super::output::{Output, Outputs};
 use super::reconfig::Reconfig;
-use super::register::{Register, RegisterContext};
+use super::register::Register;
 use super::settings::Settings;
 use super::store::StoreEngine;
 use super::vouchers::Vouchers;
 use crate::codec::Minor;
 use crate::core::context::rng::Rng;
 use crate::core::events::event::Event;
-use crate::core::paxos::{Paxos, RegisterMessage};
+use crate::core::paxos::Paxos;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
-use crate::core::view::{ClusterId, Delta, Epoch, View};
 
 /// With a backlog, messages trigger at most this many evaluations of the rules in one interval. It
 /// is a round figure: fewer would delay each step of a verdict, and more would spend the voter's
@@ -268,127 +265,6 @@ impl<R: Register> Quorum<R> {
         timers.into_iter().flatten().min()
     }
 
-    /// Whether a message is from this node's cluster, or is of a kind that is accepted from any
-    /// cluster.
-    fn accepts(&self, envelope: &Envelope) -> bool {
-        use Message::{Decided, Enlist, Fetch, Founding, Inquire, Misfounded, Snapshot, Testimony};
-        match (&envelope.message, self.cx.view()) {
-            // These are sent before the two nodes are known to share a cluster id.
-            (Founding { .. } | Misfounded { .. } | Enlist | Fetch { .. }, _) => true,
-            (Inquire { .. } | Snapshot { .. } | Decided { .. }, None) => true,
-            // An observer that has just joined may have no view yet. The number of the poll
-            // identifies its reply.
-            (Testimony { .. }, Some(_)) if envelope.genesis == ClusterId(0) => true,
-            (_, view) => view.is_some_and(|view| envelope.genesis == view.genesis),
-        }
-    }
-
-    fn dispatch(
-        &mut self,
-        observations: &dyn Observations,
-        sender: Recipient,
-        envelope: &Envelope,
-    ) {
-        let cx = &mut self.cx;
-        let from = envelope.from;
-        let evidence = Evidence { observations, vouchers: &self.vouchers };
-        match envelope.message {
-            // With a store there is neither a bootstrap nor Paxos, so the sender is misconfigured.
-            Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => {
-                cx.refused += 1;
-            }
-            Message::Decided { epoch, .. } | Message::Snapshot { epoch, .. }
-                if !cx.may_follow(epoch) =>
-            {
-                cx.refused += 1;
-            }
-            // Otherwise nodes that stop and start again could pass a dead cluster's view among
-            // themselves for ever (K8).
-            Message::Fetch { .. }
-                if self.store.as_ref().is_some_and(|store| store.lacks_own_cluster()) => {}
-            Message::Founding { ref founders, complete } => {
-                let before = cx.view().cloned();
-                self.bootstrap.on_announcement(cx, sender, from, founders, complete);
-                self.on_stored(before.as_deref());
-            }
-            Message::Misfounded { ref names }
-                if Bootstrap::is_duplicate(cx, envelope.genesis, names) =>
-            {
-                cx.duplicate = true;
-                cx.emit(Event::DuplicateCluster { genesis: envelope.genesis });
-                self.vouchers.drop_received(cx, &mut self.leases);
-            }
-            Message::Misfounded { ref names } => self.bootstrap.on_conflict(cx, from, names),
-            Message::Register { base, hash, ref message } => {
-                self.on_register(sender, from, base, hash, message);
-            }
-            Message::Ask { question, ref subject } => {
-                self.eviction.on_query(cx, evidence, (sender, question), from, subject);
-            }
-            Message::Answer { question, ref subject, opinion } => {
-                self.eviction.on_answer(cx, from, question, subject, opinion);
-            }
-            Message::Certificate { ref subject, since } => {
-                self.eviction.on_certificate(cx, from, subject, since);
-            }
-            Message::Inquire { question, ref subject } => {
-                evidence.answer_poll(cx, sender, question, subject);
-            }
-            Message::Testimony { question, opinion, silent_ms } => {
-                let silent = Duration::from_millis(u64::from(silent_ms));
-                self.eviction.on_observer_reply(cx, evidence, sender, question, (opinion, silent));
-            }
-            Message::Sealed { epoch, certified } => {
-                self.reconfig.on_progress(cx, from, epoch, certified);
-            }
-            Message::Enlist => match &mut self.store {
-                Some(store) => store.on_enlist(cx, sender),
-                None => Reconfig::on_enlist(cx, sender),
-            },
-            Message::Enlisted { ref name } => {
-                if let Some(store) = &mut self.store {
-                    store.on_enlisted(&from);
-                }
-                self.reconfig.on_enlisted(cx, from, name);
-            }
-            Message::Fetch { after, snapshot } => {
-                self.catchup.on_fetch(cx, sender, after, snapshot);
-            }
-            Message::Decided { epoch, before, ref delta } => {
-                let is_next = self.catchup.accepts_decision(cx, sender, (epoch, before), delta);
-                if is_next {
-                    self.learn(delta, false);
-                } else if let Some(store) = &mut self.store
-                    && cx.hard_state.newest_epoch().map(Epoch::next) == Some(epoch)
-                {
-                    // The decision follows another view of the same epoch, so the store was
-                    // restored.
-                    store.read_again();
-                }
-            }
-            Message::Snapshot { epoch, hash, len, at, ref part } => {
-                let cluster = self.bootstrap.bound_cluster(cx);
-                if let Some(view) =
-                    self.catchup.on_part(cx, sender, (epoch, hash, len), at, part, cluster)
-                {
-                    self.adopt_snapshot(view);
-                }
-            }
-            Message::Request { ref owner, number, wish: ref kind } => {
-                let request =
-                    Request { owner: owner.clone(), number, kind: kind.clone(), from: sender };
-                self.requests.on_request(
-                    cx,
-                    observations,
-                    &mut self.catchup,
-                    &mut self.reconfig,
-                    request,
-                );
-            }
-            Message::Denied { number, reason } => self.leases.on_denied(cx, number, reason),
-        }
-    }
-
     /// Applies the rules to the state that the latest input has left.
     pub(super) fn evaluate(&mut self, observations: &dyn Observations) {
         self.evaluated = self.cx.now.boot;
@@ -403,220 +279,5 @@ impl<R: Register> Quorum<R> {
 
     pub(super) fn update_status(&mut self) {
         self.vouchers.update_status(&mut self.cx, &mut self.leases);
-    }
-}
-
-/// Consensus.
-impl<R: Register> Quorum<R> {
-    /// Proposes the first delta that is ready, if there is one.
-    fn propose(&mut self, observations: &dyn Observations) {
-        // A voter that cannot propose now need not wake up when a reservation ends.
-        self.requests.clear_timer();
-        self.eviction.clear_timer();
-        self.cx.exits.set_due(None);
-        let may_decide = self.run_store(observations);
-        let Some(view) = self.cx.voting().cloned() else { return };
-        if !may_decide
-            || !self.cx.hard_state.is_settled()
-            || self.register.is_busy(self.cx.now.boot)
-        {
-            return;
-        }
-        let Some(delta) = self.next_delta(observations, &view) else { return };
-        match &mut self.store {
-            Some(store) => store.propose(&self.cx, delta),
-            None => self.run_register(|register, cx| register.propose(cx, delta)),
-        }
-    }
-
-    /// The ready delta with the highest priority. Verdicts go before changes of voters, and those
-    /// before requests (D2).
-    fn next_delta(&mut self, observations: &dyn Observations, view: &View) -> Option<Delta> {
-        let cx = &mut self.cx;
-        let evidence = Evidence { observations, vouchers: &self.vouchers };
-        let applies = |delta: &Delta| {
-            view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta))
-        };
-        // A failover must not wait for the verdicts on the rest of a lost zone.
-        if let Some(grant) = self.requests.next_failover(cx, observations, view).filter(applies) {
-            return Some(grant);
-        }
-        // With a backlog, suspensions go before evictions, because they take members out of service
-        // (M3). The view has room for only so many, so they cannot starve the evictions.
-        if self.eviction.has_backlog()
-            && let Some(verdict) = self.eviction.next_suspension(cx, evidence, view).filter(applies)
-        {
-            return Some(verdict);
-        }
-        if let Some(eviction) = self.eviction.next_eviction(cx, evidence, view).filter(applies) {
-            return Some(eviction);
-        }
-        if let Some(release) = Eviction::next_release(cx, evidence, view).filter(applies) {
-            return Some(release);
-        }
-        if let Some(verdict) = self.eviction.next_suspension(cx, evidence, view).filter(applies) {
-            return Some(verdict);
-        }
-        if let Some(step) = self.reconfig.next_delta(cx, observations, view).filter(applies) {
-            return Some(step);
-        }
-        let urgent =
-            |cx: &Context| view.electorate.next.is_some() || self.eviction.is_pending(cx, view);
-        self.requests.next_delta(cx, observations, view, urgent).filter(applies)
-    }
-
-    fn on_register(
-        &mut self,
-        sender: Recipient,
-        from: StorageId,
-        base: Epoch,
-        hash: u64,
-        message: &RegisterMessage,
-    ) {
-        let Some(view) = self.cx.voting() else { return };
-        if base < view.epoch {
-            // The sender lacks the decisions since then.
-            if view.electorate.vouches(&from) {
-                self.catchup.serve(&mut self.cx, sender, Some(base));
-            }
-        } else if base > view.epoch {
-            // This voter may be writing that view just now. It must not reply before it has stored
-            // it (P2).
-            self.deferred.keep(from, base, hash, message);
-            if self.cx.hard_state.newest_epoch() < Some(base) {
-                self.catchup.fetch(&mut self.cx, sender);
-            }
-        } else if hash == self.cx.hash {
-            self.run_register(|register, cx| register.handle_message(cx, from, message));
-        }
-    }
-
-    /// Passes on the deferred messages about the view that has just been stored. The voter that
-    /// decided the view stored it slightly earlier, and would retransmit only much later.
-    fn replay_deferred(&mut self) {
-        let Some(stored) = self.cx.deciding() else { return };
-        for (from, hash, message) in self.deferred.take(stored.epoch) {
-            if hash == self.cx.hash {
-                self.run_register(|register, cx| register.handle_message(cx, from, &message));
-            }
-        }
-    }
-
-    /// Calls the register if this node may vote on the next view, and adopts the delta that it
-    /// decides, if any.
-    fn run_register(
-        &mut self,
-        work: impl FnOnce(&mut R, &mut RegisterContext<'_>) -> Option<Delta>,
-    ) {
-        if self.store.is_some() {
-            return;
-        }
-        let Some(view) = self.cx.deciding().cloned() else { return };
-        let mut cx = RegisterContext {
-            now: self.cx.now.boot,
-            view: &view,
-            hash: self.cx.hash,
-            own: self.cx.identity.storage,
-            incarnation: self.cx.identity.incarnation,
-            journal: &mut self.cx.hard_state,
-            outputs: &mut self.cx.outputs,
-            rng: &mut self.cx.rng,
-        };
-        if let Some(delta) = work(&mut self.register, &mut cx) {
-            self.learn(&delta, true);
-        }
-    }
-}
-
-/// New views.
-impl<R: Register> Quorum<R> {
-    /// Applies a decided delta to the newest view.
-    pub(super) fn learn(&mut self, delta: &Delta, decided_here: bool) {
-        if let Some(view) = self.catchup.append(&mut self.cx, delta) {
-            self.adopt(view, decided_here);
-        }
-        if let Some(next) = self.catchup.take_early(&self.cx) {
-            self.learn(&next, false);
-        }
-    }
-
-    /// Adopts a verified snapshot. If the low-water mark has passed this incarnation, the skipped
-    /// views may have evicted it.
-    pub(super) fn adopt_snapshot(&mut self, view: View) {
-        let floor_before = self.cx.newest_view().and_then(|view| view.floor);
-        let mut too_low = false;
-        if view.floor > floor_before && view.floor >= Some(self.cx.identity.incarnation) {
-            // Deltas would show whether this incarnation was evicted, and so may save it.
-            let waits = self.catchup.prefers_deltas(&self.cx, &view);
-            if waits {
-                return;
-            }
-            too_low = self.vouchers.on_floor_passed_unseen(&mut self.cx, &mut self.leases);
-        }
-        let floor = view.floor;
-        // The log must have no gaps, and its decisions do not lead to this view.
-        self.catchup.clear_log();
-        self.adopt(Arc::new(view), false);
-        if too_low && let Some(floor) = floor {
-            self.cx.push(Output::BelowFloor { floor });
-        }
-    }
-
-    /// Puts a view into the hard state. It takes effect once it is persisted.
-    fn adopt(&mut self, view: Arc<View>, decided_here: bool) {
-        let stored = self.cx.view().cloned();
-        let before = self.cx.newest_view().cloned();
-        debug_assert!(
-            before
-                .as_ref()
-                .is_none_or(|before| before.genesis == view.genesis && before.epoch <= view.epoch),
-            "a node follows one cluster, and never returns to an earlier view (I1, S1)"
-        );
-        self.cx.newest_hash = view.hash();
-        self.vouchers.on_learned(&self.cx, &view);
-        self.catchup.on_learned();
-        // One write stores the view, drops the ballots about its predecessor (P2) and raises the
-        // longest lease length (V3).
-        self.cx.hard_state.change(|durable| {
-            durable.vouch_for_max =
-                durable.vouch_for_max.max(Some(view.vouch_for.at(Minor::FIRST)));
-            durable.ballots = Default::default();
-            durable.view = Some(view.clone());
-        });
-        self.cx.push(Output::Adopted { view, before, decided_here });
-        // Without storage the view counts as written at once.
-        self.on_stored(stored.as_deref());
-    }
-
-    /// Notifies all parts if the stored view is no longer `before`.
-    fn on_stored(&mut self, before: Option<&View>) {
-        let Some(view) = self.cx.view() else { return };
-        debug_assert!(
-            Some(view.epoch) <= self.cx.hard_state.newest_epoch(),
-            "the stored view is never newer than the newest (section 14)"
-        );
-        if before.is_some_and(|before| before.epoch == view.epoch) {
-            return;
-        }
-        let view = view.clone();
-        let cx = &mut self.cx;
-        let now = cx.now.boot;
-        // Hashing a view is expensive, and the stored one is usually the newest.
-        cx.hash = if cx.hard_state.newest_epoch() == Some(view.epoch) {
-            cx.newest_hash
-        } else {
-            view.hash()
-        };
-        self.vouchers.on_stored(cx, before, &view);
-        self.register.rebase(now);
-        self.eviction.on_stored(before, &view, now);
-        self.requests.on_stored(before, &view, now);
-        if before.is_none_or(|before| before.electorate.since != view.electorate.since) {
-            self.reconfig = Reconfig::new(cx.now.into(), self.vouchers.given().last());
-            self.reconfig.start(&view, now);
-        }
-        // The status comes first, because a grant is accepted only in quorum (T1).
-        self.update_status();
-        self.leases.on_stored(&mut self.cx, &view, self.vouchers.quorum_status());
     }
 }

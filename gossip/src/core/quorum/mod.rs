@@ -30,16 +30,20 @@
 //! | `eviction` | suspending, restoring and evicting nodes | `vouchers` |
 //!
 //! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and
-//! routes input to them, and `api` exposes their commands and queries.
+//! takes the inputs. `dispatch` routes messages to them, `consensus` proposes the next view, and
+//! `adoption` brings a decided one into effect. `api` exposes the commands and queries.
 //!
 //! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/design/protocol.md`, which also
 //! says why each is needed. The K rules are in `docs/design/store-protocol.md`.
 
+mod adoption;
 mod api;
 mod bootstrap;
 mod catchup;
+mod consensus;
 mod context;
 mod deferred;
+mod dispatch;
 mod eviction;
 mod exits;
 mod handover;
