@@ -33,8 +33,7 @@ pub(crate) struct Outbox {
 
 impl Outbox {
     /// A lower limit would drop parts of a burst before the driver can send it. This one keeps an
-    /// undrained queue to about a megabyte. The value is a round figure within a wide range that
-    /// works.
+    /// undrained queue to about a megabyte.
     const DATAGRAMS_MAX: usize = 1024;
     /// Room for the heartbeats of one tick in the largest full mesh, so that they need no
     /// allocation.

@@ -43,8 +43,8 @@ pub(super) struct Peers {
 impl Peers {
     /// The most peer incarnations that are tracked. Beyond that, the least recently heard is
     /// dropped, and its old datagrams could be replayed. A node has at most 192 peers at a time.
-    /// The limit is a round figure that leaves room for each of them to restart about twenty times,
-    /// and takes about two megabytes.
+    /// The limit leaves room for each of them to restart about twenty times, and takes about two
+    /// megabytes.
     pub(super) const MAX: usize = 4096;
 
     pub(super) fn is_new(&self, id: InstanceId, count: u64) -> bool {

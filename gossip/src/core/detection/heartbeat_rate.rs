@@ -7,8 +7,7 @@
 use crate::wire::Pace;
 
 /// How long a link stays at the full rate after it was created or had a fault. Its detector gets
-/// that many samples quickly, and a second fault is seen without delay. The value is a round
-/// figure.
+/// that many samples quickly, and a second fault is seen without delay.
 const FULL_RATE_INTERVALS: u64 = 20;
 
 /// One end of a link. Times are this node's heartbeat numbers.

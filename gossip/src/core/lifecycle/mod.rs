@@ -131,9 +131,8 @@ pub(crate) struct Lifecycle {
 struct Reported<T>(VecDeque<T>);
 
 impl<T: PartialEq> Reported<T> {
-    /// A round figure above the number of misconfigured peers that an operator deals with at a
-    /// time. Beyond it, events repeat. It is small because the list is searched for each offending
-    /// datagram.
+    /// More than the number of misconfigured peers that an operator deals with at a time. Beyond
+    /// it, events repeat. It is small because the list is searched for each offending datagram.
     const ENTRIES_MAX: usize = 16;
 
     /// Records `what`, and returns whether it has yet to be reported.

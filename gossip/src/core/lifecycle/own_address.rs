@@ -10,9 +10,8 @@ use std::time::Duration;
 
 use crate::core::types::identity::InstanceId;
 
-/// How long a neighbour's observation counts. It is a round figure. With less, observations would
-/// expire before a majority has replied. With more, those from before an earlier move would still
-/// count.
+/// How long a neighbour's observation counts. With less, observations would expire before a
+/// majority has replied. With more, those from before an earlier move would still count.
 const TTL_INTERVALS: u32 = 60;
 /// A majority of this many neighbours is evidence enough. It covers the default full mesh and the
 /// ten neighbours on the default rings. With fewer, a few peers behind one NAT could move the

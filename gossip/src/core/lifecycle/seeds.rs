@@ -39,8 +39,8 @@ pub(crate) struct Seeds {
 }
 
 impl Seeds {
-    /// Seeds beyond this number are ignored. It is a round figure far above what a cluster needs.
-    /// It bounds the burst of padded requests in a round that contacts all seeds.
+    /// Seeds beyond this number are ignored. It is far above what a cluster needs. It bounds the
+    /// burst of padded requests in a round that contacts all seeds.
     const SEEDS_MAX: usize = 64;
     /// A new node waits this many times `seed_retry_max` for its seeds. After that any cluster may
     /// admit it, because its seeds may be gone while it is a seed of the others. With fewer, a few
@@ -254,9 +254,9 @@ const YOUTH: Duration = Duration::from_secs(300);
 /// The time between two lookups meanwhile. With more, clusters that have formed apart would not
 /// merge within 10 s. With less, a large deployment would load the name servers.
 const YOUNG_LOOKUP_GAP: Duration = Duration::from_secs(5);
-/// The time between two rounds while a voter is absent. It is a round figure. A voter that has
-/// moved is found only by these requests, so with more, the majority stays weak for longer. With
-/// less, every node loads the seeds during a long outage.
+/// The time between two rounds while a voter is absent. A voter that has moved is found only by
+/// these requests, so with more, the majority stays weak for longer. With less, every node loads
+/// the seeds during a long outage.
 const ABSENT_RETRY_INTERVALS: u32 = 20;
 /// The time between two rounds while this node hears no peer. It equals the default lease length.
 /// With more, a node that has moved stays cut off for longer. With less, it floods the seeds,

@@ -32,8 +32,7 @@ pub(crate) struct AntiEntropy {
 
 impl AntiEntropy {
     /// A difference that cannot be repaired costs one exchange in this time. A longer gap would
-    /// delay the repair of the next difference. The value is a round figure within a wide range
-    /// that works.
+    /// delay the repair of the next difference.
     const GAP_INTERVALS_MAX: u32 = 64;
 
     pub(super) fn reset_backoff(&mut self) {
@@ -114,7 +113,7 @@ const GROWING_INTERVALS: u32 = 100;
 /// needless exchanges. With more, a missed update stays missing longer.
 const GRACE_INTERVALS: u32 = 3;
 /// The same in a flood of updates. Tables differ until the flood has passed, and exchanges would
-/// only add to it. The value is a round figure within a wide range that works.
+/// only add to it.
 const FLOOD_GRACE_INTERVALS: u32 = 100;
 
 /// Sends the versions in the table or `bucket` if there are few, and otherwise the digests.

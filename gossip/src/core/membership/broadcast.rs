@@ -15,18 +15,18 @@ use crate::wire::{Encoder, Hint, Item, More};
 /// heartbeats could keep a message from a member of a small cluster. More only take room in
 /// heartbeats.
 const COPIES_MIN: usize = 8;
-/// Beyond this many queued messages, the one sent most often is dropped. It is a round figure. With
-/// fewer, a burst from a few nodes would push out unsent messages. With more, they would expire
-/// before a heartbeat has room.
+/// Beyond this many queued messages, the one sent most often is dropped. With fewer, a burst from a
+/// few nodes would push out unsent messages. With more, they would expire before a heartbeat has
+/// room.
 const QUEUED_MAX: usize = 64;
 /// How long a message stays queued. With less, it could expire while updates fill the heartbeats.
 /// With more, a node that was cut off would receive stale messages.
 const TTL_INTERVALS: u32 = 20;
-/// How many windows of former members are tolerated, beyond one per member. It is a round figure
-/// that keeps a small cluster from pruning at every message.
+/// How many windows of former members are tolerated, beyond one per member. It keeps a small
+/// cluster from pruning at every message.
 const STALE_WINDOWS_MAX: usize = 64;
-/// How many messages a node may originate in [`RATE_WINDOW`]. It is a round figure. Every member
-/// forwards each message, so with more, one node could fill all heartbeats.
+/// How many messages a node may originate in [`RATE_WINDOW`]. Every member forwards each message,
+/// so with more, one node could fill all heartbeats.
 const RATE_MAX: usize = 8;
 const RATE_WINDOW: Duration = Duration::from_secs(1);
 

@@ -13,8 +13,8 @@ use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, Mor
 
 /// The bytes that the padding's own tag and length take.
 const PADDING_OVERHEAD: usize = 4;
-/// The most other records in a welcome. It is a round figure near what fits in a datagram. With
-/// fewer, a new node would depend on its seed for longer. Anti-entropy brings the rest.
+/// The most other records in a welcome. It is near what fits in a datagram. With fewer, a new node
+/// would depend on its seed for longer. Anti-entropy brings the rest.
 const WELCOME_RECORDS_MAX: usize = 16;
 
 impl Membership {

@@ -47,12 +47,12 @@ use crate::core::view::{ClusterId, Subject, View};
 use crate::input_error::SetError;
 use crate::wire::Encoder;
 
-/// The most previous incarnations that wait for a tombstone. It is a round figure. With fewer, a
-/// wave of restarts would leave some without a verdict from this node. With more, each run of the
-/// quorum would copy a longer list.
+/// The most previous incarnations that wait for a tombstone. With fewer, a wave of restarts would
+/// leave some without a verdict from this node. With more, each run of the quorum would copy a
+/// longer list.
 const SUPERSEDED_MAX: usize = 64;
-/// From this many targets on, their observers are computed together. It is a round figure: for a
-/// few, a scan of the members for each is cheaper.
+/// From this many targets on, their observers are computed together. For a few, a scan of the
+/// members for each is cheaper.
 const BULK_TARGETS_MIN: usize = 16;
 
 /// Why a member was removed from the list.

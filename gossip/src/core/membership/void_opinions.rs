@@ -12,7 +12,7 @@ use crate::core::types::identity::{Key, Version};
 
 /// Void opinions are kept at least this long, so that they are not learnt again while they are
 /// still being disseminated. A longer time makes it likelier that they count again when a member is
-/// back. The value is a round figure within a wide range that works.
+/// back.
 const KEPT_INTERVALS: u32 = 50;
 
 #[derive(Debug, Clone, Default)]

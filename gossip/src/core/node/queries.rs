@@ -23,8 +23,8 @@ use crate::core::types::record::Record;
 use crate::core::types::time::Now;
 
 /// For how many times [`read_delay_max`] a node keeps reading promptly after a datagram other than
-/// a heartbeat. It is a round figure. With less, the next message of an exchange could wait. With
-/// more, the driver sleeps less.
+/// a heartbeat. With less, the next message of an exchange could wait. With more, the driver sleeps
+/// less.
 const BUSY_READ_DELAYS: u32 = 10;
 /// A node keeps reading promptly if it would warn of expiring vouchers within this many intervals.
 /// With fewer, it could warn while a renewal lies unread.

@@ -25,8 +25,8 @@ pub struct Ballot {
 pub struct Round(u64);
 
 impl Round {
-    /// The highest round. It is a round figure far above what retries reach, and leaves room for
-    /// 2¹⁶ of the largest steps.
+    /// The highest round. It is far above what retries reach, and leaves room for 2¹⁶ of the
+    /// largest steps.
     const MAX: u64 = 1 << 32;
 
     /// The next round. `None` at the end of the range.

@@ -108,7 +108,7 @@ impl Paxos {
     /// head start, and is small so that a single lost ballot costs less than a timeout.
     const BACKOFF_FRACTION_MIN: f64 = 0.1;
     /// The width of the random part of that fraction. If it were narrow, two proposers would retry
-    /// together and collide again. Both fractions are round figures.
+    /// together and collide again.
     const BACKOFF_FRACTION_SPREAD: f64 = 0.4;
 
     fn start_ballot(&mut self, cx: &mut PaxosContext<'_>, proposal: Option<Delta>) {

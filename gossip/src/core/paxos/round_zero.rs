@@ -11,8 +11,8 @@ use crate::core::view::{Delta, View};
 /// it is back.
 ///
 /// With fewer, round 0 returns to a dead voter during the failover that follows its eviction. With
-/// more, a voter that has rejoined goes without it for longer. The value is a round figure, but all
-/// releases must use the same one.
+/// more, a voter that has rejoined goes without it for longer. All releases must use the same
+/// value.
 const DOWN_FOR_VIEWS: u64 = 16;
 
 /// Whether the voter `own` may propose `delta` in round 0.

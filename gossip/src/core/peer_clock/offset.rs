@@ -10,8 +10,8 @@ pub use crate::core::types::time::ClockOffset;
 /// clock takes a system call.
 pub(crate) const READ_TIME_MAX_US: i64 = 20;
 
-/// A wall clock that has jumped by more than this many microseconds counts as stepped. It is a
-/// round figure, far above the error of a reading and far below the default `clock_offset_max`.
+/// A wall clock that has jumped by more than this many microseconds counts as stepped. It is far
+/// above the error of a reading and far below the default `clock_offset_max`.
 pub(crate) const STEP_MIN_US: i64 = 1_000;
 
 impl ClockOffset {

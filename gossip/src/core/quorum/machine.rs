@@ -28,9 +28,9 @@ use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::{Identity, StorageId};
 use crate::core::types::time::Now;
 
-/// With a backlog, messages trigger at most this many evaluations of the rules in one interval. It
-/// is a round figure: fewer would delay each step of a verdict, and more would spend the voter's
-/// CPU on scanning its rounds.
+/// With a backlog, messages trigger at most this many evaluations of the rules in one interval.
+/// Fewer would delay each step of a verdict, and more would spend the voter's CPU on scanning its
+/// rounds.
 const EVALUATIONS_MAX: u32 = 32;
 
 /// One node's part in the quorum: its view, its quorum status and its leases.

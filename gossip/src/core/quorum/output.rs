@@ -58,12 +58,11 @@ pub struct Outputs {
 
 impl Outputs {
     /// The length from which messages are dropped. It bounds the memory that a hanging write costs,
-    /// and is a round figure above the burst of a voter that sends a query for each of its rounds
-    /// to nine voters.
+    /// and is above the burst of a voter that sends a query for each of its rounds to nine voters.
     const MAX: usize = 4096;
     /// The maximum number of views that wait for a write. Beyond that, the newest two are merged
     /// into one output. Each keeps a whole view in memory, while merging hides the views in between
-    /// from the user. The value is a round figure.
+    /// from the user.
     const ADOPTED_MAX: usize = 64;
 
     /// Queues an output that may leave once `version` is persisted.

@@ -14,10 +14,9 @@ const LEASE_INTERVALS_MIN: u32 = 5;
 /// expire after one lost heartbeat, before the next is acknowledged.
 const USABLE_INTERVALS_MIN: u32 = 3;
 /// The margin is at most the lease length divided by this. It only has to cover the granularity of
-/// clocks, so a larger one is taken for a mistake. The value is a round figure.
+/// clocks, so a larger one is taken for a mistake.
 const MARGIN_DIVISOR: u32 = 4;
-/// The longest W. It is a round figure above the longest lease length, which W must be able to
-/// reach.
+/// The longest W. It is above the longest lease length, which W must be able to reach.
 const DEAF_AFTER_MAX: Duration = Duration::from_secs(3600);
 
 /// The quorum settings of a node. All durations are measured on its own clocks.

@@ -17,9 +17,9 @@ pub(super) struct RoundTrip {
 }
 
 impl RoundTrip {
-    /// The round trip that is assumed before the first sample. It is a round figure for a distant
-    /// peer: with less, the first pull to one would be repeated needlessly, and with more, a lost
-    /// one is repeated late.
+    /// The round trip that is assumed before the first sample. It suits a distant peer: with less,
+    /// the first pull to one would be repeated needlessly, and with more, a lost one is repeated
+    /// late.
     const INITIAL: Duration = Duration::from_millis(100);
     /// Covers the time that the sender needs to be scheduled and to prepare a reply. With less, a
     /// steady link would time out at every such delay. With more, each loss stalls a transfer for
@@ -106,8 +106,8 @@ impl Window {
     /// Loss is heavy from one piece in eight, which is well above the one in twenty that a transfer
     /// should tolerate.
     const LOST_MAX: usize = 16;
-    /// After this long without a transfer, the size says little about the network. It is a round
-    /// figure above any usual round trip, so that the gaps within a transfer do not count.
+    /// After this long without a transfer, the size says little about the network. It is above any
+    /// usual round trip, so that the gaps within a transfer do not count.
     const IDLE: Duration = Duration::from_secs(1);
     /// The lower bound of the target delay. Below it, the scheduling of the two processes would
     /// look like a queue.

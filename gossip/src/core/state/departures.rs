@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::core::types::identity::{Identity, Key};
 
 /// How many members are remembered. Their state follows within a few heartbeats, so this only has
-/// to cover those that go together. It is a round figure that takes a few dozen kilobytes.
+/// to cover those that go together. It takes a few dozen kilobytes.
 const MEMBERS_MAX: usize = 256;
 
 #[derive(Debug, Clone, Default)]

@@ -22,14 +22,14 @@ use crate::wire::varint::Reader;
 /// [`REPLY_TARGET`]. With fewer, a few slow neighbours could hold up all copies. More would take
 /// memory and gain nothing, because all transfers share one window.
 const DOWNLOADS_MAX: usize = 8;
-/// How long a neighbour is not asked after a failed transfer. It is a round figure: long enough for
-/// another neighbour to take over, and short enough if this one is the only source.
+/// How long a neighbour is not asked after a failed transfer. It is long enough for another
+/// neighbour to take over, and short enough if this one is the only source.
 const AVOIDED: Duration = Duration::from_secs(1);
 /// The most transfers at a time in the express lane. With one, a silent neighbour would block it.
 /// More would take a larger share of the window from the main lane.
 const EXPRESS_DOWNLOADS_MAX: usize = 2;
-/// How long the express lane of a neighbour is not used after a failure. It is a round figure, long
-/// enough that neighbours of 0.3.0, which never answer there, seldom occupy it.
+/// How long the express lane of a neighbour is not used after a failure. It is long enough that
+/// neighbours of 0.3.0, which never answer there, seldom occupy it.
 const EXPRESS_AVOIDED: Duration = Duration::from_secs(10);
 const LANES: [Lane; 2] = [Lane::Express, Lane::Main];
 

@@ -7,14 +7,13 @@ use std::time::Duration;
 use crate::core::types::identity::Key;
 use crate::wire::state::Position;
 
-/// How many owners are remembered. Beyond that, the one that was dropped first is forgotten. It is
-/// a round figure that covers one side of a partition in a large cluster, and takes a few hundred
-/// kilobytes.
+/// How many owners are remembered. Beyond that, the one that was dropped first is forgotten. It
+/// covers one side of a partition in a large cluster, and takes a few hundred kilobytes.
 const OWNERS_MAX: usize = 4096;
 /// If an owner has been back for so long and nobody has offered its version, it has lost that
-/// version in a rollback of its machine. It is a round figure, far longer than a transfer takes.
-/// With less, a slow transfer could bring removed keys back. With more, the state of a restored
-/// machine stays missing for longer.
+/// version in a rollback of its machine. It is far longer than a transfer takes. With less, a slow
+/// transfer could bring removed keys back. With more, the state of a restored machine stays missing
+/// for longer.
 const AWAITED_MAX: Duration = Duration::from_secs(600);
 
 #[derive(Debug, Clone, Copy)]

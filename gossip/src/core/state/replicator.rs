@@ -25,9 +25,8 @@ use crate::wire::state::Message;
 /// With more, most offers would name what the receiver already has.
 const FANOUT: usize = 4;
 /// In heartbeat intervals: how long a node that rejoins may take to learn the members again, before
-/// their state counts as gone. It is a round figure that covers a join and a few rounds of
-/// anti-entropy. With less, live members would be reported as gone. With more, members that did go
-/// are reported later.
+/// their state counts as gone. It covers a join and a few rounds of anti-entropy. With less, live
+/// members would be reported as gone. With more, members that did go are reported later.
 const REJOIN_INTERVALS: u32 = 10;
 
 /// More than a process writes between a snapshot of its machine and the restoration. It is also so

@@ -2,8 +2,8 @@
 
 /// The longest key, in bytes.
 ///
-/// This is a round figure with room for a path or a URL. Keys are stored inside pages of 4 KiB, so
-/// they must stay much shorter than that.
+/// It leaves room for a path or a URL. Keys are stored inside pages of 4 KiB, so they must stay
+/// much shorter than that.
 pub const KEY_MAX: usize = 256;
 /// The longest value, in bytes.
 ///

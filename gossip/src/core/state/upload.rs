@@ -21,8 +21,8 @@ use crate::wire::state::{Lane, Message, Piece, Position};
 /// nothing until it has all of one. Receivers limit replies by this value, so it must not grow.
 pub(super) const REPLY_TARGET: usize = 1 << 19;
 /// While the replies in memory have more bytes than this, pulls that need another are ignored.
-/// Their senders try again. It is a round figure: eight copies of the default `state_member_max`.
-/// With less, newcomers would wait for each other.
+/// Their senders try again. It is eight copies of the default `state_member_max`. With less,
+/// newcomers would wait for each other.
 const REPLIES_MAX: usize = 32 << 20;
 /// The most pieces that one receiver may have waiting. No window is larger.
 const QUEUED_MAX: usize = 1024;
@@ -30,9 +30,9 @@ const QUEUED_MAX: usize = 1024;
 /// steps. Three times the default `state_rate` keeps the sender busy even with state that
 /// compresses well. A much higher rate would leave no pause between blocks.
 const COMPRESSION_RATE: usize = 48 << 20;
-/// How long a transfer is kept after its last request. It is a round figure above a receiver's
-/// longest usual timeout. With less, a transfer would start again after a few losses. With more,
-/// abandoned replies would use up [`REPLIES_MAX`].
+/// How long a transfer is kept after its last request. It is above a receiver's longest usual
+/// timeout. With less, a transfer would start again after a few losses. With more, abandoned
+/// replies would use up [`REPLIES_MAX`].
 const IDLE_MAX: Duration = Duration::from_secs(5);
 /// A pull whose number is less than this behind the present transfer was delayed. Numbers wrap and
 /// start at random, so one that is further behind is taken as new. Any value works that is far

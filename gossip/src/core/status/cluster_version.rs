@@ -17,8 +17,7 @@ use crate::core::view::View;
 use crate::wire::Minor;
 
 /// How often within `raise_after` a voter checks all members. Each check scans the member list.
-/// With fewer, an older release that runs only briefly is more easily missed. The value is a round
-/// figure within a wide range that works.
+/// With fewer, an older release that runs only briefly is more easily missed.
 const CHECKS_PER_WAIT: u32 = 64;
 
 /// The cluster version, and the nodes that prevent raising it.

@@ -17,7 +17,7 @@ use crate::core::view::{Epoch, VOTERS_MAX, View};
 use crate::wire::Minor;
 
 /// How long a change must last before it is reported. With less, a passing suspicion would raise an
-/// alarm. With more, the operator and readmission wait longer. The value is a round figure.
+/// alarm. With more, the operator and readmission wait longer.
 const STEADY_INTERVALS: u32 = 10;
 
 /// How long each healthy voter has to readmit before the next one tries. It exceeds

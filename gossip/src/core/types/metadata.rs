@@ -31,7 +31,7 @@ impl Metadata {
     pub const COUNT_MAX: usize = 16;
     /// The longest key, in bytes.
     ///
-    /// It is a round figure with room for a name and its prefix, such as `gossip.draining`.
+    /// It leaves room for a name and its prefix, such as `gossip.draining`.
     pub const KEY_LEN_MAX: usize = 32;
     /// The longest value, in bytes.
     ///

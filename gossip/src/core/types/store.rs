@@ -39,8 +39,8 @@ pub struct StoreError {
 }
 
 impl StoreError {
-    /// The maximum length of a message, in characters. It is a round figure with room for a
-    /// server's explanation, but not for a whole error page in every log line.
+    /// The maximum length of a message, in characters. It leaves room for a server's explanation,
+    /// but not for a whole error page in every log line.
     const MESSAGE_MAX: usize = 1024;
 
     /// Creates an error whose message says what failed and what to fix.

@@ -28,8 +28,8 @@ impl LeaseLength {
     /// The shortest length: five of the shortest heartbeat intervals, so that a lost heartbeat does
     /// not end a lease.
     pub const MIN: Duration = Duration::from_millis(50);
-    /// The longest length. It is a round figure that bounds how long a failover, and a voter's wait
-    /// after a restart, can take.
+    /// The longest length. It bounds how long a failover, and a voter's wait after a restart, can
+    /// take.
     pub const MAX: Duration = Duration::from_secs(600);
 
     /// The longest length needs 20 bits. This leaves a whole byte for the version, and is part of

@@ -27,8 +27,7 @@ pub const SUSPENDED_MAX: usize = 64;
 pub const GONE_MAX: usize = 512;
 /// The maximum number of leases in a view.
 ///
-/// It is a round figure. Every decision writes the whole view, and the largest view must fit in a
-/// snapshot.
+/// Every decision writes the whole view, and the largest view must fit in a snapshot.
 pub const LEASES_MAX: usize = 128;
 
 /// Why an incarnation ended.

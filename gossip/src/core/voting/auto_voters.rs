@@ -20,8 +20,7 @@ use crate::core::view::Epoch;
 /// fewer, an idle voter of a large cluster spends more CPU time. With more, a change starts later.
 const IDLE_INTERVALS: u64 = 5;
 /// For how many intervals a change must be wanted if it is not urgent, so that short-lived
-/// processes do not become voters. It is a round figure. With more, a new cluster runs with too few
-/// voters for longer.
+/// processes do not become voters. With more, a new cluster runs with too few voters for longer.
 const SETTLE_INTERVALS: u32 = 100;
 /// The same for a sole voter, whose crash stops all leases. With less, nodes that start together
 /// would cause several changes in a row.
@@ -31,8 +30,8 @@ const SOLE_SETTLE_INTERVALS: u32 = 10;
 /// act.
 const RANK_INTERVALS: u32 = 20;
 /// A candidate that has not replied after this many ballot timeouts is skipped for
-/// `SETTLE_INTERVALS`. It is a round figure. With fewer, a slow candidate would be skipped. With
-/// more, a silent one blocks the change for longer.
+/// `SETTLE_INTERVALS`. With fewer, a slow candidate would be skipped. With more, a silent one
+/// blocks the change for longer.
 const REPLY_TIMEOUTS: u32 = 15;
 
 /// The values that a node itself gives to [`Metadata::VOTER`].

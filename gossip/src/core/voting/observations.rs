@@ -25,8 +25,8 @@ pub(super) struct LocalObservations<'a> {
 }
 
 /// The most unreachable members that are suspects at a time. The others follow once these have
-/// verdicts. It is a round figure. With fewer, a large failure would take more rounds to decide.
-/// With more, the voters would be polled about all of them at once.
+/// verdicts. With fewer, a large failure would take more rounds to decide. With more, the voters
+/// would be polled about all of them at once.
 const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 
 impl Voting {

@@ -10,11 +10,10 @@ use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::view::{InitialVoters, LeaseLength, Names};
 
 /// The time between two checks: long enough for nodes that are started together, by hand or by a
-/// supervisor. A longer time would leave the operator without an explanation. The value is a round
-/// figure.
+/// supervisor. A longer time would leave the operator without an explanation.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
-/// Conflicts with at most this many storage ids are reported, so that the reports end. It is a
-/// round figure above the number of voters.
+/// Conflicts with at most this many storage ids are reported, so that the reports end. It is above
+/// the number of voters.
 const CONFLICTS_MAX: usize = 16;
 
 #[derive(Debug, Clone, Default)]

@@ -20,8 +20,7 @@ use crate::core::view::{ClusterId, Epoch, InitialVoters, Names, View, Voters};
 /// one (I5). The voters of such a cluster contact it every five intervals, so this allows for one
 /// lost request. It delays every first start.
 const LISTEN_INTERVALS: u32 = 10;
-/// The number of intervals between two announcements of the list. It is a round figure, which sets
-/// what a lost one costs.
+/// The number of intervals between two announcements of the list. It sets what a lost one costs.
 const ANNOUNCE_INTERVALS: u32 = 2;
 
 #[derive(Debug, Clone, Default)]

@@ -16,9 +16,8 @@ use crate::core::types::identity::Identity;
 use crate::core::view::{ClusterId, Delta, Epoch, View};
 use crate::hash;
 
-/// The maximum number of decisions kept. A node that is further behind gets a snapshot. It is a
-/// round figure. Fewer would send snapshots, which can end an incarnation, after short gaps. More
-/// cost memory on every node.
+/// The maximum number of decisions kept. A node that is further behind gets a snapshot. Fewer would
+/// send snapshots, which can end an incarnation, after short gaps. More cost memory on every node.
 const LOG_MAX: usize = 64;
 /// The maximum number of decisions sent in reply to one fetch.
 /// Fewer would take more round trips, and more would let one small datagram cause a large burst.
@@ -27,8 +26,8 @@ const BATCH_MAX: usize = 8;
 /// views (M4), and bounds the memory that decisions which cannot be checked yet take.
 const EARLY_MAX: u64 = 32;
 /// For how many ballot timeouts a node looks for deltas before it accepts a snapshot or refusal
-/// that ends its incarnation. It is a round figure: time to try many peers, while an incarnation
-/// that has really ended rejoins only that much later.
+/// that ends its incarnation. That is time to try many peers, while an incarnation that has really
+/// ended rejoins only that much later.
 const DELTA_WAIT_TIMEOUTS: u32 = 10;
 /// A node fetches at most this often in a ballot timeout unless it gets a reply. Every heartbeat
 /// may show a higher epoch, so a higher rate would fetch the same views from many peers. A lower

@@ -7,8 +7,8 @@ use crate::core::quorum::context::Context;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::view::Epoch;
 
-/// How long a snapshot is kept after the last request for a part of it. It is a round figure, far
-/// above the pauses of a reader that loses datagrams. After it, a reader has to start again.
+/// How long a snapshot is kept after the last request for a part of it. It is far above the pauses
+/// of a reader that loses datagrams. After it, a reader has to start again.
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(30);
 /// After how many ballot timeouts without a new part a download may be replaced by another. That
 /// allows for several lost fetches. With fewer, two servers could keep displacing each other. With

@@ -15,8 +15,8 @@ use crate::core::view::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority}
 /// these.
 pub(super) const ROUNDS_MAX: usize = 4 * SUSPENDED_MAX;
 /// The number of intervals between two queries in a round that is old or takes turns with others.
-/// It is a round figure. Fewer would let one broken link cause steady traffic, and more would delay
-/// a verdict that becomes possible late.
+/// Fewer would let one broken link cause steady traffic, and more would delay a verdict that
+/// becomes possible late.
 pub(super) const SLOW_QUERY_INTERVALS: u32 = 10;
 /// With more rounds than this, the voter has a backlog, and decides about many subjects at a time.
 /// Proposals are then batched (M3). A lower value would delay the verdicts on a few crashes, and a

@@ -20,8 +20,8 @@ use crate::core::view::{Delta, Grant, SUSPENDED_MAX, Subject, View};
 /// The number of intervals between two queries in a new round. Opinions change with heartbeats, so
 /// faster queries would mostly get the same answers. Slower ones would delay a verdict.
 const QUERY_INTERVALS: u32 = 2;
-/// The age, in intervals, from which a round is old. It is a round figure, well above the time that
-/// a verdict takes. Until then the round holds back grants (D2).
+/// The age, in intervals, from which a round is old. It is well above the time that a verdict
+/// takes. Until then the round holds back grants (D2).
 const OLD_INTERVALS: u32 = 100;
 /// How many queries a round remembers. An answer to an earlier one is ignored. Queries are normally
 /// at least a ballot timeout apart and an answer counts for four, so an earlier one would be too

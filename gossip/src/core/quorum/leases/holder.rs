@@ -17,8 +17,8 @@ use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::view::{Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, View, Voters};
 
 /// A request for other voters or for a higher cluster version expires after this time, so that it
-/// cannot take effect when the operator no longer expects it. It is a round figure that leaves time
-/// for a candidate to start, or for a voter to restart.
+/// cannot take effect when the operator no longer expects it. It leaves time for a candidate to
+/// start, or for a voter to restart.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How often a node tells all voters that it waits for a held lease, so that one lost datagram does

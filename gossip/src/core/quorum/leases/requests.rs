@@ -21,7 +21,7 @@ use crate::core::view::{Delta, Inapplicable, Subject, View};
 const QUEUE_MAX: usize = 256;
 /// For how many ballot timeouts a request is kept. Its sender turns to another voter after two, so
 /// much less would drop requests that are still wanted. Much more would grant leases that have been
-/// given up. The value is a round figure.
+/// given up.
 const KEPT_TIMEOUTS: u32 = 8;
 
 #[derive(Debug, Clone, Default)]

@@ -19,8 +19,8 @@ use crate::core::types::time::Moment;
 use crate::core::view::{Delta, Epoch, Names, View, Voters, majority};
 
 /// A joint configuration is aborted if no switch follows within this many lease lengths. The switch
-/// needs about one, so this round figure leaves room for restarts. While it lasts, leases depend on
-/// two majorities.
+/// needs about one, so this leaves room for restarts. While it lasts, leases depend on two
+/// majorities.
 const ABORT_AFTER_LEASES: u32 = 20;
 /// A new voter counts towards the switch if it has reported its progress within this many
 /// intervals. That allows for one lost report. With more, the switch would be prepared for voters
@@ -33,9 +33,8 @@ const LOST_INTERVALS: u32 = 10;
 /// The number of intervals between two reports. Two must fit in [`FRESH_INTERVALS`], and each goes
 /// to all old and new voters.
 const REPORT_INTERVALS: u32 = 2;
-/// For how many ballot timeouts a voter collects the storage ids of candidates. It is a round
-/// figure: enough for a slow reply, and short enough that a repeated request soon asks again after
-/// a lost one.
+/// For how many ballot timeouts a voter collects the storage ids of candidates. That is enough for
+/// a slow reply, and short enough that a repeated request soon asks again after a lost one.
 const ENLIST_TIMEOUTS: u32 = 8;
 /// How often in a ballot timeout the new voters are probed before the switch. Replies count only
 /// until the next probe, so a higher rate would miss distant voters, and a lower one would count

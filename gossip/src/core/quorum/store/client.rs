@@ -10,9 +10,8 @@ use crate::core::types::store::{StoreCounters, StoreError, StoreReply, StoreRequ
 use crate::core::types::time::Moment;
 use crate::core::view::View;
 
-/// The delay after a first error, which doubles with each further one. It is a round figure: a
-/// store that fails at once is not asked in a tight loop, and a single error hardly delays a
-/// decision.
+/// The delay after a first error, which doubles with each further one. A store that fails at once
+/// is not asked in a tight loop, and a single error hardly delays a decision.
 const BACKOFF_MIN: Duration = Duration::from_millis(100);
 /// The longest such delay. It comes off the outage that leases outlast, while a shorter one would
 /// burden a store that is recovering.
@@ -24,7 +23,7 @@ const BACKOFF_SPREAD: f64 = 0.5;
 /// such reply ends no lease.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(30);
 /// How many swaps in a row may conflict before the node backs off. A few conflicts are normal when
-/// several voters act at once, and must not delay a failover. The value is a round figure.
+/// several voters act at once, and must not delay a failover.
 const CONFLICTS_WITHOUT_BACKOFF: u64 = 4;
 /// For how long a failed write counts as the store's state, although reads succeed. It spans
 /// several retries, so that the state does not flap between them. A longer time would report an

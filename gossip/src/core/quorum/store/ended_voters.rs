@@ -13,7 +13,7 @@ use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LeaseLength};
 
 /// An operator's order expires this long after its wait, so that it cannot take effect
-/// unexpectedly. It is a round figure that outlasts a few failed requests to the store (K9).
+/// unexpectedly. It outlasts a few failed requests to the store (K9).
 const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Clone, Default)]

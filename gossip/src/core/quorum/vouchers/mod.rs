@@ -23,7 +23,7 @@ use crate::core::view::{Epoch, LeaseLength, View};
 
 /// After how many lease lengths in quorum a voter's voucher counts as missing. A majority is enough
 /// to enter the quorum, so the other voters need some time to follow. A longer wait would only hide
-/// a voter that does not vouch. The value is a round figure.
+/// a voter that does not vouch.
 const MISSING_AFTER_LEASES: u32 = 2;
 
 #[derive(Debug, Clone)]
