@@ -17,7 +17,7 @@ fn nodes() -> Vec<Node> {
     (0..NODES).map(|index| quiet::node(index, config.clone())).collect()
 }
 
-/// Runs all nodes on a perfect network, without allocating anything itself.
+/// Runs all nodes on a perfect network. Unlike a `Cluster`, it allocates nothing itself.
 fn run(nodes: &mut [Node], until: Duration) -> u64 {
     let mut handled = 0;
     loop {

@@ -1,13 +1,11 @@
 //! A node's opinion of others depends on when their heartbeats arrived, not on when the node read
 //! them.
 
-use crate::quiet;
-
-use std::net::SocketAddr;
 use std::time::Duration;
 
-use crate::quiet::{NODES, addr};
-use gossip::core::{DATAGRAM_MAX, Node, Now, read_delay_max};
+use crate::cluster::{Cluster, Datagram, Network};
+use crate::quiet::{self, NODES};
+use gossip::core::{DATAGRAM_MAX, Now, read_delay_max};
 use gossip::{Config, Event, NodeId};
 
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -23,128 +21,71 @@ enum Reading {
     LateAndNotTold,
 }
 
-struct Flying {
-    from: SocketAddr,
-    to: usize,
-    arrived: Duration,
-    read: Duration,
-    bytes: Vec<u8>,
-}
-
-struct Network {
-    nodes: Vec<Node>,
-    flying: Vec<Flying>,
+struct Delays {
     reading: Reading,
     sent: u64,
 }
 
-impl Network {
-    fn new(reading: Reading) -> Self {
-        Self::with_interval(reading, INTERVAL)
-    }
-
-    fn with_interval(reading: Reading, interval: Duration) -> Self {
-        Self::with(reading, Config::builder("quiet").interval(interval))
-    }
-
-    fn with(reading: Reading, config: gossip::ConfigBuilder) -> Self {
-        let config = config.build().expect("valid");
-        let nodes = (0..NODES).map(|index| quiet::node(index, config.clone())).collect();
-        Self { nodes, flying: Vec::new(), reading, sent: 0 }
-    }
-
-    /// A delay of some milliseconds, never the same twice in a row.
-    fn delay(&mut self) -> Duration {
+impl Network for Delays {
+    fn carry(&mut self, _: usize, mut datagram: Datagram) -> Option<Datagram> {
+        // A delay of some milliseconds, never the same twice in a row.
         self.sent += 1;
-        Duration::from_micros(200 + self.sent.wrapping_mul(0x9e37_79b9_7f4a_7c15) % 9_000)
-    }
-
-    /// When a datagram is read. A late reader reads a few times in each interval.
-    fn read(&self, arrived: Duration) -> Duration {
-        if self.reading == Reading::AtOnce || arrived < ACQUAINTED {
-            return arrived;
+        datagram.arrives +=
+            Duration::from_micros(200 + self.sent.wrapping_mul(0x9e37_79b9_7f4a_7c15) % 9_000);
+        if self.reading != Reading::AtOnce && datagram.arrives >= ACQUAINTED {
+            // A late reader reads a few times in each interval.
+            let period = read_delay_max(INTERVAL);
+            let read = period * (datagram.arrives.as_nanos().div_ceil(period.as_nanos()) as u32);
+            datagram.unread_for = read - datagram.arrives;
         }
-        let look = read_delay_max(INTERVAL);
-        look * (arrived.as_nanos().div_ceil(look.as_nanos()) as u32)
+        datagram.has_timestamp = self.reading != Reading::LateAndNotTold;
+        Some(datagram)
     }
+}
 
-    /// Delivers the datagrams that are read by now. A node whose timer is due reads everything that
-    /// has arrived.
-    fn hand_in(&mut self, now: Duration) {
-        let due: Vec<bool> =
-            self.nodes.iter().map(|node| node.poll_timeout().is_some_and(|at| at <= now)).collect();
-        let read = |f: &Flying| f.read <= now || (due[f.to] && f.arrived <= now);
-        let (mut read, later): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut self.flying).into_iter().partition(read);
-        self.flying = later;
-        read.sort_by_key(|f| f.arrived);
-        for Flying { from, to, arrived, bytes, .. } in read {
-            let arrived = if self.reading == Reading::LateAndNotTold { now } else { arrived };
-            self.nodes[to].handle_arrived(Now::from(now), arrived, from, &bytes);
-        }
-    }
+/// A cluster that has run until `END`.
+fn settled(reading: Reading) -> Cluster<Delays> {
+    settled_with(reading, Config::builder("quiet").interval(INTERVAL))
+}
 
-    fn send(&mut self, now: Duration) {
-        let mut buf = [0; DATAGRAM_MAX];
-        for at in 0..self.nodes.len() {
-            while let Some(sent) = self.nodes[at].poll_transmit(&mut buf) {
-                let to = (0..NODES).find(|&index| addr(index) == sent.to).expect("one of us");
-                let arrived = now + self.delay();
-                let (from, read) = (addr(at as u8), self.read(arrived));
-                let bytes = buf[..sent.len].to_vec();
-                self.flying.push(Flying { from, to: usize::from(to), arrived, read, bytes });
-            }
-        }
-    }
-
-    fn run(&mut self) {
-        loop {
-            let timers = self.nodes.iter().filter_map(Node::poll_timeout);
-            let now =
-                timers.chain(self.flying.iter().map(|f| f.read)).min().expect("no node stops");
-            if now > END {
-                return;
-            }
-            self.hand_in(now);
-            for node in &mut self.nodes {
-                if node.poll_timeout().is_some_and(|at| at <= now) {
-                    node.handle_timeout(Now::from(now));
-                }
-            }
-            self.send(now);
-        }
-    }
+fn settled_with(reading: Reading, config: gossip::ConfigBuilder) -> Cluster<Delays> {
+    let config = config.build().expect("valid");
+    let nodes = (0..NODES).map(|index| quiet::node(index, config.clone()));
+    let mut cluster = Cluster::new(Delays { reading, sent: 0 }, nodes);
+    cluster.run(END);
+    cluster
 }
 
 /// No node delays reading while a peer may be waiting for a reply.
 #[test]
 fn reading_can_wait_while_there_are_only_heartbeats() {
-    let mut network = Network::new(Reading::AtOnce);
-    network.run();
-    let waits = |network: &Network| network.nodes.iter().filter(|node| node.can_wait(END)).count();
+    let mut cluster = settled(Reading::AtOnce);
+    let waits =
+        |cluster: &Cluster<Delays>| cluster.nodes().filter(|node| node.can_wait(END)).count();
     // One node has just contacted its seed, as all do periodically, so those two cannot wait.
-    assert!(waits(&network) >= usize::from(NODES) - 2, "{}", waits(&network));
-    network.nodes[3].leave(Now::from(END)).expect("it runs");
-    network.send(END);
-    network.hand_in(END + INTERVAL / 2);
-    assert_eq!(waits(&network), 0);
+    assert!(waits(&cluster) >= usize::from(NODES) - 2, "{}", waits(&cluster));
+    cluster[3].leave(Now::from(END)).expect("it runs");
+    cluster.drain(3);
+    cluster.now += INTERVAL / 2;
+    for datagram in std::mem::take(&mut cluster.in_flight).values() {
+        cluster.deliver(datagram);
+    }
+    assert_eq!(waits(&cluster), 0);
 }
 
 #[test]
 fn looking_is_no_good_where_there_would_be_more_looks_than_heartbeats() {
-    let mut network = Network::with_interval(Reading::AtOnce, 10 * INTERVAL);
-    network.run();
-    assert!(network.nodes.iter().all(|node| !node.can_wait(END)));
+    let cluster = settled_with(Reading::AtOnce, Config::builder("quiet").interval(10 * INTERVAL));
+    assert!(cluster.nodes().all(|node| !node.can_wait(END)));
 }
 
 /// For each node and each other node: how suspicious it is after the next heartbeat is due, and the
 /// round trip time.
 fn opinions(reading: Reading) -> Vec<(f64, Option<Duration>)> {
-    let mut network = Network::new(reading);
-    network.run();
+    let cluster = settled(reading);
     let id = |index: u8| NodeId::new(format!("n{index}")).expect("a name");
     let mut opinions = Vec::new();
-    for (observer, node) in (0..NODES).zip(&network.nodes) {
+    for (observer, node) in (0..NODES).zip(cluster.nodes()) {
         for other in (0..NODES).filter(|&other| other != observer) {
             let said = node.suspicion(&id(other), END + INTERVAL);
             let own =
@@ -174,20 +115,21 @@ fn a_late_reader_thinks_what_a_prompt_one_does() {
 /// the pause is subtracted from all silences.
 #[test]
 fn a_time_of_arrival_within_a_pause_is_not_believed() {
-    let mut network =
-        Network::with(Reading::AtOnce, Config::builder("quiet").watch_interval(INTERVAL));
-    network.run();
+    let mut cluster =
+        settled_with(Reading::AtOnce, Config::builder("quiet").watch_interval(INTERVAL));
     let slept = Duration::from_secs(5);
     let woken = END + slept;
     // All nodes send another heartbeat, and then none of them runs.
-    for node in &mut network.nodes {
-        node.handle_timeout(Now::from(END + INTERVAL));
+    cluster.now += INTERVAL;
+    for at in 0..cluster.hosts.len() {
+        cluster[at].handle_timeout(Now::from(END + INTERVAL));
+        cluster.drain(at);
     }
-    network.send(END + INTERVAL);
-    for Flying { from, to, arrived, bytes, .. } in std::mem::take(&mut network.flying) {
-        network.nodes[to].handle_arrived(Now::from(woken), arrived, from, &bytes);
+    cluster.now = woken;
+    for datagram in std::mem::take(&mut cluster.in_flight).values() {
+        cluster.deliver(datagram);
     }
-    for (index, node) in network.nodes.iter_mut().enumerate() {
+    for (index, node) in cluster.hosts.iter_mut().map(|host| &mut host.node).enumerate() {
         node.handle_timeout(Now::from(woken));
         for other in (0..NODES).filter(|&other| usize::from(other) != index) {
             let id = NodeId::new(format!("n{other}")).expect("a name");
@@ -200,9 +142,8 @@ fn a_time_of_arrival_within_a_pause_is_not_believed() {
 /// All other nodes fall silent, and the first one is always scheduled `late`. Returns how long it
 /// takes to withdraw its trust from a node, and for how much of that time it did not run.
 fn doubts_with(late: Duration) -> (Duration, Duration) {
-    let mut network = Network::new(Reading::AtOnce);
-    network.run();
-    let node = &mut network.nodes[0];
+    let mut cluster = settled(Reading::AtOnce);
+    let node = &mut cluster[0];
     let (mut buf, mut not_run) = ([0; DATAGRAM_MAX], Duration::ZERO);
     while node.poll_event().is_some() {}
     loop {

@@ -24,3 +24,10 @@ mod fuzz;
 #[path = "../../../testing/sim/src/rng.rs"]
 #[allow(dead_code, unreachable_pub, reason = "it is public in its own package")]
 mod rng;
+
+// The unit tests of the core use it too, and it finds these names in its parent module.
+#[path = "../../src/core/node/tests/cluster.rs"]
+mod cluster;
+use gossip::Event;
+use gossip::core::quorum::Durable;
+use gossip::core::{DATAGRAM_MAX, Node, Now};

@@ -3,7 +3,8 @@
 use std::net::{Ipv6Addr, SocketAddr, SocketAddrV6};
 use std::time::Duration;
 
-use gossip::core::{DATAGRAM_MAX, Node, Now, Setup, Transmit};
+use crate::cluster::{Cluster, Datagram, Network};
+use gossip::core::{Node, Now, Setup};
 use gossip::member::{BootId, Refusal, StorageId};
 use gossip::{Config, Event, Identity, Incarnation, Metadata, NodeId};
 
@@ -35,49 +36,29 @@ fn addr(number: u16, interface: u32) -> SocketAddr {
         .into()
 }
 
-/// Runs the nodes, and returns the events of each. `hears` says which links deliver.
-fn run(
-    nodes: &mut [Node],
-    until: Duration,
-    hears: impl Fn(usize, usize) -> bool,
-) -> Vec<Vec<Event>> {
-    let (mut events, mut buf) = (vec![Vec::new(); nodes.len()], [0; DATAGRAM_MAX]);
-    loop {
-        let due = nodes.iter().filter_map(Node::poll_timeout).min().expect("no node stops");
-        if due > until {
-            return events;
+#[derive(Default)]
+struct LinkLocal {
+    is_seed_deaf: bool,
+}
+
+impl Network for LinkLocal {
+    fn carry(&mut self, sender: usize, datagram: Datagram) -> Option<Datagram> {
+        let to = SocketAddr::new(datagram.to.ip(), datagram.to.port());
+        if self.is_seed_deaf && to == addr(0, 0) {
+            return None;
         }
-        let now = Now::from(due);
-        for node in &mut *nodes {
-            if node.poll_timeout() == Some(due) {
-                node.handle_timeout(now);
-            }
-        }
-        // Replies to replies arrive in the same instant.
-        let mut quiet = false;
-        while !quiet {
-            quiet = true;
-            for from in 0..nodes.len() {
-                while let Some(Transmit { to, len }) = nodes[from].poll_transmit(&mut buf) {
-                    quiet = false;
-                    let to = (0..nodes.len())
-                        .find(|&at| addr(at as u16, 0).ip() == to.ip())
-                        .expect("one of us");
-                    if hears(to, from) {
-                        // The system reports the interface on which a datagram arrived.
-                        nodes[to].handle_datagram(now, addr(from as u16, 2), &buf[..len]);
-                    }
-                }
-                events[from].extend(std::iter::from_fn(|| nodes[from].poll_event()));
-            }
-        }
+        // The system reports the interface on which a datagram arrived.
+        Some(Datagram { from: addr(sender as u16, 2), to, ..datagram })
     }
 }
 
 #[test]
 fn a_link_local_address_is_the_same_with_and_without_its_interface() {
-    let mut nodes = [node(0, "a"), node(1, "b"), node(2, "c")];
-    for events in run(&mut nodes, 100 * INTERVAL, |_, _| true) {
+    let mut cluster =
+        Cluster::new(LinkLocal::default(), [node(0, "a"), node(1, "b"), node(2, "c")]);
+    cluster.run(100 * INTERVAL);
+    for at in 0..cluster.hosts.len() {
+        let events = cluster.events(at);
         assert!(events.iter().any(|event| matches!(event, Event::Joined { .. })), "{events:?}");
         let moved = events.iter().find(|event| matches!(event, Event::AddrChanged { .. }));
         assert_eq!(moved, None, "no node has moved");
@@ -87,16 +68,18 @@ fn a_link_local_address_is_the_same_with_and_without_its_interface() {
 #[test]
 fn seeds_that_refuse_are_not_silent() {
     // The second node has the same name as the first.
-    let mut nodes = [node(0, "a"), node(1, "a")];
+    let mut cluster = Cluster::new(LinkLocal::default(), [node(0, "a"), node(1, "a")]);
     let silent = |events: &[Event]| {
         events.iter().filter(|event| matches!(event, Event::SeedsSilent { .. })).count()
     };
     let refused =
         |event: &&Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
-    let events = run(&mut nodes, 300 * INTERVAL, |_, _| true);
-    assert!(events[1].iter().filter(refused).count() > 3, "{:?}", events[1]);
-    assert_eq!(silent(&events[1]), 0, "{:?}", events[1]);
-    // From now on, the seed hears nothing.
-    let events = run(&mut nodes, 900 * INTERVAL, |to, _| to != 0);
-    assert!(silent(&events[1]) > 3, "{:?}", events[1]);
+    cluster.run(300 * INTERVAL);
+    let events = cluster.events(1);
+    assert!(events.iter().filter(refused).count() > 3, "{events:?}");
+    assert_eq!(silent(&events), 0, "{events:?}");
+    cluster.network.is_seed_deaf = true;
+    cluster.run(600 * INTERVAL);
+    let events = cluster.events(1);
+    assert!(silent(&events) > 3, "{events:?}");
 }

@@ -4,8 +4,9 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use crate::cluster::{Cluster, Datagram, Network};
 use gossip::core::quorum::{Durable, LeaseLength, Moment, Voters, lease_of};
-use gossip::core::{DATAGRAM_MAX, Node, Now, Setup};
+use gossip::core::{Node, Now, Setup};
 use gossip::lease::ClusterId;
 use gossip::member::{BootId, StorageId};
 use gossip::voters::{QuorumStatus, View};
@@ -48,56 +49,23 @@ fn at(boot: Duration) -> Now {
     Now { boot, raw: boot + 7000 * MS, wall: None }
 }
 
-struct Host {
-    node: Node,
-    addr: SocketAddr,
-}
-
-impl Host {
-    fn new(now: Duration, identity: Identity, view: View) -> Self {
-        let addr = SocketAddr::from(([10, 0, 0, identity.storage.0[0]], 7000));
-        let durable = Durable {
-            vouch_for_max: Some(view.vouch_for),
-            view: Some(view.into()),
-            ..Durable::default()
-        };
-        let setup = Setup {
-            config: config(),
-            identity,
-            addr,
-            seeds: Vec::new(),
-            metadata: Metadata::default(),
-            durable,
-            rng_seed: 1,
-        };
-        Self { node: Node::new(at(now), setup), addr }
-    }
-
-    /// Handles what is due, and completes all writes.
-    fn wake(&mut self, now: Duration) {
-        if self.node.poll_timeout().is_some_and(|due| due <= now) {
-            self.node.handle_timeout(at(now));
-        }
-        while self.node.poll_write().is_some() {
-            self.node.handle_written(at(now), true);
-        }
-    }
-
-    fn sent(&mut self) -> Vec<Vec<u8>> {
-        let mut buf = [0; DATAGRAM_MAX];
-        std::iter::from_fn(|| {
-            self.node.poll_transmit(&mut buf).map(|sent| buf[..sent.len].to_vec())
-        })
-        .collect()
-    }
-
-    fn lease_until(&self) -> Moment {
-        self.node.quorum().lease_until()
-    }
-
-    fn is_in_quorum(&self) -> bool {
-        self.node.quorum().quorum_status() == QuorumStatus::InQuorum
-    }
+fn node(now: Duration, identity: Identity, view: View) -> Node {
+    let addr = SocketAddr::from(([10, 0, 0, identity.storage.0[0]], 7000));
+    let durable = Durable {
+        vouch_for_max: Some(view.vouch_for),
+        view: Some(view.into()),
+        ..Durable::default()
+    };
+    let setup = Setup {
+        config: config(),
+        identity,
+        addr,
+        seeds: Vec::new(),
+        metadata: Metadata::default(),
+        durable,
+        rng_seed: 1,
+    };
+    Node::new(at(now), setup)
 }
 
 fn heartbeat(bytes: &[u8]) -> Option<Heartbeat> {
@@ -122,77 +90,90 @@ enum Carried {
     Nothing,
 }
 
-/// The one voter, and a node that it vouches for.
-struct Pair {
-    now: Duration,
-    voter: Host,
-    holder: Host,
+const VOTER: usize = 0;
+const HOLDER: usize = 1;
+
+struct Link {
     carried: Carried,
     /// Datagrams from the voter that are still on their way.
     late: Vec<Vec<u8>>,
+    /// The holder's last heartbeat that was lost.
+    lost_heartbeat: Option<Datagram>,
 }
+
+impl Network for Link {
+    fn carry(&mut self, sender: usize, datagram: Datagram) -> Option<Datagram> {
+        let is_heartbeat = heartbeat(&datagram.bytes).is_some();
+        match (sender, self.carried) {
+            (VOTER, Carried::Nothing) => self.late.push(datagram.bytes),
+            (VOTER, Carried::AllButVouchers) if is_heartbeat => self.late.push(datagram.bytes),
+            (_, Carried::Nothing) if is_heartbeat => self.lost_heartbeat = Some(datagram),
+            (_, Carried::Nothing) => {}
+            _ => return Some(datagram),
+        }
+        None
+    }
+
+    fn clocks(now: Duration) -> Now {
+        at(now)
+    }
+}
+
+/// The one voter, and a node that it vouches for.
+type Pair = Cluster<Link>;
 
 impl Pair {
     /// Two running nodes, with the holder in quorum.
-    fn new() -> Self {
+    fn in_quorum() -> Self {
         let mut pair = Self::met(view());
         pair.run(3000 * MS);
-        assert!(pair.holder.is_in_quorum());
+        assert!(pair.is_in_quorum());
         pair
     }
 
     /// Two nodes that have just met. `stored` is the view on the voter's disk.
     fn met(stored: View) -> Self {
         let now = 60_000 * MS;
-        let voter = Host::new(now, identity("voter", 1, 1, 1), stored);
-        let mut holder = Host::new(now, identity("holder", 8, 1, 8), view());
-        holder.node.introduce(at(now), [voter.node.record().clone()]);
-        let mut pair = Self { now, voter, holder, carried: Carried::Everything, late: Vec::new() };
-        pair.voter.node.introduce(at(now), [pair.holder.node.record().clone()]);
+        let mut voter = node(now, identity("voter", 1, 1, 1), stored);
+        let mut holder = node(now, identity("holder", 8, 1, 8), view());
+        holder.introduce(at(now), [voter.record().clone()]);
+        voter.introduce(at(now), [holder.record().clone()]);
+        let link = Link { carried: Carried::Everything, late: Vec::new(), lost_heartbeat: None };
+        let mut pair = Self::new(link, [voter, holder]);
+        pair.now = now;
         pair
     }
 
-    fn run(&mut self, length: Duration) {
-        let until = self.now + length;
-        while self.now < until {
-            self.now += STEP;
-            self.voter.wake(self.now);
-            self.holder.wake(self.now);
-            self.exchange();
-        }
+    fn lease_until(&self) -> Moment {
+        self[HOLDER].quorum().lease_until()
     }
 
-    fn exchange(&mut self) {
+    fn is_in_quorum(&self) -> bool {
+        self[HOLDER].quorum().quorum_status() == QuorumStatus::InQuorum
+    }
+
+    /// Runs until the holder has sent another heartbeat, which must be lost, and returns that.
+    fn next_lost_heartbeat(&mut self) -> Datagram {
+        self.network.lost_heartbeat = None;
         loop {
-            let (there, back) = (self.holder.sent(), self.voter.sent());
-            if there.is_empty() && back.is_empty() {
-                return;
-            }
-            for bytes in there {
-                if self.carried != Carried::Nothing {
-                    self.voter.node.handle_datagram(at(self.now), self.holder.addr, &bytes);
-                }
-            }
-            for bytes in back {
-                match self.carried {
-                    Carried::Nothing => self.late.push(bytes),
-                    Carried::AllButVouchers if heartbeat(&bytes).is_some() => self.late.push(bytes),
-                    _ => self.give(&bytes),
-                }
+            self.run(STEP);
+            if let Some(datagram) = self.network.lost_heartbeat.take() {
+                return datagram;
             }
         }
     }
 
     /// Delivers one of the voter's datagrams to the holder.
     fn give(&mut self, bytes: &[u8]) {
-        self.holder.node.handle_datagram(at(self.now), self.voter.addr, bytes);
+        let (now, from) = (at(self.now), self.hosts[VOTER].addr);
+        self[HOLDER].handle_datagram(now, from, bytes);
     }
 
     /// Holds back some vouchers, which are newer than any that have arrived.
     fn delay_some(&mut self) -> Vec<Vec<u8>> {
-        self.carried = Carried::AllButVouchers;
+        self.network.carried = Carried::AllButVouchers;
         self.run(500 * MS);
-        let late = std::mem::take(&mut self.late);
+        let late = std::mem::take(&mut self.network.late);
         let vouches = |bytes: &Vec<u8>| heartbeat(bytes).is_some_and(|beat| beat.voucher.is_some());
         assert!(!late.is_empty() && late.iter().all(vouches));
         late
@@ -201,10 +182,10 @@ impl Pair {
     /// Restarts the holder's host, with the same view on its disk. The new incarnation knows the
     /// voter, but no datagram passes between them.
     fn restart(&mut self, identity: Identity) {
-        self.carried = Carried::Nothing;
-        let record = self.voter.node.record().clone();
-        self.holder = Host::new(self.now, identity, view());
-        self.holder.node.introduce(at(self.now), [record]);
+        self.network.carried = Carried::Nothing;
+        let record = self[VOTER].record().clone();
+        self[HOLDER] = node(self.now, identity, view());
+        self.hosts[HOLDER].node.introduce(at(self.now), [record]);
     }
 }
 
@@ -212,21 +193,18 @@ impl Pair {
 /// heartbeat with the same number.
 #[test]
 fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
-    let mut pair = Pair::new();
+    let mut pair = Pair::in_quorum();
     let late = pair.delay_some();
-    let before = pair.holder.lease_until();
+    let before = pair.lease_until();
     pair.give(late.last().expect("some"));
-    assert!(
-        pair.holder.lease_until() > before,
-        "it is good for the incarnation that it was meant for"
-    );
+    assert!(pair.lease_until() > before, "it is good for the incarnation that it was meant for");
 
     // An ordinary restart, and one from a disk that has no record of the previous start.
     for (incarnation, boot) in [(2, 9), (1, 9)] {
         for readdressed in [false, true] {
             pair.restart(identity("holder", 8, incarnation, boot));
             pair.run(VOUCH_FOR);
-            let own = pair.holder.node.identity().instance_id().tag();
+            let own = pair[HOLDER].identity().instance_id().tag();
             for bytes in &late {
                 let acked = heartbeat(bytes).and_then(|beat| beat.ack).expect("an acknowledgement");
                 assert!(acked.seq.get() < 40, "this incarnation has sent such a number too");
@@ -237,10 +215,10 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
             let what = format!("incarnation {incarnation}, readdressed: {readdressed}");
             // A datagram for a previous incarnation does not even count as a heartbeat.
             let heard = if readdressed { late.len() as u64 } else { 0 };
-            assert_eq!(pair.holder.node.counters().heartbeats, heard, "{what}");
-            assert_eq!(pair.holder.node.quorum().quorum_status(), QuorumStatus::Unvoted, "{what}");
-            assert_eq!(pair.holder.lease_until(), Moment::default(), "{what}");
-            let voter = pair.holder.node.member(&pair.voter.node.identity().id).expect("a member");
+            assert_eq!(pair[HOLDER].counters().heartbeats, heard, "{what}");
+            assert_eq!(pair[HOLDER].quorum().quorum_status(), QuorumStatus::Unvoted, "{what}");
+            assert_eq!(pair.lease_until(), Moment::default(), "{what}");
+            let voter = pair[HOLDER].member(&pair[VOTER].identity().id).expect("a member");
             assert_eq!(voter.link.is_some(), readdressed, "{what}");
         }
     }
@@ -250,15 +228,15 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
 /// because that is too old or was never sent, it does not take it for a newer one.
 #[test]
 fn an_acknowledgement_of_what_was_not_sent_lately_counts_for_nothing() {
-    let mut pair = Pair::new();
+    let mut pair = Pair::in_quorum();
     let late = pair.delay_some();
-    pair.carried = Carried::Nothing;
+    pair.network.carried = Carried::Nothing;
     // The table holds the last 128 heartbeats, so later ones have just taken the places of these.
     pair.run(13_200 * MS);
-    assert!(!pair.holder.is_in_quorum());
+    assert!(!pair.is_in_quorum());
     for bytes in &late {
         pair.give(bytes);
-        assert!(!pair.holder.is_in_quorum());
+        assert!(!pair.is_in_quorum());
     }
     for bytes in &late {
         pair.give(&forged(bytes, |frame| {
@@ -267,33 +245,28 @@ fn an_acknowledgement_of_what_was_not_sent_lately_counts_for_nothing() {
             let ack = beat.ack.as_mut().expect("an acknowledgement");
             ack.seq = Count::clamped(ack.seq.get() + 128 * 1000);
         }));
-        assert!(!pair.holder.is_in_quorum());
+        assert!(!pair.is_in_quorum());
     }
-    assert_eq!(pair.holder.node.counters().heartbeats_stale, 0, "all were heard");
+    assert_eq!(pair[HOLDER].counters().heartbeats_stale, 0, "all were heard");
 }
 
 /// V4, V6: a voucher counts from the reading of the clocks before its heartbeat left, however long
 /// the heartbeat, the answer, and the way back take.
 #[test]
 fn a_voucher_counts_from_before_its_heartbeat_left() {
-    let mut pair = Pair::new();
-    pair.carried = Carried::Nothing;
+    let mut pair = Pair::in_quorum();
+    pair.network.carried = Carried::Nothing;
     pair.run(200 * MS);
     // One heartbeat, and when the clocks were read for it.
-    let (sent, bytes) = loop {
-        pair.now += STEP;
-        pair.holder.wake(pair.now);
-        if let Some(bytes) = pair.holder.sent().into_iter().find(|bytes| heartbeat(bytes).is_some())
-        {
-            break (pair.now, bytes);
-        }
-    };
+    let Datagram { arrives: sent, bytes, .. } = pair.next_lost_heartbeat();
     pair.run(200 * MS);
-    pair.voter.node.handle_datagram(at(pair.now), pair.holder.addr, &bytes);
-    pair.late.clear();
+    let (now, from) = (at(pair.now), pair.hosts[HOLDER].addr);
+    pair[VOTER].handle_datagram(now, from, &bytes);
+    pair.network.late.clear();
     pair.run(150 * MS);
     // The voter also probes the holder, which it does not hear.
     let answer = pair
+        .network
         .late
         .drain(..)
         .rfind(|bytes| heartbeat(bytes).is_some())
@@ -301,34 +274,27 @@ fn a_voucher_counts_from_before_its_heartbeat_left() {
     pair.run(400 * MS);
     pair.give(&answer);
     let length = lease_of(LeaseLength::clamped(VOUCH_FOR), RHO, MARGIN);
-    assert_eq!(pair.holder.lease_until(), Moment::from(at(sent)).plus(length));
+    assert_eq!(pair.lease_until(), Moment::from(at(sent)).plus(length));
 }
 
 /// V6: a clock reading that is earlier than a previous one does not count. If a voter used it as
 /// the time of receipt, its voucher would expire while the holder still relies on it.
 #[test]
 fn a_voter_does_not_receive_in_the_past() {
-    let mut pair = Pair::new();
-    pair.carried = Carried::Nothing;
+    let mut pair = Pair::in_quorum();
+    pair.network.carried = Carried::Nothing;
     pair.run(200 * MS);
-    let last = loop {
-        pair.now += STEP;
-        pair.voter.wake(pair.now);
-        pair.holder.wake(pair.now);
-        if let Some(bytes) = pair.holder.sent().into_iter().find(|bytes| heartbeat(bytes).is_some())
-        {
-            break bytes;
-        }
-    };
+    let last = pair.next_lost_heartbeat().bytes;
     let received = pair.now;
-    pair.voter.node.handle_timeout(at(received));
+    pair[VOTER].handle_timeout(at(received));
     // The voter's driver read the clocks too early, and was paused until now.
-    pair.voter.node.handle_datagram(at(received - 1500 * MS), pair.holder.addr, &last);
-    let holder = pair.holder.node.identity().clone();
-    let gone = |voter: &Host| {
-        voter.node.quorum().view().is_some_and(|v| v.is_gone(&holder.id, holder.incarnation))
+    let from = pair.hosts[HOLDER].addr;
+    pair[VOTER].handle_datagram(at(received - 1500 * MS), from, &last);
+    let holder = pair[HOLDER].identity().clone();
+    let gone = |voter: &Node| {
+        voter.quorum().view().is_some_and(|v| v.is_gone(&holder.id, holder.incarnation))
     };
-    while !gone(&pair.voter) {
+    while !gone(&pair[VOTER]) {
         assert!(pair.now < received + 3 * VOUCH_FOR, "it is found dead at last");
         pair.run(STEP);
     }
@@ -348,16 +314,17 @@ fn a_lease_that_has_run_out_does_not_revive_when_a_clock_goes_back() {
     for (boot, raw) in
         [(VOUCH_FOR, VOUCH_FOR), (VOUCH_FOR, Duration::ZERO), (Duration::ZERO, VOUCH_FOR)]
     {
-        let mut pair = Pair::new();
+        let mut pair = Pair::in_quorum();
         let late = pair.delay_some();
         let before = at(pair.now);
-        pair.holder.node.handle_timeout(over(before, boot, raw));
-        assert!(!pair.holder.is_in_quorum(), "either clock is enough");
-        pair.holder.node.handle_timeout(before);
-        assert!(!pair.holder.is_in_quorum());
+        pair[HOLDER].handle_timeout(over(before, boot, raw));
+        assert!(!pair.is_in_quorum(), "either clock is enough");
+        pair[HOLDER].handle_timeout(before);
+        assert!(!pair.is_in_quorum());
         // By the highest reading so far, this voucher answers a heartbeat that was sent long ago.
-        pair.holder.node.handle_datagram(before, pair.voter.addr, late.last().expect("some"));
-        assert!(!pair.holder.is_in_quorum());
+        let from = pair.hosts[VOTER].addr;
+        pair[HOLDER].handle_datagram(before, from, late.last().expect("some"));
+        assert!(!pair.is_in_quorum());
     }
 }
 
@@ -365,40 +332,41 @@ fn a_lease_that_has_run_out_does_not_revive_when_a_clock_goes_back() {
 /// that suspends the node.
 #[test]
 fn a_suspended_node_is_acknowledged_without_a_voucher() {
-    let mut pair = Pair::new();
-    let holder = pair.holder.node.identity().clone();
-    let suspended = |voter: &Host| {
-        let view = voter.node.quorum().view().expect("a view");
+    let mut pair = Pair::in_quorum();
+    let holder = pair[HOLDER].identity().clone();
+    let suspended = |voter: &Node| {
+        let view = voter.quorum().view().expect("a view");
         view.suspension(&holder.id, holder.incarnation).map(|suspension| suspension.since)
     };
     let cut_off = |pair: &mut Pair| loop {
-        pair.carried = Carried::Nothing;
+        pair.network.carried = Carried::Nothing;
         pair.run(STEP);
-        if let Some(since) = suspended(&pair.voter) {
+        if let Some(since) = suspended(&pair[VOTER]) {
             return since;
         }
     };
     // A node that was suspected before has to deliver a second heartbeat, which gives the voter
     // time to send one of its own.
     cut_off(&mut pair);
-    pair.carried = Carried::Everything;
+    pair.network.carried = Carried::Everything;
     pair.run(1000 * MS);
     let since = cut_off(&mut pair);
-    pair.carried = Carried::AllButVouchers;
-    let heard = pair.voter.node.counters().heartbeats;
-    while pair.voter.node.counters().heartbeats == heard {
+    pair.network.carried = Carried::AllButVouchers;
+    let heard = pair[VOTER].counters().heartbeats;
+    while pair[VOTER].counters().heartbeats == heard {
         pair.run(STEP);
     }
-    pair.late.clear();
+    assert_eq!(suspended(&pair[VOTER]), Some(since));
+    pair.network.late.clear();
     pair.run(100 * MS);
-    let beat = pair.late.iter().find_map(|bytes| heartbeat(bytes)).expect("a heartbeat");
-    assert_eq!(suspended(&pair.voter), Some(since));
+    let beat = pair.network.late.iter().find_map(|bytes| heartbeat(bytes)).expect("a heartbeat");
+    // The epoch shows that the voter sent it before the second heartbeat restored the holder.
     assert_eq!((beat.voucher, beat.epoch), (None, Some(since)));
     // It acknowledges the heartbeat that has just arrived, after all those that were lost.
     assert!(beat.ack.is_some_and(|ack| ack.seq.get() > 35), "{beat:?}");
-    pair.carried = Carried::Everything;
+    pair.network.carried = Carried::Everything;
     pair.run(1000 * MS);
-    assert!(pair.holder.is_in_quorum(), "it is restored");
+    assert!(pair.is_in_quorum(), "it is restored");
 }
 
 /// V2, S4: the holder may have been evicted in a view that it has not seen yet, and its tombstone
@@ -410,7 +378,7 @@ fn a_node_that_has_yet_to_see_the_floor_that_has_passed_it_is_not_vouched_for() 
         let mut pair = Pair::met(View { epoch: view().epoch.next(), floor, ..view() });
         (0..300).any(|_| {
             pair.run(STEP);
-            pair.holder.is_in_quorum()
+            pair.is_in_quorum()
         })
     };
     assert!(ever_in_quorum(None));

@@ -5,15 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use super::cluster::{Cluster, Datagram, Network};
 use crate::config::Config;
 use crate::core::context::rng::Rng;
 use crate::core::quorum::{Durable, Epoch, LeaseName, Message};
 use crate::core::register::{Ballot, RegisterMessage};
 use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::metadata::Metadata;
-use crate::core::types::time::Now;
 use crate::core::{Handover, Node, Setup};
-use crate::wire::{self, DATAGRAM_MAX, Head, Minor};
+use crate::wire::{self, Head, Minor};
 
 const STEP: Duration = Duration::from_millis(10);
 const LEASE: Duration = Duration::from_secs(3);
@@ -21,17 +21,36 @@ const RIVAL: usize = 1;
 /// The voter that proposes first, and a node without storage.
 const HOLDERS: [usize; 2] = [0, 3];
 
-struct Cluster {
-    now: Duration,
-    nodes: Vec<Option<Node>>,
-    disks: Vec<Durable>,
-    in_flight: Vec<(Duration, usize, usize, Vec<u8>)>,
+/// Loses one datagram in twenty, delays the others, and watches what the nodes send.
+struct Lossy {
     rng: Rng,
     /// The highest heartbeat number from each node to each other.
-    heartbeats: BTreeMap<(usize, usize), u64>,
+    heartbeats: BTreeMap<(usize, SocketAddr), u64>,
     ballots: BTreeSet<Ballot>,
     /// The highest token that a node has held.
     token: Option<Epoch>,
+}
+
+impl Network for Lossy {
+    fn carry(&mut self, sender: usize, mut datagram: Datagram) -> Option<Datagram> {
+        match wire::decode(&config(), &datagram.bytes, &mut Vec::new()).expect("valid").head {
+            Head::Heartbeat(beat) => {
+                let before = self.heartbeats.insert((sender, datagram.to), beat.seq.get());
+                assert!(before <= Some(beat.seq.get()), "n{sender} numbers its heartbeats anew");
+            }
+            Head::Quorum(envelope) => {
+                if let Message::Register { message: RegisterMessage::Prepare { ballot }, .. } =
+                    envelope.message
+                {
+                    self.ballots.insert(ballot);
+                }
+            }
+            _ => {}
+        }
+        datagram.arrives += STEP * (1 + self.rng.word() % 3) as u32;
+        let is_lost = self.rng.word().is_multiple_of(20);
+        (!is_lost).then_some(datagram)
+    }
 }
 
 fn addr(index: usize) -> SocketAddr {
@@ -46,26 +65,24 @@ fn lease() -> LeaseName {
     LeaseName::new("db").expect("a name")
 }
 
-impl Cluster {
+impl Cluster<Lossy> {
     /// `holder` holds the lease, and the rival waits for it.
-    fn new(holder: usize, seed: u64) -> Self {
-        let mut cluster = Self {
-            now: Duration::ZERO,
-            nodes: Vec::new(),
-            disks: vec![Durable::default(); 4],
-            in_flight: Vec::new(),
+    fn with_holder(holder: usize, seed: u64) -> Self {
+        let network = Lossy {
             rng: Rng::new(seed),
             heartbeats: BTreeMap::new(),
             ballots: BTreeSet::new(),
             token: None,
         };
-        cluster.nodes = (0..4)
-            .map(|index| Some(Node::new(Duration::ZERO.into(), cluster.setup(index))))
-            .collect();
+        let mut cluster = Self::new(network, []);
+        for index in 0..4 {
+            let setup = cluster.setup(index);
+            cluster.add(addr(index), Node::new(Duration::ZERO.into(), setup));
+        }
         cluster.acquire(holder);
         cluster.run_until_held(holder);
         cluster.acquire(RIVAL);
-        cluster.run(LEASE / 3);
+        cluster.run_checked(LEASE / 3);
         cluster
     }
 
@@ -80,105 +97,62 @@ impl Cluster {
             incarnation: Incarnation::FIRST,
             boot: Minor::announce([index as u8; 11]),
         };
-        let (seeds, durable) =
-            ((0..3).filter(|&seed| seed != index).map(addr).collect(), self.disks[index].clone());
-        let (metadata, rng_seed) = (Metadata::default(), self.rng.word());
+        let seeds = (0..3).filter(|&seed| seed != index).map(addr).collect();
+        let durable = self.hosts.get(index).map(|host| host.disk.clone()).unwrap_or_default();
+        let (metadata, rng_seed) = (Metadata::default(), self.network.rng.word());
         Setup { config: config(), identity, addr: addr(index), seeds, metadata, durable, rng_seed }
     }
 
     fn acquire(&mut self, index: usize) {
-        self.nodes[index]
-            .as_mut()
-            .expect("it runs")
-            .acquire(self.now.into(), &lease())
-            .expect("it may");
+        self.hosts[index].node.acquire(self.now.into(), &lease()).expect("it may");
     }
 
     fn holds(&self, index: usize) -> Option<Epoch> {
-        let quorum = self.nodes[index].as_ref()?.quorum();
-        quorum.holds(&lease()).filter(|_| self.now < quorum.lease_until().boot)
+        let quorum = self[index].quorum();
+        quorum
+            .holds(&lease())
+            .filter(|_| self.hosts[index].is_running && self.now < quorum.lease_until().boot)
     }
 
     fn run_until_held(&mut self, index: usize) {
         let deadline = self.now + 10 * LEASE;
         while self.holds(index).is_none() {
             assert!(self.now < deadline, "n{index} is never granted the lease");
-            self.run(STEP);
+            self.run_checked(STEP);
         }
     }
 
     /// Stops a node. Returns its state, and until when it has relied on the lease.
     fn hand_over(&mut self, index: usize) -> (Handover, Duration) {
-        let node = self.nodes[index].as_mut().expect("it runs");
-        node.announce_pause(self.now.into(), LEASE / 3).expect("it may");
+        self.hosts[index].node.announce_pause(self.now.into(), LEASE / 3).expect("it may");
         self.drain(index);
-        let mut node = self.nodes[index].take().expect("it runs");
+        self.hosts[index].is_running = false;
+        let node = &mut self.hosts[index].node;
         let bytes = wire::pack(&node.handover(self.now.into()).expect("it holds a lease"));
         (wire::unpack(&bytes).expect("readable"), node.quorum().lease_until().boot)
     }
 
     fn take_over(&mut self, index: usize, handover: Handover) -> &Node {
         let node = Node::take_over(self.now.into(), self.setup(index), handover).expect("it fits");
-        self.nodes[index].insert(node)
+        self[index] = node;
+        self.hosts[index].is_running = true;
+        &self[index]
     }
 
-    fn run(&mut self, length: Duration) {
+    /// Lets time pass, and checks after each step that no node uses an outdated token.
+    fn run_checked(&mut self, length: Duration) {
         let end = self.now + length;
         while self.now < end {
-            self.now += STEP;
-            let now = Now::from(self.now);
-            for (_, from, to, bytes) in self.in_flight.extract_if(.., |sent| sent.0 <= now.boot) {
-                self.nodes[to]
-                    .iter_mut()
-                    .for_each(|node| node.handle_datagram(now, addr(from), &bytes));
-            }
-            for index in 0..4 {
-                self.nodes[index].iter_mut().for_each(|node| node.handle_timeout(now));
-                self.drain(index);
-            }
-            for token in
-                (0..4).map(|index| self.holds(index)).collect::<Vec<_>>().into_iter().flatten()
-            {
-                assert!(Some(token) >= self.token, "token {token} is used after a later grant");
-                self.token = Some(token);
+            self.run(STEP.min(end - self.now));
+            for index in 0..self.hosts.len() {
+                let Some(token) = self.holds(index) else { continue };
+                assert!(
+                    Some(token) >= self.network.token,
+                    "token {token} is used after a later grant"
+                );
+                self.network.token = Some(token);
             }
         }
-    }
-
-    fn drain(&mut self, from: usize) {
-        let Some(node) = &mut self.nodes[from] else { return };
-        while let Some(durable) = node.poll_write().cloned() {
-            self.disks[from] = durable;
-            node.handle_written(self.now.into(), true);
-        }
-        let (mut buf, config) = ([0; DATAGRAM_MAX], config());
-        while let Some(sent) = node.poll_transmit(&mut buf) {
-            let (to, bytes) = (usize::from(sent.to.port() - 7000), buf[..sent.len].to_vec());
-            match wire::decode(&config, &bytes, &mut Vec::new()).expect("valid").head {
-                Head::Heartbeat(beat) => {
-                    let before = self.heartbeats.insert((from, to), beat.seq.get());
-                    assert!(before <= Some(beat.seq.get()), "n{from} numbers its heartbeats anew");
-                }
-                Head::Quorum(envelope) => {
-                    if let Message::Register {
-                        message: RegisterMessage::Prepare { ballot }, ..
-                    } = envelope.message
-                    {
-                        self.ballots.insert(ballot);
-                    }
-                }
-                _ => {}
-            }
-            if !self.rng.word().is_multiple_of(20) {
-                self.in_flight.push((
-                    self.now + STEP * (self.rng.word() % 4) as u32,
-                    from,
-                    to,
-                    bytes,
-                ));
-            }
-        }
-        while node.poll_event().is_some() {}
     }
 }
 
@@ -187,14 +161,14 @@ fn a_lease_survives_handovers_that_take_a_third_of_its_length() {
     for (holder, seed) in
         HOLDERS.into_iter().flat_map(|holder| (0..2).map(move |seed| (holder, seed)))
     {
-        let mut cluster = Cluster::new(holder, seed);
+        let mut cluster = Cluster::with_holder(holder, seed);
         let token = cluster.holds(holder);
         for away in [Duration::ZERO, LEASE / 3] {
             let (handover, until) = cluster.hand_over(holder);
-            cluster.run(away);
+            cluster.run_checked(away);
             let successor = cluster.take_over(holder, handover);
             assert_eq!(successor.quorum().lease_until().boot, until, "not extended");
-            cluster.run(LEASE + LEASE / 3);
+            cluster.run_checked(LEASE + LEASE / 3);
             assert_eq!(cluster.holds(holder), token, "n{holder}, seed {seed}, away for {away:?}");
         }
     }
@@ -205,11 +179,11 @@ fn a_late_successor_holds_nothing_and_the_rival_waits_for_the_vouchers_to_run_ou
     for (holder, away) in
         HOLDERS.into_iter().flat_map(|holder| [LEASE, 3 * LEASE].map(|away| (holder, away)))
     {
-        let mut cluster = Cluster::new(holder, 1);
+        let mut cluster = Cluster::with_holder(holder, 1);
         let (handover, until) = cluster.hand_over(holder);
-        cluster.run(until - cluster.now);
+        cluster.run_checked(until - cluster.now);
         assert_eq!(cluster.holds(RIVAL), None);
-        cluster.run(away - LEASE + STEP);
+        cluster.run_checked(away - LEASE + STEP);
         cluster.take_over(holder, handover);
         assert_eq!(cluster.holds(holder), None);
         cluster.run_until_held(RIVAL);
@@ -218,24 +192,24 @@ fn a_late_successor_holds_nothing_and_the_rival_waits_for_the_vouchers_to_run_ou
 
 #[test]
 fn a_successor_uses_no_ballot_again_even_if_its_storage_has_none() {
-    let mut cluster = Cluster::new(0, 1);
-    let propose = |cluster: &mut Cluster| {
+    let mut cluster = Cluster::with_holder(0, 1);
+    let propose = |cluster: &mut Cluster<Lossy>| {
         let now = cluster.now;
-        cluster.ballots.clear();
+        cluster.network.ballots.clear();
         // This request takes both phases. A ballot of round 0 is always on the storage before it is
         // sent (P6).
-        let node = cluster.nodes[0].as_mut().expect("it runs");
+        let node = &mut cluster[0];
         node.change_lease_length(now.into(), LEASE + Duration::from_millis(100)).expect("it may");
-        while cluster.ballots.is_empty() {
+        while cluster.network.ballots.is_empty() {
             assert!(cluster.now < now + LEASE, "nothing is proposed");
-            cluster.run(STEP);
+            cluster.run_checked(STEP);
         }
-        cluster.ballots.pop_first()
+        cluster.network.ballots.pop_first()
     };
     let first = propose(&mut cluster);
     let (handover, _) = cluster.hand_over(0);
     cluster.in_flight.clear();
-    cluster.disks[0].ballots = Default::default();
+    cluster.hosts[0].disk.ballots = Default::default();
     cluster.take_over(0, handover);
     assert!(propose(&mut cluster) > first);
 }
@@ -245,7 +219,7 @@ fn another_identity_or_older_storage_cannot_take_over() {
     let changes: [fn(&mut Setup); 2] =
         [|setup| setup.identity.boot = BootId([9; 16]), |setup| setup.durable = Durable::default()];
     for change in changes {
-        let mut cluster = Cluster::new(0, 1);
+        let mut cluster = Cluster::with_holder(0, 1);
         let ((handover, _), mut setup) = (cluster.hand_over(0), cluster.setup(0));
         change(&mut setup);
         assert!(Node::take_over(cluster.now.into(), setup, handover).is_none());

@@ -2,6 +2,7 @@
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod addresses;
+mod cluster;
 mod ends;
 mod handover;
 mod names;
@@ -10,10 +11,11 @@ mod votes;
 mod zones;
 
 use crate::config::ConfigBuilder;
-use crate::core::Setup;
 use crate::core::context::tests::addr;
+use crate::core::events::event::Event;
 use crate::core::quorum::{Durable, View};
 use crate::core::types::identity::Identity;
+use crate::core::{DATAGRAM_MAX, Node, Now, Setup};
 
 /// The setup of a node without seeds, at the address with this number.
 fn setup(config: ConfigBuilder, identity: Identity, number: u8, view: Option<View>) -> Setup {

@@ -1,8 +1,8 @@
 //! Name conflicts (I2) and cluster ids.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
+use super::cluster::{Cluster, Perfect};
 use crate::config::Config;
 use crate::core::context::tests::{addr, identity};
 use crate::core::events::event::{Event, Refusal};
@@ -13,13 +13,7 @@ use crate::core::types::time::Now;
 use crate::core::view::{ClusterId, InitialVoters, LeaseLength, Voters};
 use crate::core::{Node, Setup};
 
-/// A few nodes on a network without delay.
-struct Net {
-    nodes: Vec<(SocketAddr, Node)>,
-    now: Duration,
-}
-
-impl Net {
+impl Cluster<Perfect> {
     /// Starts a node with the seeds 1 to 3. If `founded` gives a storage id, the node has
     /// bootstrapped its own cluster with it.
     fn start(&mut self, at: u8, identity: Identity, founded: Option<u8>) {
@@ -31,51 +25,21 @@ impl Net {
         let seeds = (1..=3).filter(|&seed| seed != at).map(addr).collect();
         let setup = super::setup(Config::builder("names").full_mesh_max(8), identity, at, view);
         let setup = Setup { seeds, rng_seed: at.into(), ..setup };
-        self.nodes.push((addr(at), Node::new(Now::from(self.now), setup)));
+        self.add(addr(at), Node::new(Now::from(self.now), setup));
     }
 
     fn of(count: u8) -> Self {
-        let mut net = Self { nodes: Vec::new(), now: Duration::ZERO };
+        let mut net = Self::new(Perfect, []);
         (1..=count).for_each(|number| net.start(number, identity(number), None));
         net
     }
 
-    fn pass(&mut self, length: Duration) {
-        let until = self.now + length;
-        let mut buf = [0; crate::codec::limits::DATAGRAM_MAX];
-        while self.now < until {
-            self.now += Duration::from_millis(10);
-            for (_, node) in &mut self.nodes {
-                node.handle_timeout(Now::from(self.now));
-                while node.poll_write().is_some() {
-                    node.handle_written(Now::from(self.now), true);
-                }
-            }
-            // Replies to replies arrive within the same instant.
-            for _ in 0..8 {
-                for from in 0..self.nodes.len() {
-                    while let Some(sent) = self.nodes[from].1.poll_transmit(&mut buf) {
-                        let source = self.nodes[from].0;
-                        if let Some((_, to)) =
-                            self.nodes.iter_mut().find(|(addr, _)| *addr == sent.to)
-                        {
-                            to.handle_datagram(Now::from(self.now), source, &buf[..sent.len]);
-                        }
-                    }
-                }
-            }
-        }
-    }
-
-    fn events(&mut self, at: u8) -> Vec<Event> {
-        let node =
-            self.nodes.iter_mut().find(|(known, _)| *known == addr(at)).map(|(_, node)| node);
-        let node = node.expect("it runs");
-        std::iter::from_fn(|| node.poll_event()).collect()
+    fn events_at(&mut self, at: u8) -> Vec<Event> {
+        self.events(self.position(addr(at)).expect("it runs"))
     }
 
     fn knows(&self, at: u8, wanted: &Identity) -> bool {
-        let node = self.nodes.iter().find(|(known, _)| *known == addr(at)).map(|(_, node)| node);
+        let node = self.position(addr(at)).map(|index| &self[index]);
         node.is_some_and(|node| node.members().any(|member| member.record.identity == *wanted))
     }
 }
@@ -97,18 +61,18 @@ fn a_copied_configuration_ends_no_running_node() {
     for (count, incarnation) in
         [(3, Incarnation::FIRST), (3, Incarnation::MAX), (12, Incarnation::MAX)]
     {
-        let mut net = Net::of(count);
-        net.pass(Duration::from_secs(20));
-        (1..=count).for_each(|at| drop(net.events(at)));
+        let mut net = Cluster::of(count);
+        net.run(Duration::from_secs(20));
+        (1..=count).for_each(|at| drop(net.events_at(at)));
         let copy = copy_of(1, incarnation);
         net.start(99, copy.clone(), None);
-        net.pass(Duration::from_secs(60));
+        net.run(Duration::from_secs(60));
         for at in 1..=count {
             assert!(net.knows(at, &identity(1)) && !net.knows(at, &copy), "node {at} of {count}");
         }
         // The copy's seeds, which include the running node.
         for at in 1..=3 {
-            let events = net.events(at);
+            let events = net.events_at(at);
             let conflict = |event: &&Event| {
                 matches!(
                     event, Event::NameConflict { other, .. } if *other == copy.boot
@@ -120,13 +84,11 @@ fn a_copied_configuration_ends_no_running_node() {
                 "node {at} reports it once: {events:?}"
             );
         }
-        let refused = net.events(99);
+        let refused = net.events_at(99);
         let conflict =
             |event: &Event| matches!(event, Event::Refused { reason: Refusal::NameConflict, .. });
         assert!(refused.iter().any(conflict));
-        assert!(
-            net.nodes.iter().all(|(_, node)| node.must_rejoin().is_none() && !node.is_stopped())
-        );
+        assert!(net.nodes().all(|node| node.must_rejoin().is_none() && !node.is_stopped()));
     }
 }
 
@@ -136,43 +98,40 @@ fn a_rebuilt_node_rejoins_once_its_previous_incarnation_is_silent() {
     // At its old address, which no other process can have, or at another once the others suspect
     // its previous incarnation.
     for (at, count) in [(2, 2), (99, 2), (2, 3), (99, 3), (99, 12)] {
-        let mut net = Net::of(count);
-        net.pass(Duration::from_secs(60));
-        net.nodes.remove(1);
-        net.pass(Duration::from_secs(1));
+        let mut net = Cluster::of(count);
+        net.run(Duration::from_secs(60));
+        net.hosts.remove(1);
+        net.run(Duration::from_secs(1));
         net.start(at, copy_of(2, Incarnation::FIRST), None);
-        net.pass(Duration::from_secs(10));
-        let refusals = net.events(at);
-        let over = net.nodes.last().and_then(|(_, node)| node.must_rejoin());
-        let over =
-            over.unwrap_or_else(|| panic!("{at} of {count} got {refusals:?}; {:?}", net.events(1)));
-        net.nodes.pop();
+        net.run(Duration::from_secs(10));
+        let refusals = net.events_at(at);
+        let over = net.nodes().last().and_then(Node::must_rejoin);
+        let over = over
+            .unwrap_or_else(|| panic!("{at} of {count} got {refusals:?}; {:?}", net.events_at(1)));
+        net.hosts.pop();
         let again = copy_of(2, over.highest.next());
         net.start(at, again.clone(), None);
-        net.pass(Duration::from_secs(10));
+        net.run(Duration::from_secs(10));
         assert!(net.knows(1, &again), "{at} of {count}");
     }
 }
 
 #[test]
 fn two_clusters_stay_apart_even_if_a_node_knows_both() {
-    let mut net = Net { nodes: Vec::new(), now: Duration::ZERO };
+    let mut net = Cluster::new(Perfect, []);
     net.start(1, identity(1), Some(1));
     net.start(2, identity(2), Some(2));
     net.start(3, identity(3), None);
-    net.pass(Duration::from_secs(60));
+    net.run(Duration::from_secs(60));
     assert!(!net.knows(1, &identity(2)) && !net.knows(2, &identity(1)));
     let known = [1, 2].map(|at| net.knows(at, &identity(3)));
     assert!(
         known[0] != known[1],
         "the third belongs to one of them: {known:?}, {:?}",
-        net.events(3)
+        net.events_at(3)
     );
-    let genesis: Vec<ClusterId> = net
-        .nodes
-        .iter()
-        .filter_map(|(_, node)| node.quorum().view().map(|view| view.genesis))
-        .collect();
+    let genesis: Vec<ClusterId> =
+        net.nodes().filter_map(|node| node.quorum().view().map(|view| view.genesis)).collect();
     assert_eq!(genesis.len(), 3);
     for (at, other) in [(1, 1), (2, 0)] {
         let named = |event: &Event| {
@@ -182,7 +141,7 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
                     if *of == genesis[other]
             )
         };
-        let events = net.events(at);
+        let events = net.events_at(at);
         assert!(events.iter().any(named), "node {at}: {events:?}");
     }
 }
@@ -191,7 +150,7 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
 /// the cause.
 #[test]
 fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
-    let mut net = Net::of(2);
+    let mut net = Cluster::of(2);
     let setup = Setup {
         config: Config::builder("names-2").build().expect("valid"),
         identity: identity(9),
@@ -201,17 +160,18 @@ fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
         durable: Durable::default(),
         rng_seed: 3,
     };
-    net.nodes.push((addr(9), Node::new(Now::from(net.now), setup)));
-    net.pass(Duration::from_secs(20));
+    net.add(addr(9), Node::new(Now::from(net.now), setup));
+    net.run(Duration::from_secs(20));
     let foreign = |event: &&Event| {
         matches!(
             event, Event::SeedOfOtherCluster { addr: seed } if *seed == addr(1)
         )
     };
-    assert_eq!(net.events(9).iter().filter(foreign).count(), 1);
-    assert!(!net.events(1).iter().any(|event| matches!(event, Event::SeedOfOtherCluster { .. })));
+    assert_eq!(net.events_at(9).iter().filter(foreign).count(), 1);
+    assert!(
+        !net.events_at(1).iter().any(|event| matches!(event, Event::SeedOfOtherCluster { .. }))
+    );
     // The two do not go on answering each other.
-    let (_, seed) = &net.nodes[0];
-    let foreign = seed.counters().rejected(crate::wire::Reject::Cluster);
+    let foreign = net[0].counters().rejected(crate::wire::Reject::Cluster);
     assert!(foreign < 30, "{foreign} in 20 s");
 }

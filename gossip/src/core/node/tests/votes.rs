@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::cluster::{Cluster, Datagram, Network};
 use crate::config::Config;
 use crate::core::Node;
 use crate::core::context::tests::{addr, identity, record};
@@ -50,10 +51,27 @@ fn only_voters_are_remembered_after_their_removal() {
     assert_eq!((1..100).filter_map(known).collect::<Vec<_>>(), [addr(2)]);
 }
 
+/// Loses all that the first node sends, and keeps the messages for the quorum.
+#[derive(Default)]
+struct Unheard(Vec<Message>);
+
+impl Network for Unheard {
+    fn carry(&mut self, sender: usize, datagram: Datagram) -> Option<Datagram> {
+        if sender != 0 {
+            return Some(datagram);
+        }
+        let config = Config::builder("voters").build().expect("valid");
+        let frame = decode(&config, &datagram.bytes, &mut Vec::new()).expect("well formed");
+        if let Head::Quorum(envelope) = frame.head {
+            self.0.push(envelope.message);
+        }
+        None
+    }
+}
+
 /// Voter 1 of three. Its view has node 5 suspended, and it knows the other voters and node 4.
 struct Voter {
-    node: Node,
-    now: Duration,
+    cluster: Cluster<Unheard>,
     view: View,
 }
 
@@ -66,27 +84,13 @@ impl Voter {
         let view = founders(3).after(&Delta::Suspend(subjects)).expect("applicable");
         let mut node = voter(View::clone(&view));
         (2..=4).for_each(|number| introduce(&mut node, number));
-        Self { node, now: Duration::ZERO, view: View::clone(&view) }
+        Self { cluster: Cluster::new(Unheard::default(), [node]), view: View::clone(&view) }
     }
 
     /// Advances time. Returns the quorum messages that the voter sends meanwhile.
     fn wait(&mut self, length: Duration) -> Vec<Message> {
-        let (until, mut said) = (self.now + length, Vec::new());
-        while self.now < until {
-            self.now += Duration::from_millis(10);
-            self.node.handle_timeout(Now::from(self.now));
-            while self.node.poll_write().is_some() {
-                self.node.handle_written(Now::from(self.now), true);
-            }
-            let mut buf = [0; crate::codec::limits::DATAGRAM_MAX];
-            while let Some(sent) = self.node.poll_transmit(&mut buf) {
-                let frame = decode(&self.node.cx.config, &buf[..sent.len], &mut Vec::new());
-                if let Head::Quorum(envelope) = frame.expect("well formed").head {
-                    said.push(envelope.message);
-                }
-            }
-        }
-        said
+        self.cluster.run(length);
+        std::mem::take(&mut self.cluster.network.0)
     }
 
     /// The voter's reply to voter 2's observer poll about a subject.
@@ -96,11 +100,11 @@ impl Voter {
         let head = Head::Quorum(Box::new(envelope));
         let frame = Frame {
             from: identity(2).instance_id(),
-            to: self.node.cx.instance.tag(),
+            to: self.cluster[0].cx.instance.tag(),
             reads: Minor::OURS,
             head,
         };
-        self.node.on_frame(addr(2), &frame, &[], 0);
+        self.cluster[0].on_frame(addr(2), &frame, &[], 0);
         self.wait(Duration::from_millis(20)).into_iter().find_map(|message| match message {
             Message::Testimony { question: 4, opinion, .. } => Some(opinion),
             _ => None,
@@ -111,16 +115,10 @@ impl Voter {
     fn hear(&mut self, number: u8) {
         let mut other = node(number, self.view.clone());
         introduce(&mut other, 1);
-        let until = self.now + Duration::from_millis(500);
-        let mut buf = [0; crate::codec::limits::DATAGRAM_MAX];
-        while self.now < until {
-            self.wait(Duration::from_millis(10));
-            other.handle_timeout(Now::from(self.now));
-            while let Some(sent) = other.poll_transmit(&mut buf) {
-                self.node.handle_datagram(Now::from(self.now), addr(number), &buf[..sent.len]);
-            }
-        }
-        assert!(self.node.counters().heartbeats > 0);
+        self.cluster.add(addr(number), other);
+        self.wait(Duration::from_millis(500));
+        self.cluster.hosts.pop();
+        assert!(self.cluster[0].counters().heartbeats > 0);
     }
 
     /// Delivers a message in the names of voters 2 and 3, sent by the nodes in `by`. Returns
@@ -132,10 +130,10 @@ impl Voter {
                 from: identity(author).storage,
                 message: message.clone(),
             };
-            let (from, to) = (identity(by).instance_id(), self.node.cx.instance.tag());
+            let (from, to) = (identity(by).instance_id(), self.cluster[0].cx.instance.tag());
             let frame =
                 Frame { from, to, reads: Minor::OURS, head: Head::Quorum(Box::new(envelope)) };
-            self.node.on_frame(addr(by), &frame, &[], 0);
+            self.cluster[0].on_frame(addr(by), &frame, &[], 0);
         }
         let said = self.wait(Duration::from_millis(20));
         said.iter().any(|message| matches!(message, Message::Register { .. }))

@@ -1,14 +1,14 @@
 //! How often a write crosses between zones, and how long it takes, in whole nodes on virtual time.
 //! Each run is compared with the same cluster in which no node knows its zone.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
+use super::cluster::{Cluster, Datagram, Network};
 use crate::core::Node;
 use crate::core::context::rng::Rng;
 use crate::core::context::tests::{addr, identity};
 use crate::core::state::Batch;
-use crate::wire::{DATAGRAM_MAX, Minor};
+use crate::wire::Minor;
 use crate::{Config, Identity, Metadata};
 
 const MS: Duration = Duration::from_millis(1);
@@ -18,15 +18,30 @@ const VALUE_LEN: usize = 50_000;
 
 /// Node `n` is in zone `n % zones`. A datagram takes 0.25 ms within a zone, and 1 ms between zones.
 #[derive(Clone)]
-struct Cluster {
-    now: Duration,
+struct Zones {
+    nodes: usize,
     zones: usize,
-    nodes: Vec<Node>,
-    /// By arrival and number: the sender, the receiver and the datagram.
-    on_the_way: BTreeMap<(Duration, u64), (usize, usize, Vec<u8>)>,
-    sent: u64,
     bytes_across: usize,
     fault: Fault,
+}
+
+impl Network for Zones {
+    fn carry(&mut self, from: usize, mut datagram: Datagram) -> Option<Datagram> {
+        let to = (0..self.nodes).find(|&to| addr(to as u8) == datagram.to).expect("a node");
+        if [Fault::Dead(from), Fault::Dead(to)].contains(&self.fault) {
+            return None;
+        }
+        if from % self.zones == to % self.zones {
+            datagram.arrives += MS / 4;
+        } else {
+            datagram.arrives += MS;
+            self.bytes_across += datagram.bytes.len() + HEADERS_LEN;
+        }
+        if self.fault == Fault::Slow(from) {
+            datagram.arrives += 100 * MS;
+        }
+        Some(datagram)
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -43,9 +58,9 @@ struct Spread {
     time: Duration,
 }
 
-impl Cluster {
+impl Cluster<Zones> {
     /// A settled cluster, in which the first `labelled` nodes know their zones.
-    fn new(count: usize, zones: usize, labelled: usize) -> Self {
+    fn settled(count: usize, zones: usize, labelled: usize) -> Self {
         let node = |at: usize| {
             let identity = Identity { boot: Minor::announce([at as u8; 11]), ..identity(at as u8) };
             let mut setup = super::setup(Config::builder("zones"), identity, at as u8, None);
@@ -56,19 +71,12 @@ impl Cluster {
             }
             Node::new(Duration::ZERO.into(), setup)
         };
-        let mut cluster = Self {
-            now: Duration::ZERO,
-            zones,
-            nodes: (0..count).map(node).collect(),
-            on_the_way: BTreeMap::new(),
-            sent: 0,
-            bytes_across: 0,
-            fault: Fault::None,
-        };
+        let network = Zones { nodes: count, zones, bytes_across: 0, fault: Fault::None };
+        let mut cluster = Self::new(network, (0..count).map(node));
         cluster.run(2000 * MS);
         cluster.write(0, 8);
         cluster.run(6000 * MS);
-        assert!(cluster.nodes.iter().all(|node| node.members().count() == count));
+        assert!(cluster.nodes().all(|node| node.members().count() == count));
         cluster
     }
 
@@ -77,7 +85,7 @@ impl Cluster {
         let mut rng = Rng::new(1);
         let value: Vec<u8> = (0..len / 8).flat_map(|_| rng.word().to_le_bytes()).collect();
         let batch = Batch::new().set("ring", value);
-        let version = self.nodes[writer].write_state(self.now.into(), &batch).expect("fits");
+        let version = self.hosts[writer].node.write_state(self.now.into(), &batch).expect("fits");
         self.drain(writer);
         version
     }
@@ -85,7 +93,8 @@ impl Cluster {
     /// Plays a write in a clone, until all healthy nodes have it. The copies include the offers and
     /// heartbeats of that time.
     fn spread(&self, writer: usize, fault: Fault) -> Spread {
-        let mut cluster = Self { fault, bytes_across: 0, ..self.clone() };
+        let mut cluster = self.clone();
+        cluster.network = Zones { fault, bytes_across: 0, ..cluster.network };
         let version = cluster.write(writer, VALUE_LEN);
         let id = identity(writer as u8).id;
         let is_served = |(at, node): (usize, &Node)| {
@@ -93,73 +102,27 @@ impl Cluster {
             [Fault::Dead(at), Fault::Slow(at)].contains(&fault)
                 || copy.is_some_and(|copy| copy.version() == version)
         };
-        while !cluster.nodes.iter().enumerate().all(is_served) {
+        while !cluster.nodes().enumerate().all(is_served) {
             assert!(cluster.now < self.now + 60_000 * MS, "the write does not arrive");
             cluster.run(5 * MS);
         }
         Spread {
-            copies: cluster.bytes_across as f64 / VALUE_LEN as f64,
+            copies: cluster.network.bytes_across as f64 / VALUE_LEN as f64,
             time: cluster.now - self.now,
         }
     }
 
     /// The bytes that a node sends to other zones in a second without writes.
     fn idle_rate(mut self) -> usize {
-        self.bytes_across = 0;
+        self.network.bytes_across = 0;
         self.run(2000 * MS);
-        self.bytes_across / 2 / self.nodes.len()
-    }
-
-    fn run(&mut self, length: Duration) {
-        let until = self.now + length;
-        loop {
-            let timeouts = self.nodes.iter().enumerate();
-            let timeout = timeouts.filter_map(|(at, node)| Some((node.poll_timeout()?, at))).min();
-            let (due, at) = timeout.expect("the nodes run");
-            if let Some(next) = self.on_the_way.first_entry()
-                && next.key().0 <= due.min(until)
-            {
-                self.now = next.key().0;
-                let (from, to, bytes) = next.remove();
-                self.nodes[to].handle_datagram(self.now.into(), addr(from as u8), &bytes);
-                self.drain(to);
-            } else if due <= until {
-                self.now = self.now.max(due);
-                self.nodes[at].handle_timeout(self.now.into());
-                self.drain(at);
-            } else {
-                self.now = until;
-                return;
-            }
-        }
-    }
-
-    fn drain(&mut self, from: usize) {
-        let mut buf = [0; DATAGRAM_MAX];
-        while let Some(sent) = self.nodes[from].poll_transmit(&mut buf) {
-            let to = (0..self.nodes.len()).find(|&to| addr(to as u8) == sent.to).expect("a node");
-            if [Fault::Dead(from), Fault::Dead(to)].contains(&self.fault) {
-                continue;
-            }
-            let mut delay = MS / 4;
-            if from % self.zones != to % self.zones {
-                delay = MS;
-                self.bytes_across += sent.len + HEADERS_LEN;
-            }
-            if self.fault == Fault::Slow(from) {
-                delay += 100 * MS;
-            }
-            self.sent += 1;
-            let datagram = (from, to, buf[..sent.len].to_vec());
-            self.on_the_way.insert((self.now + delay, self.sent), datagram);
-        }
-        while self.nodes[from].poll_event().is_some() {}
+        self.network.bytes_across / 2 / self.hosts.len()
     }
 }
 
 /// Plays each writer and fault with and without zones, and prints the figures. Returns the most
 /// copies and the longest extra time.
-fn compare(name: &str, [blind, aware]: [&Cluster; 2], runs: &[(usize, Fault)]) -> Spread {
+fn compare(name: &str, [blind, aware]: [&Cluster<Zones>; 2], runs: &[(usize, Fault)]) -> Spread {
     let (mut before, mut after) = (Vec::new(), Vec::new());
     for &(writer, fault) in runs {
         before.push(blind.spread(writer, fault));
@@ -186,7 +149,7 @@ fn summary(runs: &[Spread]) -> String {
 
 #[test]
 fn a_write_crosses_three_zones_a_few_times_and_arrives_little_later() {
-    let (blind, aware) = (Cluster::new(24, 3, 0), Cluster::new(24, 3, 24));
+    let (blind, aware) = (Cluster::settled(24, 3, 0), Cluster::settled(24, 3, 24));
     let writers = [0, 1, 2].map(|writer| (writer, Fault::None));
     let healthy = compare("healthy", [&blind, &aware], &writers);
     assert!(healthy.copies <= 6.0 && healthy.time <= 300 * MS);
@@ -198,7 +161,7 @@ fn a_write_crosses_three_zones_a_few_times_and_arrives_little_later() {
     let slow = zone.map(|node| (0, Fault::Slow(node)));
     assert!(compare("one slow", [&blind, &aware], &slow).time <= 300 * MS);
 
-    let mixed = Cluster::new(24, 3, 12);
+    let mixed = Cluster::settled(24, 3, 12);
     assert!(compare("half without a zone", [&blind, &mixed], &writers).time <= 300 * MS);
 
     let [before, after] = [blind, aware].map(Cluster::idle_rate);
