@@ -11,7 +11,7 @@ use gossip::lease::{Epoch, LeaseName, LeaseState};
 use gossip::voters::View;
 use gossip::{Event, Incarnation, NodeId};
 
-use crate::{Case, all_caught, loses_vouchers, newest_view, silenced};
+use crate::support::{Case, all_caught, loses_vouchers, newest_view, silenced};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::Check as _;
 use gossip_sim::invariants::leases::NoTwoInQuorum;

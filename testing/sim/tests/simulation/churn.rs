@@ -369,7 +369,12 @@ fn a_paused_node_brings_no_forgotten_member_back_for_nodes_that_joined_later() {
 fn a_node_that_passes_on_forgotten_members_is_caught() {
     let scenario = Scenario::calm(1, 8, 100).with_forgetting_in_a_pause();
     run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
-    crate::all_caught(&[(&scenario, &passes_on_old_records, &["forgotten"], "old records")]);
+    crate::support::all_caught(&[(
+        &scenario,
+        &passes_on_old_records,
+        &["forgotten"],
+        "old records",
+    )]);
 }
 
 #[test]
@@ -479,7 +484,7 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
     };
     // Probes to a crashed process are answered in its name, so no check ever fails.
     let answers_for_the_dead = |world: &mut World| world.mutants.answers_for_dead = true;
-    crate::all_caught(&[
+    crate::support::all_caught(&[
         (&scenario, &keeps_findings_to_itself, &["L5"], "keeps its findings to itself"),
         (&scenario, &answers_for_the_dead, &["L5"], "answers for the dead"),
     ]);

@@ -23,7 +23,7 @@ fn calm(seed: u64, hosts: usize) -> Scenario {
 fn incarnations_after(scenario: &Scenario) -> Vec<u64> {
     let world = run(scenario, false, &|_| {})
         .unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what));
-    let newest = crate::newest_view(&world);
+    let newest = crate::support::newest_view(&world);
     assert!(newest.floor.is_some() && newest.gone.len() == GONE_MAX, "{:?}", newest.floor);
     world.hosts.iter().map(|host| host.stored).collect()
 }
@@ -78,7 +78,7 @@ fn a_lease_is_kept_while_many_leave() {
         while run.world.now < 15_000 * MS {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         }
-        let newest = crate::newest_view(&run.world);
+        let newest = crate::support::newest_view(&run.world);
         let gone =
             leaving.clone().filter(|&host| newest.gone.contains(&run.world.hosts[host].id)).count();
         let (_, grant) = newest.leases.iter().next().expect("it is still held");

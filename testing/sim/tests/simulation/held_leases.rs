@@ -11,7 +11,7 @@ fn owner_at(run: &mut Run<'_>, seed: u64, intervals: u64) -> Option<String> {
     while run.world.now < intervals * 100 * MS {
         run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
     }
-    let view = crate::newest_view(&run.world);
+    let view = crate::support::newest_view(&run.world);
     view.leases.iter().next().map(|(_, grant)| grant.owner.id.to_string())
 }
 
@@ -27,7 +27,7 @@ fn a_lease_outlives_a_change_of_voters() {
         while run.world.now < 13 * SECOND {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
         }
-        let view = crate::newest_view(&run.world);
+        let view = crate::support::newest_view(&run.world);
         let voters: Vec<&str> =
             view.electorate.voters.iter().map(|(_, name)| name.as_str()).collect();
         assert_eq!(voters.len(), 3, "{voters:?}");
@@ -143,7 +143,7 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
     for seed in 1..21 {
         let scenario = cut(seed, 300);
         let mut run = Run::new(&scenario, false, &|_| {});
-        while crate::newest_view_if_any(&run.world)
+        while crate::support::newest_view_if_any(&run.world)
             .is_none_or(|view| !view.suspended.contains(&name))
         {
             assert!(
@@ -157,7 +157,7 @@ fn an_owner_that_voters_reach_again_is_not_lost_with_a_few_datagrams() {
         while run.world.now < (at + 30) * 100 * MS {
             run.step().unwrap_or_else(|failure| panic!("{}", failure.what));
         }
-        let view = crate::newest_view(&run.world);
+        let view = crate::support::newest_view(&run.world);
         assert!(!view.suspended.contains(&name), "seed {seed}: it is let in again, or dead");
         lost += u32::from(view.gone.contains(&name));
     }
@@ -201,7 +201,7 @@ fn a_node_that_has_announced_a_pause_is_not_declared_dead_by_voters_that_start_m
         });
         let world =
             run(&scenario, false, &|_| {}).unwrap_or_else(|failure| panic!("{}", failure.what));
-        let view = crate::newest_view(&world);
+        let view = crate::support::newest_view(&world);
         let name = gossip::NodeId::new("n4").expect("a name");
         assert!(!view.gone.contains(&name), "seed {seed}: {:?}", view.gone);
     }

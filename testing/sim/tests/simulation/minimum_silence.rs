@@ -12,7 +12,7 @@ fn dead(scenario: &Scenario, until: u64) -> (usize, bool) {
     while run.world.now < until {
         run.step().unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what));
     }
-    let view = crate::newest_view(&run.world);
+    let view = crate::support::newest_view(&run.world);
     (view.gone.len(), view.epoch > gossip::lease::Epoch::GENESIS)
 }
 

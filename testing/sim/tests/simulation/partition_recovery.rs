@@ -38,7 +38,7 @@ fn no_node_is_dead_because_three_parts_meet_again() {
     let mut dead = 0;
     for seed in 1..=apart_seeds() {
         let scenario = three_parts(Scenario::calm(seed, 20, 800).voters(5), 50, 80);
-        let gone = crate::newest_view(&run_until(&scenario, 80 * SECOND).world).gone.len();
+        let gone = crate::support::newest_view(&run_until(&scenario, 80 * SECOND).world).gone.len();
         if gone > 0 {
             println!("seed {seed}: {gone} dead");
         }
@@ -60,12 +60,12 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
         let mut run = run_until(&often, 6 * SECOND);
         while run.world.now < 80 * SECOND {
             run.step().unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.what));
-            let view = crate::newest_view(&run.world);
+            let view = crate::support::newest_view(&run.world);
             let at_ms = run.world.now * 1000 / SECOND;
             assert!(view.suspended.is_empty(), "seed {seed}: {:?} at {at_ms} ms", view.suspended);
         }
         assert_eq!(
-            crate::newest_view(&run.world).gone.len(),
+            crate::support::newest_view(&run.world).gone.len(),
             0,
             "seed {seed}: no node has crashed"
         );
@@ -88,7 +88,7 @@ fn no_node_is_dead_because_one_that_meets_the_others_is_new() {
             if restarts {
                 scenario = scenario.with(52, 56, Fault::Crash { host: 4, disk: true });
             }
-            let view = crate::newest_view(&run_until(&scenario, 130 * SECOND).world);
+            let view = crate::support::newest_view(&run_until(&scenario, 130 * SECOND).world);
             let killed = gossip::NodeId::new("n4").expect("a name");
             let others = view.gone.iter().filter(|(node, _)| **node != killed).count();
             assert_eq!(others, 0, "seed {seed}, restarts: {restarts}: no other node has crashed");
@@ -116,7 +116,7 @@ fn a_node_that_crashed_is_dead_soon_after_the_others_meet_though_not_for_long() 
         );
         let run = run_until(&scenario, 54 * SECOND);
         let (view, killed) =
-            (crate::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
+            (crate::support::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
         assert!(
             view.gone.contains(&killed),
             "seed {seed}: the outage ended at 52 s, and the next begins at 55"
@@ -139,7 +139,7 @@ fn a_voter_that_comes_and_goes_does_not_keep_others_from_a_verdict() {
         );
         let run = run_until(&scenario, 12 * SECOND);
         let (view, killed) =
-            (crate::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
+            (crate::support::newest_view(&run.world), gossip::NodeId::new("n2").expect("a name"));
         assert!(view.gone.contains(&killed), "seed {seed}: killed at 10.3 s");
     }
 }

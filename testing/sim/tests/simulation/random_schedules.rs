@@ -1,0 +1,141 @@
+//! Random schedules of faults, and their replay and shrinking.
+
+use gossip_sim::campaign::{Batch, Outcome, run_seeds, shrink};
+use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::mutants;
+use gossip_sim::power_failures::{choose, crash_at_writes};
+use gossip_sim::run::{Run, env, run};
+
+use crate::support::{decisive, eventful};
+
+/// Random schedules of faults, with 5 to 30 nodes each.
+#[test]
+fn seeds() {
+    hold(Batch {
+        first: env("SIM_FIRST", 1),
+        // Half a minute on two slow cores.
+        count: env("SIM_SEEDS", 60),
+        hosts_max: env("SIM_HOSTS", u64::MAX),
+        recorded: env("SIM_RECORD", 0) > 0,
+        writes: writes(),
+        threads: env("SIM_THREADS", 2),
+    });
+}
+
+/// At how many of its writes each seed is to crash.
+fn writes() -> u64 {
+    match std::env::var("SIM_WRITES") {
+        Ok(all) if all == "all" => u64::MAX,
+        _ => env("SIM_WRITES", 0),
+    }
+}
+
+/// Runs seeds, all of which must pass. Returns the number of writes at which there were crashes.
+fn hold(batch: Batch) -> u64 {
+    let Batch { first, count, .. } = batch;
+    let Outcome { seeds, writes, failures } = run_seeds(batch);
+    println!(
+        "{seeds} of the seeds {first} to {}, with crashes before and after {writes} writes",
+        first + count - 1
+    );
+    assert!(failures.is_empty(), "{} seeds failed, the first: {}", failures.len(), failures[0]);
+    assert!(seeds > 0, "no seed is as wanted");
+    writes
+}
+
+/// At every write of a short run, the power fails once before the disk has the write, and once
+/// right after.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn the_power_may_fail_at_every_write() {
+    for seed in 1..4 {
+        let scenario = decisive(seed);
+        let mut whole = Run::new(&scenario, false, &|_| {});
+        whole.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
+        assert!(whole.writes.len() > 20, "only {} writes", whole.writes.len());
+        println!("seed {seed}: {} writes", whole.writes.len());
+        crash_at_writes(&scenario, &choose(&whole.writes, u64::MAX, seed)).unwrap_or_else(
+            |crashed| {
+                panic!(
+                    "seed {seed}, write {}, after {}: {}",
+                    crashed.write, crashed.after, crashed.failure.what
+                )
+            },
+        );
+    }
+}
+
+/// The same in random schedules with few hosts. With `SIM_WRITES=all`, `seeds` does it in any
+/// number of schedules, of any size.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn the_power_may_fail_at_every_write_of_random_schedules() {
+    let threads = env("SIM_THREADS", 2);
+    let count = env("SIM_WRITE_SEEDS", 10);
+    let writes =
+        hold(Batch { first: 1, count, hosts_max: 7, recorded: false, writes: u64::MAX, threads });
+    assert!(writes > 10 * count, "only {writes} writes");
+}
+
+/// A copy of a run continues exactly as the run itself would: if it crashes at a write, its log is
+/// the same, byte for byte, as that of a run from the start that crashes there.
+#[test]
+fn a_copy_of_a_run_goes_on_in_the_same_way() {
+    let scenario = Scenario::random(3);
+    let mut whole = Run::new(&scenario, false, &|_| {});
+    whole.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
+    let chosen = choose(&whole.writes, 5, 1);
+    assert!(!chosen.is_empty());
+    for (write, step) in chosen {
+        let mut copied = Run::new(&scenario, true, &|_| {});
+        while copied.steps < step {
+            copied.step().unwrap_or_else(|failure| panic!("{}", failure.what));
+        }
+        let mut copy = copied.clone();
+        copied.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
+        copy.world.disks.crash_at = Some((write, true));
+        copy.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
+        let from_the_start =
+            run(&scenario, true, &|world| world.disks.crash_at = Some((write, true)));
+        let from_the_start = from_the_start.unwrap_or_else(|failure| panic!("{}", failure.what));
+        assert_eq!(copy.world.observers.log, from_the_start.observers.log);
+        assert_ne!(copy.world.observers.log, copied.world.observers.log, "nothing crashed");
+    }
+}
+
+#[test]
+fn a_seed_replays_to_the_last_byte() {
+    let log = |seed| {
+        let world = run(&Scenario::random(seed), true, &|_| {});
+        let world = world.unwrap_or_else(|failure| panic!("{}", failure.what));
+        (world.observers.log, world.network.stats.bytes, world.network.stats.datagrams)
+    };
+    for seed in 1..6 {
+        assert_eq!(log(seed), log(seed));
+    }
+    assert_ne!(log(1).0, log(2).0);
+}
+
+#[test]
+fn shrinking_keeps_what_matters() {
+    let scenario = eventful(3);
+    let small = shrink(&scenario, &mutants::membership::hides_its_pauses);
+    assert_eq!(small.faults.len(), 1, "{:#?}", small.faults);
+    assert!(matches!(small.faults[0].fault, Fault::Pause(_)));
+}
+
+/// Datagrams that decode but have arbitrary content: nothing panics, and nothing grows without
+/// bound.
+#[test]
+fn nonsense_with_good_checksums_is_survived() {
+    for seed in 0..20 {
+        let mut scenario = Scenario::calm(seed, 6, 100);
+        scenario.end = scenario.calm;
+        let outcome = run(&scenario, false, &mutants::membership::garbles_datagrams);
+        // Such a cluster cannot be healthy, and the checkers may say so.
+        let Ok(world) = outcome else { continue };
+        assert!(
+            world.hosts.iter().filter_map(|h| h.node.as_ref()).all(|n| n.members().count() < 1000)
+        );
+    }
+}

@@ -1,0 +1,80 @@
+//! Scenarios and assertions that several files of tests share.
+
+use gossip::wire::Head;
+use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::mutants;
+use gossip_sim::network::Rule;
+use gossip_sim::run::{Mutation, run};
+use gossip_sim::world::World;
+
+/// The newest view that any host has.
+pub(crate) fn newest_view(world: &World) -> std::sync::Arc<gossip::voters::View> {
+    newest_view_if_any(world).expect("the cluster is bootstrapped")
+}
+
+pub(crate) fn newest_view_if_any(world: &World) -> Option<std::sync::Arc<gossip::voters::View>> {
+    let views = (0..world.hosts.len()).filter_map(|host| world.view(host));
+    views.max_by_key(|view| view.epoch).cloned()
+}
+
+/// A scenario that gives nodes something to report, to learn and to get wrong.
+pub(crate) fn eventful(seed: u64) -> Scenario {
+    Scenario::calm(seed, 7, 100)
+        .with(20, 60, Fault::Pause(2))
+        .with(30, 31, Fault::Metadata(2))
+        .with(70, 110, Fault::Net(Rule::Partition(vec![0, 1, 2])))
+        .with(80, 81, Fault::Metadata(0))
+        .with(120, 160, Fault::Pause(4))
+        .with(170, 200, Fault::Crash { host: 5, disk: true })
+}
+
+/// Four nodes, three of them voters, and several kinds of decisions.
+pub(crate) fn decisive(seed: u64) -> Scenario {
+    Scenario::calm(seed, 4, 100)
+        .voters(3)
+        .with(15, 40, Fault::Lease(3, 0))
+        .with(20, 150, Fault::Lease(0, 0))
+        .with(60, 110, Fault::Pause(3))
+        .with(130, 140, Fault::Voters(vec![0, 1, 3]))
+        .with(160, 165, Fault::Crash { host: 1, disk: true })
+}
+
+/// No node hears n4, for just long enough that it is suspended but not evicted.
+pub(crate) fn silenced(seed: u64) -> Scenario {
+    Scenario::calm(seed, 5, 100).voters(5).with(
+        150,
+        157,
+        Fault::Net(Rule::OneWay(vec![4], vec![0, 1, 2, 3])),
+    )
+}
+
+/// Removes the vouchers from all heartbeats with these sequence numbers.
+pub(crate) fn loses_vouchers(world: &mut World, heartbeats: std::ops::Range<u64>) {
+    let config = world.config.clone();
+    world.mutants.tamper = Some(mutants::forge(&config, move |_, frame, _| {
+        if let Head::Heartbeat(beat) = &mut frame.head
+            && heartbeats.contains(&beat.seq.get())
+        {
+            beat.voucher = None;
+        }
+    }));
+}
+
+/// A scenario, a mutation, the rules that may catch it, and its name.
+pub(crate) type Case<'a> = (&'a Scenario, Mutation<'a>, &'a [&'a str], &'a str);
+
+/// Checks that each mutation is caught by one of the rules that it breaks. A failure names its rule
+/// first.
+pub(crate) fn all_caught(cases: &[Case<'_>]) {
+    for (scenario, mutation, expected, name) in cases {
+        let what = caught(scenario, mutation);
+        println!("{name}: {what:.150}");
+        let rule = what.split(':').next().unwrap_or_default();
+        assert!(expected.contains(&rule), "{name} was not caught as {expected:?}: {what:?}");
+    }
+}
+
+pub(crate) fn caught(scenario: &Scenario, mutation: Mutation<'_>) -> String {
+    assert!(run(scenario, false, &|_| {}).is_ok(), "the scenario is sound without the mutation");
+    run(scenario, false, mutation).err().map(|failure| failure.what).unwrap_or_default()
+}
