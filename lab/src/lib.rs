@@ -4,6 +4,7 @@
 //!   being broken (Linux only, as it reads `/proc`).
 //! - [`scale`]: what a node costs, and how fast updates spread, in simulated clusters of many
 //!   nodes.
+//! - [`simulate`]: the simulator's scenarios, at any size.
 //! - [`cost`]: the CPU time and the throughput of real nodes, compared with a bare loop.
 //!
 //! The programs stand in the same folders: `main.rs`, and in `cost` two files with the programs'
@@ -14,3 +15,4 @@ pub mod adversity;
 pub mod cost;
 mod out;
 pub mod scale;
+pub mod simulate;

@@ -1,8 +1,8 @@
 //! Nodes of the releases among those of today, in the random schedules of the simulator. Each start
 //! of a process chooses a version anew.
 //!
-//! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST`, `SIM_SEEDS`,
-//! `SIM_THREADS` and the other variables are those of `testing/sim/tests/simulation`.
+//! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST` and
+//! `SIM_SEEDS` choose the seeds, as in `testing/sim/tests/simulation`.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -14,17 +14,18 @@ use gossip_sim::campaign::{Batch, run_seeds};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::pools::pools_are_exact;
 use gossip_sim::pods::Pods;
-use gossip_sim::run::{env, run};
+use gossip_sim::run::run;
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::{World, config};
 
 fn random_schedules(versions: &'static [Version]) {
     let batch = Batch {
-        first: env("SIM_FIRST", 1),
-        count: env("SIM_SEEDS", 12),
-        hosts_max: env("SIM_HOSTS", u64::MAX),
+        first: first_seed(1),
+        count: seed_count(12),
+        hosts_max: u64::MAX,
         recorded: false,
-        writes: env("SIM_WRITES", 0),
-        threads: env("SIM_THREADS", 2),
+        writes: 0,
+        threads: 2,
     };
     let outcome = mix::with(versions, || run_seeds(batch));
     println!("{} seeds with {versions:?}", outcome.seeds);

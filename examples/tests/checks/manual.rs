@@ -355,7 +355,7 @@ fn every_filter_of_the_simulations_selects_a_test() {
     let page = page("design/testing.md");
     let table = page
         .split("\n\n")
-        .find(|block| block.starts_with("| test | what it shows | variable |"))
+        .find(|block| block.starts_with("| test | what it shows | long form |"))
         .unwrap();
     let mut sources = Vec::new();
     collect(&root().join("testing/sim/tests/simulation"), &mut sources);

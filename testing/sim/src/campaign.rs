@@ -1,6 +1,7 @@
 //! Runs many random scenarios, and shrinks and explains those that fail.
 
 use crate::fault::Scenario;
+use crate::fingerprint::Fingerprint;
 #[cfg(feature = "lasting")]
 use crate::lasting::LastingFault;
 use crate::power_failures::{Crashed, choose, crash_at_writes};
@@ -28,7 +29,7 @@ pub fn run_seed(scenario: &Scenario, writes: u64) -> Result<u64, String> {
         let explanation =
             explain(&longer, &failure, &|world| world.disks.crash_at = Some((write, after)));
         let when = if after { "after" } else { "before" };
-        format!("with a crash at write {write}, {when} (SIM_WRITES=all to replay): {explanation}")
+        format!("with a crash at write {write}, {when} (`simulate schedules --crashes all` replays it): {explanation}")
     })?;
     Ok(chosen.len() as u64)
 }
@@ -187,4 +188,19 @@ pub fn run_seeds(batch: Batch) -> Outcome {
 fn progress(done: u64, of: u64) {
     use std::io::Write as _;
     let _ = writeln!(std::io::stderr(), "{done} of {of} seeds");
+}
+
+/// The fingerprint of each of these seeds. The threads only share the work.
+pub fn fingerprints(first: u64, count: u64, threads: u64) -> Vec<Fingerprint> {
+    let every_nth = |thread: u64| {
+        let seeds = (first + thread..first.saturating_add(count)).step_by(threads as usize);
+        seeds.map(|seed| (seed, Fingerprint::of(&Scenario::random(seed)))).collect::<Vec<_>>()
+    };
+    let mut all: Vec<(u64, Fingerprint)> = std::thread::scope(|scope| {
+        let running: Vec<_> =
+            (0..threads).map(|thread| scope.spawn(move || every_nth(thread))).collect();
+        running.into_iter().flat_map(|thread| thread.join().expect("it does not panic")).collect()
+    });
+    all.sort_unstable_by_key(|(seed, _)| *seed);
+    all.into_iter().map(|(_, fingerprint)| fingerprint).collect()
 }

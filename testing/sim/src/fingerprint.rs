@@ -1,19 +1,13 @@
 //! A hash of all that the nodes of a run do, which shows whether a code change alters their
 //! behaviour.
 
-use std::fs::OpenOptions;
-use std::io::Write;
 use std::net::{IpAddr, SocketAddr};
-use std::path::PathBuf;
 
 use gossip::Event;
 use gossip::core::quorum::Durable;
 use gossip::wire::pack;
 
 use crate::Nanos;
-
-/// The variable that names the file to which every simulated world appends its fingerprint.
-const FILE_VARIABLE: &str = "SIM_FINGERPRINT_FILE";
 
 /// Hashes of what the nodes of a run do, in order, each item with its true time and its host.
 ///
@@ -57,33 +51,6 @@ impl Fingerprint {
     pub fn reported(&mut self, now: Nanos, host: usize, event: &Event) {
         self.events.note(now, host, 'r');
         self.events.bytes(format!("{event:?}").as_bytes());
-    }
-}
-
-/// The fingerprint of a world so far. If `SIM_FINGERPRINT_FILE` is set, it is appended to that file
-/// when the world ends.
-#[derive(Debug, Clone, Default)]
-pub struct WorldFingerprint {
-    pub current: Fingerprint,
-    file: Option<PathBuf>,
-}
-
-impl WorldFingerprint {
-    /// `None` unless the file is asked for, because hashing slows a run down.
-    pub fn from_environment() -> Option<Self> {
-        let file = std::env::var_os(FILE_VARIABLE)?;
-        Some(Self { current: Fingerprint::default(), file: Some(file.into()) })
-    }
-}
-
-impl Drop for WorldFingerprint {
-    fn drop(&mut self) {
-        let Some(path) = &self.file else { return };
-        let line = format!("{} {}\n", std::thread::current().name().unwrap_or("-"), self.current);
-        let file = OpenOptions::new().create(true).append(true).open(path);
-        if let Err(error) = file.and_then(|mut file| file.write_all(line.as_bytes())) {
-            panic!("{FILE_VARIABLE}={}: {error}", path.display());
-        }
     }
 }
 

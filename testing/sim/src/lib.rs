@@ -8,7 +8,7 @@
 //! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only
 //! the public interface of `gossip`, so that it tests what users get.
 //!
-//! The tests in `tests/simulation` run it, and the `scale` program of `lab` uses it for
+//! The tests in `tests/simulation` run it. The programs `simulate` and `scale` of `lab` use it for
 //! measurements.
 #![allow(
     missing_docs,
@@ -38,6 +38,9 @@ pub mod record;
 pub mod rng;
 pub mod run;
 pub mod scale;
+#[cfg(feature = "scenarios")]
+pub mod scenarios;
+pub mod seeds;
 pub mod suspicions;
 pub mod traffic;
 pub mod world;

@@ -6,7 +6,7 @@ use gossip::{ConfigBuilder, Event};
 
 use crate::Nanos;
 use crate::fault::{Fault, Scenario, Scheduled};
-use crate::fingerprint::{Fingerprint, WorldFingerprint};
+use crate::fingerprint::Fingerprint;
 use crate::invariants::Check as _;
 use crate::invariants::Checks;
 use crate::invariants::liveness::settled;
@@ -37,11 +37,11 @@ impl Fingerprint {
     /// The fingerprint of a whole run, without checkers.
     pub fn of(scenario: &Scenario) -> Self {
         let mut run = Run::new(scenario, false, &|world| {
-            world.observers.fingerprint = Some(WorldFingerprint::default());
+            world.observers.fingerprint = Some(Self::default());
         });
         run.unchecked = true;
         while run.step().expect("nothing is checked") {}
-        run.world.observers.fingerprint.expect("it was set above").current
+        run.world.observers.fingerprint.expect("it was set above")
     }
 }
 
@@ -229,9 +229,4 @@ impl<'a> Run<'a> {
     pub fn failed(&self, what: String) -> Failure {
         Failure { at: self.world.now, what, log: self.world.observers.log.clone() }
     }
-}
-
-/// A number from the environment.
-pub fn env(name: &str, default: u64) -> u64 {
-    std::env::var(name).ok().and_then(|value| value.parse().ok()).unwrap_or(default)
 }

@@ -20,7 +20,7 @@ impl World {
     fn carry(&mut self, from: usize, to: SocketAddr, bytes: &[u8], sealed: Option<[u8; 5]>) {
         self.hosts[from].sent += 1;
         if let Some(fingerprint) = &mut self.observers.fingerprint {
-            fingerprint.current.sent(self.now, from, to, bytes);
+            fingerprint.sent(self.now, from, to, bytes);
         }
         let host = self.addrs.get(&to).copied();
         host.into_iter().for_each(|host| self.refuse_on_path(from, host, to));

@@ -105,7 +105,7 @@ impl World {
             return;
         };
         if let Some(fingerprint) = &mut self.observers.fingerprint {
-            fingerprint.current.wrote(self.now, index, &durable);
+            fingerprint.wrote(self.now, index, &durable);
         }
         host.writing = Some(durable);
         let starts = host.starts;

@@ -68,7 +68,7 @@ impl World {
         {
             self.log(|| format!("n{index}: {event:?}"));
             if let Some(fingerprint) = &mut self.observers.fingerprint {
-                fingerprint.current.reported(self.now, index, &event);
+                fingerprint.reported(self.now, index, &event);
             }
             let host = &mut self.hosts[index];
             host.suspicions.apply(&host.id, &event);

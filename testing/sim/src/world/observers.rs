@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::World;
 use crate::Nanos;
-use crate::fingerprint::WorldFingerprint;
+use crate::fingerprint::Fingerprint;
 use crate::host::Packet;
 use crate::traffic::Traffic;
 
@@ -13,7 +13,7 @@ pub struct Observers {
     /// A readable account of the run, if enabled.
     pub log: Option<String>,
     /// The hash of all that the nodes do, if enabled.
-    pub fingerprint: Option<WorldFingerprint>,
+    pub fingerprint: Option<Fingerprint>,
     /// Counts what all hosts send, if enabled.
     pub traffic: Option<Traffic>,
     /// When each host was paused, from and until.
@@ -37,7 +37,7 @@ impl Observers {
     pub(super) fn new(hosts: usize) -> Self {
         Self {
             log: None,
-            fingerprint: WorldFingerprint::from_environment(),
+            fingerprint: None,
             traffic: None,
             pauses: vec![Vec::new(); hosts],
             records_heartbeats: true,

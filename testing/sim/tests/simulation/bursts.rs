@@ -4,19 +4,16 @@ use gossip_sim::SECOND;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::Run;
+use gossip_sim::seeds::seed_range;
 
 /// T4: for seconds at a time, some nodes do not hear a node, and it does not hear others. It is
 /// alive, and what matters reaches it through other nodes. With half of W, a node is evicted in two
 /// of these ten seeds.
-///
-/// `BURST_SEEDS=n` runs the first n seeds instead.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_dead_because_links_lose_in_long_bursts() {
-    let many = std::env::var("BURST_SEEDS").ok().and_then(|n| n.parse().ok());
-    let seeds = many.map_or(21..=30, |many| 1..=many);
     let mut dead = 0;
-    for seed in seeds {
+    for seed in seed_range(21, 10) {
         let mut scenario = Scenario::calm(seed, 20, 100).voters(5).with(
             50,
             650,

@@ -1,102 +1,32 @@
 //! Clusters whose crashed members get no verdict, because there are no voters or a majority of them
 //! is down.
-//!
-//! `SIM_CHURN=20000 cargo test --release -p gossip-sim --test simulation many_crashed_names --
-//! --include-ignored --nocapture` crashes that many names.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use gossip::core::Node;
 use gossip::error::CommandError;
 use gossip::wire::{Item, More};
-use gossip::{Config, ConfigBuilder, Event, NodeId, Opinion};
+use gossip::{Event, NodeId, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
-use gossip_sim::host::Host;
 use gossip_sim::invariants::pools::{pool, pools_are_exact};
 use gossip_sim::mutants::forge;
 use gossip_sim::mutants::membership::passes_on_old_records;
 use gossip_sim::network::Rule;
-use gossip_sim::run::{env, run};
+use gossip_sim::run::run;
+use gossip_sim::scenarios::churn::{
+    CrashedNames, Voters, add_node, cluster, node, offered_for, running,
+};
+use gossip_sim::seeds::{seed_count, seed_range};
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos, SECOND};
 
 use crate::membership::events;
-
-/// Whether a cluster has voters, and whether they can decide.
-#[derive(Debug, Clone, Copy, PartialEq)]
-enum Voters {
-    None,
-    Up,
-    MajorityDown,
-}
-
-fn cluster(config: ConfigBuilder, nodes: usize, voters: Voters, seed: u64) -> World {
-    let founders = (0..if voters == Voters::None { 0 } else { 3 }).map(|n| format!("n{n}"));
-    let mut world = World::new(config.voters(founders).build().expect("valid"), nodes, seed);
-    (world.driver.refreshes_seeds, world.observers.records_heartbeats) = (true, false);
-    if voters != Voters::None {
-        world.give_disks();
-    }
-    world.start_all();
-    world.run_for(Duration::from_secs(15));
-    if voters == Voters::MajorityDown {
-        world.crash(1);
-        world.crash(2);
-        world.run_for(Duration::from_secs(5));
-    }
-    pools_are_exact(&world).expect("the cluster has formed");
-    world
-}
-
-fn node(world: &World, host: usize) -> &Node {
-    world.hosts[host].node.as_ref().expect("it runs")
-}
-
-fn running(world: &World) -> Vec<usize> {
-    (0..world.hosts.len()).filter(|&host| world.hosts[host].is_up()).collect()
-}
-
-/// Starts a node under a new name, and returns its host.
-fn add_node(world: &mut World) -> usize {
-    let index = world.hosts.len();
-    let host = Host::new(index, &mut world.rng);
-    world.addrs.insert(host.addr, index);
-    world.hosts.push(host);
-    world.observers.pauses.push(Vec::new());
-    world.start(index, 1);
-    world.drain(index);
-    index
-}
 
 fn forget(world: &mut World, host: usize, member: usize) -> Result<(), CommandError> {
     let (now, id) = (world.hosts[host].now(world.now), world.hosts[member].id.clone());
     let result = world.hosts[host].node.as_mut().expect("it runs").forget(now, &id);
     world.drain(host);
     result
-}
-
-/// Kills hosts and runs for `length`. Returns the last time, from the kill on, at which a pool had
-/// one of them.
-fn offered_for(world: &mut World, victims: &[usize], length: Nanos, step: Nanos) -> Nanos {
-    victims.iter().for_each(|&host| world.crash(host));
-    let dead: BTreeSet<NodeId> = victims.iter().map(|&host| world.hosts[host].id.clone()).collect();
-    let (survivors, mut last) = (running(world), 0);
-    for elapsed in (step..=length).step_by(step as usize) {
-        world.run_for(Duration::from_nanos(step));
-        if survivors.iter().any(|&host| !pool(&world.hosts[host]).is_disjoint(&dead)) {
-            last = elapsed;
-        }
-    }
-    last
-}
-
-/// Bytes a second that a running node sends, with IP and UDP headers.
-fn idle_traffic(world: &mut World) -> u64 {
-    let sent = |world: &World| world.network.stats.bytes + 28 * world.network.stats.datagrams;
-    let before = sent(world);
-    world.run_for(Duration::from_secs(20));
-    (sent(world) - before) / 20 / running(world).len() as u64
 }
 
 /// The pool's hold time takes the other 500 ms of the 2 s.
@@ -106,7 +36,7 @@ const OFFERED_MAX: Nanos = 1_500 * MS;
 #[ignore = "slow: .ci/slow runs it"]
 fn crashed_members_leave_every_pool_in_time_and_stay_out() {
     let mut longest = 0;
-    for seed in 0..env("SIM_CHURN_SEEDS", 1) {
+    for seed in seed_range(0, 1) {
         for voters in [Voters::None, Voters::Up, Voters::MajorityDown] {
             for nodes in [3, 5, 16, 20, 100]
                 .into_iter()
@@ -215,46 +145,8 @@ fn a_suspected_member_is_not_offered_again_when_its_accusers_go() {
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn many_crashed_names_cost_neither_speed_nor_traffic_nor_memory() {
-    let names = env("SIM_CHURN", 600) as usize;
-    let members_max = if names > 16_384 { 16_384 } else { names / 2 };
     for nodes in [6, 24] {
-        let settings = Config::builder("sim")
-            .members_max(members_max)
-            .forget_after(Duration::from_secs(86_400));
-        let mut world = cluster(settings, nodes, Voters::None, 1);
-        world.run_for(Duration::from_secs(30));
-        let measure = |world: &World| {
-            let traffic = idle_traffic(&mut world.clone());
-            let noticed = |host: usize| {
-                let mut world = world.clone();
-                world.run_for(Duration::from_millis(137 * host as u64));
-                offered_for(&mut world, &[host], 600 * MS, 10 * MS)
-            };
-            (traffic, (1..nodes).map(noticed).sum::<Nanos>() / (nodes as u64 - 1) / MS)
-        };
-        let fresh = measure(&world);
-        for _ in 0..names / 20 {
-            let pods: Vec<usize> = (0..20).map(|_| add_node(&mut world)).collect();
-            world.run_for(Duration::from_secs(2));
-            pods.into_iter().for_each(|host| world.crash(host));
-        }
-        world.run_for(Duration::from_secs(30));
-        assert_eq!(pools_are_exact(&world), Ok(()));
-        let listed = node(&world, 0).members().count();
-        assert_eq!((listed, node(&world, 0).counters().members_refused), (members_max, 0));
-        let (oldest, newest) = (&world.hosts[nodes].id, &world.hosts[world.hosts.len() - 1].id);
-        assert!(
-            node(&world, 0).member(oldest).is_none() && node(&world, 0).member(newest).is_some()
-        );
-        let after = measure(&world);
-        println!(
-            "{nodes} nodes, (bytes/s, ms until noticed): {fresh:?} when fresh, {after:?} after \
-             {names} crashed names"
-        );
-        assert!(
-            2 * after.0 <= 3 * fresh.0 && 4 * after.1 <= 5 * fresh.1,
-            "{fresh:?}, then {after:?}"
-        );
+        assert_eq!(CrashedNames::measure(nodes, 600).check(), Ok(()));
     }
 }
 
@@ -332,7 +224,7 @@ fn a_member_is_forgotten_on_request_and_hearsay_does_not_bring_it_back() {
 /// The node that joins has no tombstone, and the paused one still takes the member for reachable.
 #[test]
 fn a_paused_node_brings_no_forgotten_member_back_for_nodes_that_joined_later() {
-    for seed in 0..env("SIM_CHURN_SEEDS", 6) {
+    for seed in seed_range(0, 6) {
         let nodes = [6, 20, 6, 20, 6, 100][seed as usize % 6];
         let settings = config(100).forget_after(Duration::from_secs(3));
         let mut world = World::new(settings.build().expect("valid"), nodes, seed);
@@ -425,7 +317,7 @@ fn what_a_cut_off_node_concludes_takes_no_other_member_out_of_service() {
         Rule::Partition(vec![29]),
         Rule::Partition((20..30).collect()),
     ];
-    for (seed, cut) in (0..3 * env("SIM_CHURN_SEEDS", 1)).zip(cuts.iter().cycle()) {
+    for (seed, cut) in (0..3 * seed_count(1)).zip(cuts.iter().cycle()) {
         let mut world = cluster(config(100), 30, Voters::None, seed);
         let well: BTreeSet<NodeId> = world.hosts[..20].iter().map(|host| host.id.clone()).collect();
         world.network.rules.push((0, cut.clone()));
@@ -494,7 +386,7 @@ fn nodes_whose_pools_stay_wrong_are_caught() {
 /// through the three newest, which are the last to hear of a kill.
 #[test]
 fn killed_members_leave_every_pool_in_time_in_the_economy_profile() {
-    for seed in 0..env("SIM_CHURN_SEEDS", 3) {
+    for seed in seed_range(0, 3) {
         let mut world = cluster(config(800).economy(), 8, Voters::None, seed);
         world.run_for(Duration::from_secs(45));
         world.driver.refreshes_seeds = false;

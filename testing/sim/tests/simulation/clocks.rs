@@ -10,70 +10,17 @@ use gossip_sim::invariants::Check as _;
 use gossip_sim::invariants::clocks::ClockBounds;
 use gossip_sim::mutants::clocks as broken;
 use gossip_sim::network::Rule;
-use gossip_sim::rng::Rng;
-use gossip_sim::run::{Mutation, Run, env};
+use gossip_sim::run::{Mutation, Run};
+use gossip_sim::scenarios::clocks::{CheckedBounds, check, scenario};
+use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
-use gossip_sim::{MS, Nanos, SECOND};
-
-/// A cluster of 3 to 12 hosts whose clocks drift, are slewed and set, on a network that is slower
-/// in one direction.
-fn scenario(seed: u64) -> Scenario {
-    let mut rng = Rng::new(seed);
-    let hosts = 3 + rng.index(10);
-    let mut scenario = Scenario::calm(seed, hosts, [50, 100, 200][rng.index(3)]);
-    scenario.voters = 1 + rng.index(hosts.min(7));
-    scenario.full_mesh_max = [4, 32][rng.index(2)];
-    scenario.defers_reads = rng.chance(0.5);
-    for _ in 0..rng.between(3, 12) {
-        let from = rng.between(20, 250);
-        let until = from + rng.between(5, 120);
-        let host = rng.index(hosts);
-        let fault = match rng.index(11) {
-            0 | 1 => Fault::Drift(host, rng.between(0, 1_000) as i32 - 500),
-            2 | 3 => Fault::Slew(host, rng.between(0, 166_000) as i32 - 83_000),
-            4 => Fault::WallJump(host, rng.between(0, 20) as i32 - 10),
-            5 => Fault::WallSet(host, rng.between(0, 40_000) as i32 - 20_000),
-            6 => Fault::Net(Rule::Slow(rng.side(hosts), rng.side(hosts), rng.between(MS, SECOND))),
-            7 => Fault::Net(Rule::Jitter(rng.between(MS, 50 * MS))),
-            8 => Fault::Net(Rule::Loss(0.4 * rng.unit())),
-            9 => Fault::Pause(host),
-            _ => Fault::Crash { host, disk: true },
-        };
-        scenario = scenario.with(from, until, fault);
-    }
-    scenario
-}
-
-/// Runs a schedule, and checks every host after each of its steps.
-fn check(scenario: &Scenario, mutation: Mutation<'_>) -> Result<ClockBounds, String> {
-    let mut checker = ClockBounds::default();
-    let mut run = Run::new(scenario, false, mutation);
-    while let Some(touched) = run.advance() {
-        for (host, events) in touched {
-            checker.after(&run.world, host, &events)?;
-        }
-    }
-    Ok(checker)
-}
+use gossip_sim::{MS, Nanos};
 
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn the_truth_is_inside_every_bound_after_every_step() {
-    let (first, seeds) = (env("SIM_FIRST", 1), env("SIM_SEEDS", 40));
-    let (mut neighbours, mut times, mut width) = (0, 0, 0);
-    for seed in first..first + seeds {
-        let checker = check(&scenario(seed), &|_| {});
-        let checker =
-            checker.unwrap_or_else(|what| panic!("seed {seed}: {what}\n{:#?}", scenario(seed)));
-        (neighbours, times) = (neighbours + checker.neighbours, times + checker.times);
-        width += checker.width;
-    }
-    let width = width / times.max(1) / 1_000;
-    println!(
-        "{neighbours} bounds on clocks and {times} on the time held in {seeds} schedules; these \
-         left {width} µs open"
-    );
-    assert!(neighbours > 20_000 * seeds && times > 5_000 * seeds);
+    let bounds = CheckedBounds::measure(seed_range(1, 40));
+    bounds.and_then(|bounds| bounds.check()).unwrap_or_else(|what| panic!("{what}"));
 }
 
 /// In this schedule, a heartbeat lies unread while its receiver's clock is slewed, and is

@@ -7,7 +7,8 @@ use gossip::member::SuspicionReason;
 use gossip::{Event, Verdict};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
-use gossip_sim::run::{Mutation, Run, env, run};
+use gossip_sim::run::{Mutation, Run, run};
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::World;
 use gossip_sim::{MS, Nanos, SECOND};
 
@@ -187,10 +188,9 @@ fn false_notices_are_caught() {
 /// A quarter of the usual schedules have exits. These are small ones with voters, all with exits.
 #[test]
 fn exits_break_no_invariant_of_the_random_schedules() {
-    let scenarios = (env("SIM_FIRST", 1)..)
-        .map(Scenario::random)
-        .filter(|s| s.voters > 0 && s.hosts + s.spares < 11);
-    for scenario in scenarios.take(env("SIM_SEEDS", 5) as usize).map(Scenario::with_exits) {
+    let scenarios =
+        (first_seed(1)..).map(Scenario::random).filter(|s| s.voters > 0 && s.hosts + s.spares < 11);
+    for scenario in scenarios.take(seed_count(5) as usize).map(Scenario::with_exits) {
         if let Err(failure) = run(&scenario, false, &|_| {}) {
             panic!("seed {} at {} ms: {}", scenario.seed, failure.at / MS, failure.what);
         }

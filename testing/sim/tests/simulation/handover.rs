@@ -10,7 +10,8 @@ use gossip::wire::{pack, unpack};
 use gossip_sim::Nanos;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::rng::Rng;
-use gossip_sim::run::{Run, env};
+use gossip_sim::run::Run;
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::World;
 
 /// A handover on its way. The old node stays in its host, paused, because commands rely on its
@@ -85,10 +86,10 @@ fn take_over(
 #[test]
 fn handovers_break_no_invariant_of_the_random_schedules() {
     let mut handovers = 0;
-    let scenarios = (env("SIM_FIRST", 1)..)
+    let scenarios = (first_seed(1)..)
         .map(Scenario::random)
         .filter(|scenario| scenario.voters > 0 && scenario.hosts < 12);
-    for scenario in scenarios.take(env("SIM_SEEDS", 8) as usize) {
+    for scenario in scenarios.take(seed_count(8) as usize) {
         // A voter and a node that may have no vote compete for the lease.
         let (seed, rivals, interval) =
             (scenario.seed, [0, scenario.hosts - 1], scenario.interval_ms * gossip_sim::MS);

@@ -1,7 +1,5 @@
 //! Links on which no voucher depends use a reduced heartbeat rate. That saves traffic, and must not
 //! cause a lost lease or an eviction.
-//!
-//! `SIM_PACE=n` tries that many victims.
 
 use std::time::Duration;
 
@@ -9,24 +7,11 @@ use gossip::core::Node;
 use gossip::lease::LeaseState;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, NodeId};
+use gossip_sim::SECOND;
 use gossip_sim::network::Rule;
-use gossip_sim::run::env;
-use gossip_sim::world::{Step, World, config};
-use gossip_sim::{MS, Nanos, SECOND};
-
-const HOSTS: usize = 20;
-const INTERVAL: Duration = Duration::from_millis(100);
-
-/// Twenty nodes that have settled. The first five vote.
-fn cluster(watch_interval: Duration) -> World {
-    let config = config(100).watch_interval(watch_interval).voters((0..5).map(|n| format!("n{n}")));
-    let mut world = World::new(config.build().expect("valid"), HOSTS, 1);
-    world.driver.defers_reads = true;
-    world.give_disks();
-    world.start_all();
-    world.run_for(150 * INTERVAL);
-    world
-}
+use gossip_sim::scenarios::heartbeat_rate::{INTERVAL, VerdictTimes, cluster, victims};
+use gossip_sim::seeds::seed_count;
+use gossip_sim::world::{Step, World};
 
 fn node(world: &mut World, host: usize) -> &mut Node {
     world.hosts[host].node.as_mut().expect("it runs")
@@ -37,15 +22,6 @@ fn sent(world: &mut World, host: usize) -> u64 {
     let before = world.hosts[host].sent;
     world.run_for(40 * INTERVAL);
     world.hosts[host].sent - before
-}
-
-/// The same cluster at other moments, each with another host that does not vote.
-fn victims(world: &World) -> impl Iterator<Item = (World, usize)> {
-    (0..env("SIM_PACE", 15)).map(|trial| {
-        let mut world = world.clone();
-        world.run_for(Duration::from_millis(trial * 37 % 400));
-        (world, 5 + trial as usize % (HOSTS - 5))
-    })
 }
 
 #[test]
@@ -124,29 +100,13 @@ fn a_lease_that_is_wanted_again_does_not_rest_on_old_promises() {
 
 #[test]
 fn deaths_are_decided_about_as_soon_as_with_all_heartbeats() {
-    let decided = |(mut world, victim): (World, usize)| {
-        let killed = world.now;
-        world.crash(victim);
-        while world.view(0).is_some_and(|view| view.gone.is_empty()) {
-            world.step(killed + 5 * SECOND).expect("a verdict");
-        }
-        world.now - killed
-    };
-    let [all, few] = [INTERVAL, 4 * INTERVAL].map(|apart| {
-        let mut times: Vec<Nanos> = victims(&cluster(apart)).map(decided).collect();
-        times.sort_unstable();
-        let (median, worst) = (times[times.len() / 2], times[times.len() - 1]);
-        println!("watched every {apart:?}: dead after {} ms, {} at worst", median / MS, worst / MS);
-        (median, worst)
-    });
-    // Fewer observers expect each heartbeat, so the first of them notices later.
-    assert!(few.0 <= all.0 + 25 * MS && few.1 <= all.1 + 100 * MS);
+    assert_eq!(VerdictTimes::measure(15).check(), Ok(()));
 }
 
 /// D7
 #[test]
 fn heartbeats_that_were_left_out_are_no_silence() {
-    for (mut world, victim) in victims(&cluster(4 * INTERVAL)) {
+    for (mut world, victim) in victims(&cluster(4 * INTERVAL), seed_count(15)) {
         world.pause(victim);
         world.run_for(Duration::from_millis(820));
         world.unpause(victim);

@@ -56,7 +56,7 @@ fn voters_with_slow_disks_decide_too() {
             .with(250, 900, Fault::Lease(0, 0))
             .with(300, 301, Fault::Kill(4));
         let mut run = Run::new(&scenario, false, &|world| {
-            world.disks.write_latency = (write, write + 20 * MS)
+            world.disks.write_latency = (write, write + 20 * MS);
         });
         assert_eq!(owner_at(&mut run, seed, 290).as_deref(), Some("n4"), "seed {seed}, {write} ns");
         assert_eq!(owner_at(&mut run, seed, 800).as_deref(), Some("n0"), "seed {seed}, {write} ns");

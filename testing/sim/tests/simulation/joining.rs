@@ -1,8 +1,5 @@
 //! Joining under heavy loss, with seeds that are down or appear late, and at a used address or
 //! under a used name.
-//!
-//! `SIM_JOIN_SEEDS=1000 cargo test -p gossip-sim --test simulation joining -- --nocapture` runs
-//! more seeds.
 
 use std::time::Duration;
 
@@ -10,7 +7,7 @@ use gossip::pool::{Filter, HOLD_DEFAULT, Tracker};
 use gossip::{Config, Event};
 use gossip_sim::invariants::pools::{pool, pools_are_exact};
 use gossip_sim::network::Rule;
-use gossip_sim::run::env;
+use gossip_sim::seeds::{seed_count, seed_range};
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos, SECOND};
 
@@ -209,12 +206,12 @@ fn form_at_half_loss(hosts: usize, seeds: u64, limit: Nanos) {
 
 #[test]
 fn ten_nodes_form_a_cluster_in_five_seconds_at_half_loss() {
-    form_at_half_loss(10, env("SIM_JOIN_SEEDS", 10), 5 * SECOND);
+    form_at_half_loss(10, seed_count(10), 5 * SECOND);
 }
 
 #[test]
 fn a_hundred_nodes_form_a_cluster_in_fifteen_seconds_at_half_loss() {
-    form_at_half_loss(100, env("SIM_JOIN_SEEDS", 10).div_ceil(10), 15 * SECOND);
+    form_at_half_loss(100, seed_count(10).div_ceil(10), 15 * SECOND);
 }
 
 /// The running seed waits for the other one, and meanwhile ignores nodes that have joined a
@@ -222,7 +219,7 @@ fn a_hundred_nodes_form_a_cluster_in_fifteen_seconds_at_half_loss() {
 #[test]
 fn a_seed_whose_own_seed_is_down_admits_new_nodes_at_half_loss() {
     let mut times = Vec::new();
-    for seed in 0..env("SIM_JOIN_SEEDS", 10) {
+    for seed in seed_range(0, 10) {
         let mut world = default_world(5, 0, seed);
         world.network.rules.push((0, Rule::Loss(0.5)));
         let config = world.config.clone();
@@ -256,7 +253,7 @@ fn seeds_that_are_down_get_few_requests() {
 #[test]
 fn pods_behind_a_lagging_name_merge_within_ten_seconds() {
     let mut times = Vec::new();
-    for seed in 0..env("SIM_JOIN_SEEDS", 10) {
+    for seed in seed_range(0, 10) {
         let (hosts, voters) = ([6, 20][seed as usize % 2], [0, 0, 5][seed as usize % 3]);
         let mut world = default_world(hosts, voters, seed);
         let config = world.config.clone();

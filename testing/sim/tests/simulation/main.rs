@@ -1,22 +1,11 @@
 //! Runs the real core in a simulated world of hosts, networks and faults. The crate `gossip-sim` is
 //! the simulator.
 //!
-//! `SIM_SEEDS=200000 cargo test --release -p gossip-sim --test simulation seeds` runs that many
-//! random schedules. In each one with voters, the power may fail at some host's next write. More
-//! variables:
+//! These tests assert. The program `simulate` in `lab` measures, and runs larger clusters.
 //!
-//! - `SIM_FIRST=n`: the first seed.
-//! - `SIM_THREADS=n`: the number of threads.
-//! - `SIM_HOSTS=n`: leave out seeds with more hosts. They have more writes, and longer runs from
-//!   each.
-//! - `SIM_RECORD=1`: leave out seeds that begin without tombstones.
-//! - `SIM_WRITES=n`: for up to n writes of each seed, chosen at random, go on with a crash before
-//!   the disk has the write, and with one right after, until the cluster has recovered.
-//!   `SIM_WRITES=all` does so for every write.
-//! - `SIM_LOG=file`: write the whole log of the last failed seed to this file. Otherwise only its
-//!   end is printed.
-//!
-//! `fingerprint.rs` detects whether a code change alters the nodes' behaviour.
+//! - `SIM_SEEDS=n`: how many seeds each test runs, if it has a range of them.
+//! - `SIM_FIRST=n`: the first of them. With `SIM_SEEDS=1`, this replays one seed.
+//! - `SIM_LOG=file`: where a failed seed writes its whole log. Otherwise only the end is printed.
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod address_changes;

@@ -4,6 +4,7 @@ use gossip_sim::SECOND;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::Run;
+use gossip_sim::seeds::seed_range;
 
 fn run_until(scenario: &Scenario, until: u64) -> Run<'_> {
     let mut run = Run::new(scenario, false, &|_| {});
@@ -24,19 +25,13 @@ fn three_parts(mut scenario: Scenario, from: u64, until: u64) -> Scenario {
     scenario.with(from, until, Fault::Net(part([0, 1]))).with(from, until, Fault::Net(part([2, 3])))
 }
 
-fn apart_seeds() -> u64 {
-    std::env::var("APART_SEEDS").ok().and_then(|n| n.parse().ok()).unwrap_or(10)
-}
-
 /// When three sides reconnect, each has long suspected the others, and all vouchers have expired.
 /// So an eviction can follow a suspicion within a few milliseconds. Without D6, or without either
 /// half of it, nodes are evicted in most of these runs.
-///
-/// `APART_SEEDS=n` runs the first n seeds.
 #[test]
 fn no_node_is_dead_because_three_parts_meet_again() {
     let mut dead = 0;
-    for seed in 1..=apart_seeds() {
+    for seed in seed_range(1, 10) {
         let scenario = three_parts(Scenario::calm(seed, 20, 800).voters(5), 50, 80);
         let gone = crate::support::newest_view(&run_until(&scenario, 80 * SECOND).world).gone.len();
         if gone > 0 {
@@ -53,7 +48,7 @@ fn no_node_is_dead_because_three_parts_meet_again() {
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
-    for seed in 1..=apart_seeds() {
+    for seed in seed_range(1, 10) {
         let often = (0..8).fold(Scenario::calm(seed, 20, 100).voters(5), |scenario, time| {
             three_parts(scenario, 60 + 90 * time, 90 + 90 * time)
         });
@@ -78,7 +73,7 @@ fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_dead_because_one_that_meets_the_others_is_new() {
-    for seed in 1..=apart_seeds() {
+    for seed in seed_range(1, 10) {
         for restarts in [false, true] {
             let mut scenario = Scenario::calm(seed, 20, 800)
                 .voters(5)

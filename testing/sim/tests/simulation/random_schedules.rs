@@ -4,7 +4,8 @@ use gossip_sim::campaign::{Batch, Outcome, run_seeds, shrink};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutants;
 use gossip_sim::power_failures::{choose, crash_at_writes};
-use gossip_sim::run::{Run, env, run};
+use gossip_sim::run::{Run, run};
+use gossip_sim::seeds::{first_seed, seed_count};
 
 use crate::support::{decisive, eventful};
 
@@ -12,22 +13,14 @@ use crate::support::{decisive, eventful};
 #[test]
 fn seeds() {
     hold(Batch {
-        first: env("SIM_FIRST", 1),
+        first: first_seed(1),
         // Half a minute on two slow cores.
-        count: env("SIM_SEEDS", 60),
-        hosts_max: env("SIM_HOSTS", u64::MAX),
-        recorded: env("SIM_RECORD", 0) > 0,
-        writes: writes(),
-        threads: env("SIM_THREADS", 2),
+        count: seed_count(60),
+        hosts_max: u64::MAX,
+        recorded: false,
+        writes: 0,
+        threads: 2,
     });
-}
-
-/// At how many of its writes each seed is to crash.
-fn writes() -> u64 {
-    match std::env::var("SIM_WRITES") {
-        Ok(all) if all == "all" => u64::MAX,
-        _ => env("SIM_WRITES", 0),
-    }
 }
 
 /// Runs seeds, all of which must pass. Returns the number of writes at which there were crashes.
@@ -65,15 +58,20 @@ fn the_power_may_fail_at_every_write() {
     }
 }
 
-/// The same in random schedules with few hosts. With `SIM_WRITES=all`, `seeds` does it in any
-/// number of schedules, of any size.
+/// The same in random schedules with few hosts. `simulate schedules --crashes all` does it in
+/// schedules of any size.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn the_power_may_fail_at_every_write_of_random_schedules() {
-    let threads = env("SIM_THREADS", 2);
-    let count = env("SIM_WRITE_SEEDS", 10);
-    let writes =
-        hold(Batch { first: 1, count, hosts_max: 7, recorded: false, writes: u64::MAX, threads });
+    let count = seed_count(10);
+    let writes = hold(Batch {
+        first: 1,
+        count,
+        hosts_max: 7,
+        recorded: false,
+        writes: u64::MAX,
+        threads: 2,
+    });
     assert!(writes > 10 * count, "only {writes} writes");
 }
 

@@ -1,8 +1,5 @@
 //! Reconfiguration under faults: whatever happens to the next voters before the change is decided,
 //! the old voters keep working.
-//!
-//! `SIM_CHANGES=10000 cargo test --release -p gossip-sim --test simulation old_voters --
-//! --nocapture` tries so many schedules.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -14,7 +11,7 @@ use gossip::lease::LeaseName;
 use gossip::wire::{Head, decode};
 use gossip_sim::host::Packet;
 use gossip_sim::rng::Rng;
-use gossip_sim::run::env;
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::{Next, World, config};
 use gossip_sim::{MS, Nanos, SECOND};
 
@@ -151,9 +148,6 @@ fn play(world: &mut World, schedule: &Schedule, mut each: impl FnMut(&mut World)
             return Outcome::Granted(world.now.saturating_sub(last));
         }
     }
-    if std::env::var("SIM_SHOW").is_ok() {
-        println!("last fault {last}, decided {decided:?}");
-    }
     match decided {
         Some(decided) if decided >= last && decided <= last + BALLOT => Outcome::Unlucky,
         _ => Outcome::Stuck,
@@ -172,9 +166,9 @@ fn command(
 
 #[test]
 fn whatever_happens_to_the_next_voters_the_old_voters_go_on() {
-    let count = env("SIM_CHANGES", 100);
+    let count = seed_count(100);
     let outcomes = Mutex::new((0_u64, Vec::new(), Vec::new()));
-    let first = env("SIM_FIRST", 0);
+    let first = first_seed(0);
     let next = std::sync::atomic::AtomicU64::new(first);
     std::thread::scope(|scope| {
         for _ in 0..2 {

@@ -1,60 +1,16 @@
 //! ICMP "port unreachable": a killed process is suspected at once, and a firewall or a forger costs
 //! nothing that silence would not.
-//!
-//! `REFUSAL_KILLS=n` sets the number of kills in each profile. `--nocapture` shows how soon all
-//! nodes knew.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gossip::lease::{LeaseName, LeaseState};
-use gossip::member::SuspicionReason;
-use gossip::{ConfigBuilder, Event, Opinion, Verdict};
+use gossip::{Event, Opinion, Verdict};
 use gossip_sim::invariants::membership::suspicions_are_withdrawn;
 use gossip_sim::network::Rule;
-use gossip_sim::run::env;
-use gossip_sim::world::{Step, World, config};
+use gossip_sim::scenarios::refusals::{Kills, cluster, events, refusal_reported_at};
+use gossip_sim::world::{World, config};
 use gossip_sim::{MS, Nanos, SECOND};
-
-/// A cluster with three voters that has run for fifty intervals.
-fn cluster(config: ConfigBuilder, hosts: usize, seed: u64) -> World {
-    let config = config.voters((0..3.min(hosts)).map(|n| format!("n{n}"))).build().expect("valid");
-    let mut world = World::new(config, hosts, seed);
-    world.driver.defers_reads = true;
-    world.give_disks();
-    world.start_all();
-    world.run_for(Duration::from_nanos(50 * world.interval()));
-    world
-}
-
-/// The events of the next `length`, each with the time since now and its host.
-fn events(world: &mut World, length: Nanos) -> Vec<(Nanos, usize, Event)> {
-    let (began, mut all) = (world.now, Vec::new());
-    while let Some(step) = world.step(began + length) {
-        if let Step::Host(host, events) = step {
-            all.extend(events.into_iter().map(|event| (world.now - began, host, event)));
-        }
-    }
-    all
-}
-
-/// When each host first learnt that some observer suspects `victim` because of refusals.
-fn refusal_reported_at(events: &[(Nanos, usize, Event)], victim: usize) -> BTreeMap<usize, Nanos> {
-    let name = format!("n{victim}");
-    let tells = |event: &Event| {
-        matches!(
-            event,
-            Event::SuspicionReason { target, reason: SuspicionReason::Refused, .. }
-                if target.as_str() == name
-        )
-    };
-    events
-        .iter()
-        .rev()
-        .filter(|(.., event)| tells(event))
-        .map(|&(at, host, _)| (host, at))
-        .collect()
-}
 
 fn suspicions(events: &[(Nanos, usize, Event)]) -> usize {
     events
@@ -94,38 +50,8 @@ fn processes_that_are_killed_and_restarted_in_turn_are_each_known_at_once() {
 
 #[test]
 fn all_know_of_a_killed_process_within_a_fraction_of_the_time_that_silence_takes() {
-    let kills = env("REFUSAL_KILLS", 30);
-    for (name, profile, median_max, worst_max) in
-        [("default", config(100), 50, 120), ("economy", config(800).economy(), 200, 450)]
-    {
-        let mut times = Vec::new();
-        for seed in 0..kills.div_ceil(15) {
-            let mut healthy = cluster(profile.clone(), 20, seed);
-            for _ in 0..15 {
-                let skew = healthy.rng.between(0, healthy.interval());
-                healthy.run_for(Duration::from_nanos(skew));
-                let (victim, mut world) = (healthy.rng.index(20), healthy.clone());
-                world.kill(victim);
-                let reported_at = refusal_reported_at(
-                    &events(&mut world, 2 * healthy.interval() + 20 * MS),
-                    victim,
-                );
-                assert_eq!(reported_at.len(), 19, "{name}, seed {seed}: {reported_at:?}");
-                times.extend(reported_at.values().max().map(|at| at / MS));
-            }
-        }
-        times.sort_unstable();
-        let [median, p95, p99, worst] =
-            [50, 95, 99, 100].map(|percent| times[(times.len() - 1) * percent / 100]);
-        let late = times.iter().filter(|&&ms| ms > worst_max).count();
-        println!(
-            "{name}: {} kills; median {median}, 95 % {p95}, 99 % {p99}, worst {worst} ms; {late} \
-             late",
-            times.len()
-        );
-        // Now and then no neighbour is due to send for a while. Even then, a missed heartbeat leads
-        // to a probe within two intervals.
-        assert!(median <= median_max && p95 <= worst_max, "{name}: {times:?}");
+    for kills in Kills::measure(30) {
+        assert_eq!(kills.check(), Ok(()));
     }
 }
 

@@ -9,7 +9,8 @@ use gossip::{Identity, Opinion};
 use gossip_sim::eavesdropper::Eavesdropper;
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
-use gossip_sim::run::{env, run};
+use gossip_sim::run::run;
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::World;
 
 /// Random schedules keep all invariants on encrypted links, while a fifth of all datagrams is
@@ -17,12 +18,12 @@ use gossip_sim::world::World;
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn replayed_datagrams_break_nothing() {
-    let (first, seeds) = (env("SIM_FIRST", 1), env("SIM_SEEDS", 20));
+    let (first, seeds) = (first_seed(1), seed_count(20));
     let mut repeated = 0;
     for seed in first..first + seeds {
         let scenario = Scenario::random(seed);
         let world = run(&scenario, false, &|world| {
-            world.seal(&scenario, Some(Eavesdropper::new(0.2, seed)))
+            world.seal(&scenario, Some(Eavesdropper::new(0.2, seed)));
         });
         let world = world.unwrap_or_else(|failure| panic!("seed {seed}: {failure:?}"));
         repeated += world.encryption.eavesdropper.map_or(0, |eavesdropper| eavesdropper.repeated);

@@ -17,7 +17,8 @@ use gossip_sim::invariants::state::{
 };
 use gossip_sim::network::Rule;
 use gossip_sim::rng::Rng;
-use gossip_sim::run::{env, run};
+use gossip_sim::run::run;
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::{Step, World};
 
 fn node(world: &mut World, host: usize) -> &mut Node {
@@ -52,8 +53,8 @@ fn is_about_state(world: &World, datagram: &[u8]) -> bool {
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn state_converges_on_encrypted_links_with_replays() {
-    let first = env("SIM_FIRST", 1);
-    for scenario in (first..first + env("SIM_SEEDS", 4)).map(Scenario::random) {
+    let first = first_seed(1);
+    for scenario in (first..first + seed_count(4)).map(Scenario::random) {
         let world = run(&scenario, false, &|world| {
             world.seal(&scenario, Some(Eavesdropper::new(0.2, scenario.seed)));
             world.write_state(&scenario);
@@ -277,16 +278,20 @@ fn copy_of(world: &World, host: usize, owner: usize) -> Option<(Status, usize)> 
     Some((copy.status(), copy.get("blob")?.len()))
 }
 
-/// A cluster that has just formed. `SIM_STATE_HOSTS` replaces its size.
-fn formed(hosts: u64, voters: usize) -> World {
-    let scenario = Scenario::calm(1, env("SIM_STATE_HOSTS", hosts) as usize, 100).voters(voters);
+/// A cluster that has just formed.
+fn formed(hosts: usize, voters: usize) -> World {
+    let scenario = Scenario::calm(1, hosts, 100).voters(voters);
     calm(&Scenario { end: 5000 * MS, full_mesh_max: 16, ..scenario })
 }
 
 /// Two members write for the first time and leave together, while a third hears nothing.
 #[test]
 fn the_last_write_of_a_leaver_reaches_every_member() {
-    for (hosts, voters) in [(6, 0), (6, 3), (20, 3)] {
+    leavers_hand_over(&[(6, 0), (6, 3), (20, 3)]);
+}
+
+fn leavers_hand_over(clusters: &[(usize, usize)]) {
+    for (hosts, voters) in clusters.iter().copied() {
         let mut world = formed(hosts, voters);
         world.network.rules.push((0, Rule::LossTo(3, 1.0)));
         for leaver in [4, 5] {
@@ -306,7 +311,11 @@ fn the_last_write_of_a_leaver_reaches_every_member() {
 
 #[test]
 fn a_leaver_that_cannot_hand_over_says_so_and_the_checker_notices_if_it_does_not() {
-    let mut world = formed(3, 0);
+    leaver_cannot_hand_over(3);
+}
+
+fn leaver_cannot_hand_over(hosts: usize) {
+    let mut world = formed(hosts, 0);
     world.write_state(&Scenario { calm: 0, ..Scenario::calm(1, 3, 100) });
     world.network.rules.push((0, Rule::Narrow(vec![0], (0..world.hosts.len()).collect())));
     write(&mut world, 0, 20_000);
@@ -325,8 +334,12 @@ fn a_leaver_that_cannot_hand_over_says_so_and_the_checker_notices_if_it_does_not
 
 #[test]
 fn a_frozen_copy_is_not_live_and_the_checker_notices_one_that_is() {
+    frozen_copies_go_stale(6);
+}
+
+fn frozen_copies_go_stale(hosts: usize) {
     for is_inbound in [true, false] {
-        let mut world = formed(6, 0);
+        let mut world = formed(hosts, 0);
         (0..3).for_each(|host| write(&mut world, host, 8));
         world.run_for(Duration::from_secs(1));
         let all = (0..world.hosts.len()).collect();
@@ -344,4 +357,12 @@ fn a_frozen_copy_is_not_live_and_the_checker_notices_one_that_is() {
         world.run_for(Duration::from_secs(3));
         assert_eq!(copy_of(&world, host, owner), Some((Status::Live, 5000)));
     }
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn handover_and_frozen_copies_work_alike_among_a_hundred_nodes() {
+    leavers_hand_over(&[(100, 0), (100, 3)]);
+    leaver_cannot_hand_over(100);
+    frozen_copies_go_stale(100);
 }

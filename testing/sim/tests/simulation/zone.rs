@@ -1,19 +1,4 @@
 //! A zone fails: what that costs the survivors, also if they share a CPU.
-//!
-//! `SIM_ZONE=400 SIM_ZONE_CORES=2 cargo test -p gossip-sim --test simulation zone::any --
-//! --nocapture` prints the figures of one failure.
-//!
-//! | variable | meaning | default |
-//! | --- | --- | --- |
-//! | `SIM_ZONE` | nodes | 60 |
-//! | `SIM_ZONE_VICTIMS` | nodes that fail | a third |
-//! | `SIM_ZONE_KILLED` | 1 kills them, so that their hosts refuse datagrams | 0 |
-//! | `SIM_ZONE_VOTERS` | voters | 3 |
-//! | `SIM_ZONE_RAISED` | 1 raises the cluster version first | 0 |
-//! | `SIM_ZONE_CORES` | cores that all nodes share; 0 for no limit | 0 |
-//! | `SIM_ZONE_WAKEUP_NS`, `SIM_ZONE_DATAGRAM_NS`, `SIM_ZONE_BYTE_NS` | what work costs | as measured |
-//! | `SIM_ZONE_LOSS` | datagrams lost, in percent | 0 |
-//! | `SIM_ZONE_SEEDS` | runs | 1 |
 
 use std::time::Duration;
 
@@ -22,8 +7,8 @@ use gossip_sim::cpu::Costs;
 use gossip_sim::invariants::membership::converged;
 use gossip_sim::invariants::pools::{pool, pools_are_exact};
 use gossip_sim::network::Rule;
-use gossip_sim::run::env;
 use gossip_sim::scale::zone::{Outcome, Zone};
+use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
 use gossip_sim::{MS, SECOND};
 
@@ -39,22 +24,8 @@ fn harmless(zone: Zone) -> Outcome {
 
 #[test]
 fn any_zone_is_removed_and_no_survivor_is_harmed() {
-    let nodes = env("SIM_ZONE", 60);
-    for seed in 1..=env("SIM_ZONE_SEEDS", 1) {
-        harmless(Zone {
-            killed: env("SIM_ZONE_KILLED", 0) == 1,
-            voters: env("SIM_ZONE_VOTERS", 3) as usize,
-            raised: env("SIM_ZONE_RAISED", 0) == 1,
-            cores: env("SIM_ZONE_CORES", 0),
-            costs: Costs {
-                wakeup: env("SIM_ZONE_WAKEUP_NS", Costs::MEASURED.wakeup),
-                datagram: env("SIM_ZONE_DATAGRAM_NS", Costs::MEASURED.datagram),
-                byte: env("SIM_ZONE_BYTE_NS", Costs::MEASURED.byte),
-            },
-            loss: env("SIM_ZONE_LOSS", 0) as f64 / 100.0,
-            seed,
-            ..Zone::new(nodes as usize, env("SIM_ZONE_VICTIMS", nodes / 3) as usize)
-        });
+    for seed in seed_range(1, 1) {
+        harmless(Zone { seed, ..Zone::new(60, 20) });
     }
 }
 
@@ -122,7 +93,7 @@ fn the_next_holder_learns_of_its_grant_at_once_during_a_mass_failure() {
 /// The members on the other side are reported, and the reports are refuted when it comes back.
 #[test]
 fn a_zone_that_is_cut_off_for_a_moment_is_back_in_service_at_once() {
-    for (seed, voters) in (1..=env("SIM_ZONE_SEEDS", 2)).flat_map(|seed| [(seed, 3), (seed, 0)]) {
+    for (seed, voters) in seed_range(1, 2).flat_map(|seed| [(seed, 3), (seed, 0)]) {
         let cluster = Zone { voters, seed, ..Zone::new(60, 0) }.cluster();
         for cut_ms in [300, 500, 800] {
             let (mut world, case) =

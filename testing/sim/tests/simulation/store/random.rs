@@ -1,5 +1,4 @@
-//! Random faults of pods, network and store. `SIM_STORE_SEEDS=n` runs 5 n schedules, from the seed
-//! `SIM_FIRST`.
+//! Random faults of pods, network and store.
 
 use std::time::Duration;
 
@@ -7,7 +6,7 @@ use gossip_sim::network::Rule;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::{Access, Store};
 use gossip_sim::rng::Rng;
-use gossip_sim::run::env;
+use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::{MS, SECOND};
 
 use super::{GRACE, defaults, with_grace};
@@ -78,8 +77,8 @@ fn repair(pods: &mut Pods) {
 
 #[test]
 fn random_faults_break_no_invariant_and_the_cluster_recovers() {
-    let (first, mut takeovers) = (env("SIM_FIRST", 0), 0);
-    for seed in first..first + 5 * env("SIM_STORE_SEEDS", 2) {
+    let (first, mut takeovers) = (first_seed(0), 0);
+    for seed in first..first + seed_count(10) {
         let (mut pods, mut rng) = (Pods::new(with_grace(GRACE), HOSTS, seed), Rng::new(seed));
         for host in &mut pods.world.hosts {
             // Both clocks are at one end of the drift that the model allows.

@@ -1,12 +1,11 @@
-//! What a cluster with a store promises with the default settings. `SIM_STORE_SEEDS=n` repeats each
-//! test with n seeds, and `--nocapture` shows the slowest of them.
+//! What a cluster with a store promises with the default settings.
 
 use std::time::Duration;
 
 use gossip::Opinion;
 use gossip_sim::pods::Pods;
 use gossip_sim::pods::store::Access;
-use gossip_sim::run::env;
+use gossip_sim::seeds::{first_seed, seed_count, seed_range};
 use gossip_sim::{MS, Nanos, SECOND};
 
 use super::{GRACE, cluster, defaults, has_holder_within, node, status, with_grace, within};
@@ -16,7 +15,7 @@ fn default_cluster(running: usize, hosts: usize, seed: u64) -> Pods {
 }
 
 fn slowest(what: &str, run: impl Fn(u64) -> Nanos) {
-    let slowest = (0..env("SIM_STORE_SEEDS", 2)).map(run).max().unwrap_or_default();
+    let slowest = seed_range(0, 2).map(run).max().unwrap_or_default();
     println!("{what}: at most {:.2} s", slowest as f64 / 1e9);
 }
 
@@ -34,7 +33,11 @@ fn the_next_holder_runs_within_one_and_a_half_seconds() {
 
 #[test]
 fn an_idle_cluster_writes_nothing_and_only_its_voters_read() {
-    for (count, voters) in [(3, 3), (5, 5), (env("SIM_STORE_PODS", 20) as usize, 5)] {
+    idle_requests(&[(3, 3), (5, 5), (20, 5)]);
+}
+
+fn idle_requests(clusters: &[(usize, u64)]) {
+    for (count, voters) in clusters.iter().copied() {
         let mut pods = default_cluster(count, count, 1);
         pods.run_for(10 * SECOND);
         (pods.store.reads, pods.store.writes) = (0, 0);
@@ -52,7 +55,7 @@ fn an_idle_cluster_writes_nothing_and_only_its_voters_read() {
 #[test]
 fn no_lease_ends_and_detection_goes_on_while_the_store_is_away() {
     for (access, seed) in
-        [Access::Refused, Access::Silent].into_iter().cycle().zip(0..2 * env("SIM_STORE_SEEDS", 2))
+        [Access::Refused, Access::Silent].into_iter().cycle().zip(0..2 * seed_count(2))
     {
         // The lease length of the manifest.
         let mut pods =
@@ -101,7 +104,10 @@ fn a_slow_store_ends_no_lease_and_still_decides() {
 
 #[test]
 fn a_large_cluster_does_not_overload_a_store_that_is_away() {
-    let count = env("SIM_STORE_PODS", 20) as usize;
+    requests_in_an_outage(20);
+}
+
+fn requests_in_an_outage(count: usize) {
     let mut pods = cluster(with_grace(GRACE), count, count, 1);
     let requests =
         |pods: &Pods| (0..count).map(|host| status(pods, host).counters.reads).sum::<u64>();
@@ -187,9 +193,11 @@ fn a_first_start_and_a_start_from_zero_take_less_than_five_seconds() {
 /// The invariants include a fencing gate: every token must exceed all earlier ones.
 #[test]
 fn a_hundred_rolling_updates_need_no_takeover_and_end_no_lease() {
-    // Beyond 170 updates, the table of tombstones is full.
-    let updates = env("SIM_STORE_UPDATES", 100) as usize;
-    let mut pods = default_cluster(3, 3 * (updates + 1), env("SIM_FIRST", 0));
+    rolling_updates(100);
+}
+
+fn rolling_updates(updates: usize) {
+    let mut pods = default_cluster(3, 3 * (updates + 1), first_seed(0));
     let mut longest = 0;
     for old in 0..3 * updates {
         // Odd updates stop a pod before its successor runs. The next step does not always wait for
@@ -219,4 +227,18 @@ fn a_hundred_rolling_updates_need_no_takeover_and_end_no_lease() {
     );
     assert!(pods.grants > updates as u64);
     assert_eq!((pods.takeovers, pods.losses), (1, 0));
+}
+
+/// Beyond 170 updates, the table of tombstones is full.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn rolling_updates_go_on_with_a_full_table_of_tombstones() {
+    rolling_updates(300);
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn two_hundred_pods_do_not_overload_the_store() {
+    idle_requests(&[(200, 5)]);
+    requests_in_an_outage(200);
 }
