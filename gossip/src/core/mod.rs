@@ -63,14 +63,24 @@
 //! 2. Pass all pending datagrams to [`Node::handle_datagram`], with a clock reading taken after
 //!    receiving them.
 //! 3. Run the command, if any.
-//! 4. Call [`Node::handle_timeout`] if the deadline has passed.
+//! 4. Call [`Node::handle_timeout`] if the deadline has passed. If [`Node::poll_seed_refresh`] is
+//!    true, resolve the seeds' names again and pass the addresses to [`Node::set_seeds`].
 //! 5. Persist what [`Node::poll_write`] returns, and report the result to [`Node::handle_written`].
 //!    Until then the node holds back everything that depends on it. Pass the last state written as
-//!    [`Setup::durable`] at the next start.
+//!    [`Setup::durable`] at the next start. With a store, use [`Node::poll_store`] instead.
 //! 6. Drain [`Node::poll_transmit`], and send the datagrams.
 //! 7. Drain [`Node::poll_event`].
-//! 8. Check whether the node has stopped permanently ([`Node::end`]) or needs a new incarnation
-//!    ([`Node::must_rejoin`]). Events report both too, but may be dropped.
+//! 8. If [`Node::poll_rejoin`] says so, persist the next incarnation, call [`Node::rejoin`], and go
+//!    back to step 5.
+//! 9. Stop if [`Node::end`] says so. Events report the end too, but may be dropped. If the storage
+//!    [was rolled back](Node::is_rolled_back), give it a new id as in step 8.
+//!
+//! This is one round of that loop, for a node with storage. It writes and resolves names in the
+//! loop; do both in the background if they can take as long as a heartbeat interval.
+//!
+//! ```
+#![doc = include_str!("example_driver.rs")]
+//! ```
 
 // `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
 // state, and reads the others through arguments.
@@ -115,6 +125,7 @@ pub use self::lifecycle::rejoin_backoff::RejoinBackoff;
 pub use self::lifecycle::{End, Rejoin, RejoinReason};
 pub use self::membership::roster::Roster;
 pub use self::node::handover::Handover;
+pub use self::node::rejoin::RejoinSetup;
 pub use self::node::{Node, Setup};
 pub use self::types::identity::InstanceId;
 pub use self::types::time::Now;

@@ -20,6 +20,7 @@ pub(crate) mod key_file;
 pub(crate) mod leases;
 pub(crate) mod net;
 mod no_voters;
+mod on_eviction;
 pub(crate) mod platform;
 pub(crate) mod seed_parsing;
 pub(crate) mod seeds;
@@ -36,8 +37,8 @@ pub(crate) mod write_queue;
 mod wrong_clock;
 
 pub(crate) use command::{Command, ask};
+pub use on_eviction::OnEviction;
 pub(crate) use task::Handles;
 pub(crate) use task::publisher::Status;
-pub use task::rejoin::OnEviction;
 pub(crate) use task::start::{Launch, start};
 pub use wrong_clock::OnWrongClock;

@@ -23,10 +23,12 @@ pub(crate) enum Timer {
     Reports = 7,
     /// When a voter sends the next probes of its sweep.
     Sweep = 8,
+    /// When the backoff before the next incarnation ends.
+    Rejoin = 9,
 }
 
 impl Timer {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Tick,
         Self::Detection,
         Self::Join,
@@ -36,6 +38,7 @@ impl Timer {
         Self::Suspicions,
         Self::Reports,
         Self::Sweep,
+        Self::Rejoin,
     ];
 }
 

@@ -6,6 +6,7 @@
 mod dead_member_addrs;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
+mod rejoin_schedule;
 mod seed_load;
 pub(crate) mod seeds;
 mod unmet_seeds;
@@ -15,6 +16,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use self::rejoin_schedule::RejoinSchedule;
 use super::context::Context;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, Version};
@@ -116,6 +118,7 @@ pub(crate) struct Lifecycle {
     /// The refusal that names the highest incarnation, kept in case events are lost.
     refusal: Option<Rejoin>,
     rolled_back: bool,
+    pub(crate) rejoin: RejoinSchedule,
     /// Processes that claimed a name in use.
     conflicts: Reported<BootId>,
     /// Nodes of other clusters.

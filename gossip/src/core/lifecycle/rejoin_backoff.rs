@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use super::RejoinReason;
 
-/// The delay before a node rejoins. Use one value for all incarnations of a process.
+/// The delay before a node rejoins. Use one value for all incarnations of a process, unless you
+/// call [`Node::poll_rejoin`](crate::core::Node::poll_rejoin), which has its own.
 ///
 /// ```
 /// use std::time::Duration;

@@ -128,6 +128,11 @@ impl Seeds {
         self.addrs.iter().any(|&addr| addr != own)
     }
 
+    /// The seeds that the driver gave, without those from a store.
+    pub(crate) fn configured(&self) -> &[SocketAddr] {
+        &self.addrs[..self.addrs.len() - self.stored]
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.addrs.is_empty()
     }

@@ -75,16 +75,9 @@ impl Node {
     }
 
     /// Tells a new node that this process's previous incarnation learnt its address from other
-    /// nodes, so it must follow changes.
+    /// nodes, so it must follow changes. [`rejoin`](Self::rejoin) includes this.
     pub fn set_address_learnt(&mut self) {
         self.own_address.follow_peers();
-    }
-
-    /// Like [`set_address_learnt`](Self::set_address_learnt), if `previous` learnt its address. It
-    /// also keeps who observed that address, so that a peer on the same host does not replace one
-    /// that other hosts use.
-    pub fn inherit_address(&mut self, previous: &Self) {
-        self.own_address = previous.own_address.clone();
     }
 
     /// Whether this node has learnt its address from other nodes.

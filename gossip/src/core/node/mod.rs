@@ -16,6 +16,7 @@ mod neighbours;
 mod probe_replies;
 mod queries;
 mod reachability;
+pub(crate) mod rejoin;
 mod state;
 mod state_flush;
 mod store;
@@ -87,13 +88,15 @@ pub struct Setup {
 /// result durably, and confirm that with [`handle_written`](Self::handle_written). Otherwise the
 /// node never votes, and no view takes effect.
 ///
+/// To let the node rejoin after an eviction, also call [`poll_rejoin`](Self::poll_rejoin).
+///
 /// Undrained output is bounded: beyond 1,024 datagrams and the configured number of events, the
 /// oldest are dropped and counted.
 ///
 /// A clone gives the same outputs for the same inputs, so a simulator can branch. At most one clone
 /// may ever talk to other nodes.
 ///
-/// The [module](crate::core) shows a minimal driver.
+/// The [module](crate::core) shows a minimal driver and a complete one.
 #[derive(Debug, Clone)]
 pub struct Node {
     cx: Context,
@@ -247,6 +250,8 @@ impl Node {
                     self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
                     self.confirm_own_addr();
                 }
+                // It only wakes the driver, which then calls `poll_rejoin`.
+                Timer::Rejoin => {}
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_voting(),
             }

@@ -302,6 +302,7 @@ impl Node {
     }
 
     /// Makes a new node continue the counters of this process's previous incarnation.
+    /// [`rejoin`](Self::rejoin) includes this.
     pub fn inherit_counters(&mut self, earlier: Counters) {
         self.cx.counters = earlier;
     }
@@ -359,7 +360,7 @@ impl Node {
     }
 
     /// Why this incarnation has ended and the node must rejoin, if so. `None` while leaving or
-    /// stopped, when refusals are expected.
+    /// stopped, when refusals are expected. [`poll_rejoin`](Self::poll_rejoin) says when to rejoin.
     pub fn must_rejoin(&self) -> Option<Rejoin> {
         self.lifecycle.must_rejoin(&self.cx.identity, self.view(), self.voting.quorum_status())
     }

@@ -183,7 +183,7 @@ impl Node {
 
     /// Takes all state from the previous incarnation of the same process, so that none is lost or
     /// sent again. Call it right after [`new`](Self::new). It does nothing but drop that state if
-    /// `previous` has another name or boot id.
+    /// `previous` has another name or boot id. [`rejoin`](Self::rejoin) includes this.
     pub fn inherit_state(&mut self, previous: &mut Self) {
         let had_peers = previous.has_or_has_lost_peers();
         self.state = std::mem::take(&mut previous.state);

@@ -17,9 +17,10 @@ impl Node {
     /// never asks for a write to disk.
     ///
     /// **The storage id in `setup` must be random, and new for each process**, because the vote
-    /// ends with the process's memory. For a later incarnation of the same process, keep the id,
-    /// and pass the node that has ended as `previous`: the new one continues its vote, and expects
-    /// the reply to its pending request. `setup.durable` and the initial voters are ignored.
+    /// ends with the process's memory. `setup.durable` and the initial voters are ignored.
+    ///
+    /// Pass `None` as `previous`. [`rejoin`](Self::rejoin) passes the incarnation that has ended:
+    /// the new one continues its vote, and expects the reply to its pending request.
     pub fn with_store(now: Now, mut setup: Setup, previous: Option<&Self>) -> Self {
         let previous = previous.map(|node| &node.voting);
         setup.durable = previous.map(|voting| voting.quorum().stored().clone()).unwrap_or_default();

@@ -2,17 +2,24 @@
 
 use super::Task;
 use crate::Incarnation;
-use crate::core::Node as Core;
+use crate::core::RejoinSetup;
 use crate::core::types::identity::StorageId;
 use crate::driver::error::StopReason;
 
 impl Task {
     /// Starts the next incarnation if the current one has ended and the backoff has elapsed.
     pub(super) async fn rejoin_if_due(&mut self) -> Result<(), StopReason> {
-        self.rejoiner.note_health(self.clocks.boot(), self.core.is_well());
-        let Some(rejoin) = self.core.must_rejoin() else { return Ok(()) };
-        let elapsed = self.rejoiner.poll_backoff(self.clocks.boot(), rejoin.why);
-        if elapsed { self.start_incarnation(rejoin.highest).await } else { Ok(()) }
+        let now = self.clocks.boot();
+        let was_backing_off = self.core.rejoin_due().is_some();
+        if let Some(rejoin) = self.core.poll_rejoin(now) {
+            return self.start_incarnation(rejoin.highest).await;
+        }
+        if !was_backing_off && let Some(due) = self.core.rejoin_due() {
+            let advice = "few nodes receive this node's datagrams: check its network, and the \
+                          firewalls between it and the voters";
+            tracing::warn!(wait = ?due.saturating_sub(now), advice, "gossip.comes_back_later");
+        }
+        Ok(())
     }
 
     /// Starts a new incarnation above `seen`. The previous one was evicted or had too low a number,
@@ -34,27 +41,13 @@ impl Task {
         }
         let incarnation = next.incarnation;
         tracing::info!(%seen, %incarnation, "gossip.incarnation_raised");
-        let seeds = self.seeds.addrs().to_vec();
-        let setup = self.rejoiner.next_setup(
-            &self.core,
-            incarnation,
-            storage,
-            seeds,
-            self.writer.durable(),
-        );
+        let storage = storage.unwrap_or(self.core.identity().storage);
+        let setup = RejoinSetup { incarnation, storage, durable: self.writer.durable() };
         // The previous incarnation holds no leases any more, so its handles must be invalid before
         // the next one starts.
         self.leases.invalidate_all();
-        let counters = self.core.counters();
-        let core = match self.store {
-            Some(_) => Core::with_store(self.clocks.now(), setup, Some(&self.core)),
-            None => Core::new(self.clocks.now(), setup),
-        };
-        let mut previous = std::mem::replace(&mut self.core, core);
-        self.core.inherit_state(&mut previous);
-        self.core.inherit_counters(counters);
+        self.core.rejoin(self.clocks.now(), setup);
         self.network.handle_rejoin(self.core.identity());
-        self.core.inherit_address(&previous);
         self.leases.handle_rejoin(&mut self.core);
         self.feeds.handle_rejoin(&self.core, self.clocks.boot());
         self.publisher.handle_rejoin(incarnation);

@@ -5,8 +5,8 @@
 //! as missing. Finally it sends datagrams and publishes events.
 //!
 //! [`Task`] only runs the loop and routes between the core and its parts, each of which owns its
-//! state: [`network`], [`wake_timer`], [`seed_refresh`], [`rejoin`] and [`publisher`]. The other
-//! modules here are steps of the loop. All times are on the `boot` clock.
+//! state: [`network`], [`wake_timer`], [`seed_refresh`] and [`publisher`]. The other modules here
+//! are steps of the loop. All times are on the `boot` clock.
 
 mod commands;
 mod handover;
@@ -14,7 +14,6 @@ mod incarnation;
 mod network;
 mod output;
 pub(super) mod publisher;
-pub(super) mod rejoin;
 mod seed_refresh;
 pub(super) mod start;
 mod wait;
@@ -28,7 +27,6 @@ use tokio::task::yield_now;
 
 use self::network::Network;
 use self::publisher::Publisher;
-use self::rejoin::Rejoiner;
 use self::seed_refresh::SeedRefresh;
 use self::wake_timer::WakeTimer;
 use super::clock::Clocks;
@@ -38,6 +36,7 @@ use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
 use super::leases::Leases;
 use super::no_voters::NoVotersWarning;
+use super::on_eviction::OnEviction;
 use super::platform::Platform;
 use super::storage_writer::StorageWriter;
 use super::store_thread::StoreThread;
@@ -72,7 +71,7 @@ struct Task {
     writer: StorageWriter,
     store: Option<StoreThread>,
     wrong_clock: WrongClock,
-    rejoiner: Rejoiner,
+    on_eviction: OnEviction,
     leases: Leases,
     feeds: Feeds,
     readiness: TimedReadiness,

@@ -57,7 +57,7 @@ impl Task {
                 Some(StopReason::StoreReplaced { cluster_id })
             }
             Some(End::WrongStore { cluster_id }) => Some(StopReason::WrongStore { cluster_id }),
-            None => self.rejoiner.reason_to_stop(&self.core),
+            None => self.on_eviction.reason_to_stop(&self.core),
         }
     }
 

@@ -43,10 +43,6 @@ impl SeedRefresh {
         }
     }
 
-    pub(super) fn addrs(&self) -> &[SocketAddr] {
-        &self.addrs
-    }
-
     /// Gives the core the latest addresses of the seeds.
     pub(super) fn apply_answers(&mut self, core: &mut Core, clocks: &Clocks) {
         self.addrs = self.seeds.addrs();

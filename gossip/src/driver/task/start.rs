@@ -8,7 +8,6 @@ use tracing::Instrument;
 
 use super::network::Network;
 use super::publisher::{Publisher, Status};
-use super::rejoin::{OnEviction, Rejoiner};
 use super::seed_refresh::SeedRefresh;
 use super::wake_timer::WakeTimer;
 use super::{Handles, Task};
@@ -24,6 +23,7 @@ use crate::driver::leases::Leases;
 use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
 use crate::driver::no_voters::NoVotersWarning;
+use crate::driver::on_eviction::OnEviction;
 use crate::driver::platform::Platform;
 use crate::driver::seeds::Seeds;
 use crate::driver::shared_status::SharedStatus;
@@ -98,7 +98,7 @@ pub(crate) fn start(
     let interval = launch.config.interval();
     let mut network = Network::new(launch.link, encryption, interval, launch.capacity);
     let setup = Setup {
-        config: launch.config.clone(),
+        config: launch.config,
         identity: launch.identity,
         addr: launch.addr,
         seeds: launch.resolved.clone(),
@@ -136,7 +136,7 @@ pub(crate) fn start(
         writer,
         store: launch.store,
         exit_files: launch.exit_files.map(ExitUpdates::new),
-        rejoiner: Rejoiner::new(launch.on_eviction, launch.config, rng_seed),
+        on_eviction: launch.on_eviction,
         handles,
         leases,
         wrong_clock: WrongClock::new(launch.on_wrong_clock),

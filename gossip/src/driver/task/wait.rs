@@ -58,7 +58,6 @@ impl Task {
             self.feeds.due(&self.core),
             self.readiness.due(),
             self.core.poll_timeout(),
-            self.rejoiner.due(),
             self.writes.due(),
         ];
         deadlines.into_iter().flatten().fold(now + WAIT_MAX, Duration::min)

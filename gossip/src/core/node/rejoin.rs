@@ -1,0 +1,79 @@
+//! Rejoining after an incarnation has ended: when, and what the next incarnation inherits.
+
+use std::time::Duration;
+
+use super::{Node, Setup};
+use crate::core::lifecycle::Rejoin;
+use crate::core::quorum::Durable;
+use crate::core::types::identity::{Identity, Incarnation, StorageId};
+use crate::core::types::time::Now;
+
+/// What a node needs from its storage to [rejoin](Node::rejoin). If there is a storage, the driver
+/// must have persisted all of this.
+#[derive(Debug, Clone)]
+pub struct RejoinSetup {
+    /// The next incarnation. It must exceed [`Rejoin::highest`], or the members refuse it too.
+    pub incarnation: Incarnation,
+    /// The storage id. It must be a new random one if the storage [was rolled
+    /// back](Node::is_rolled_back), and otherwise stays the same.
+    pub storage: StorageId,
+    /// The state that was written last. Of a storage that was rolled back, keep only the view. A
+    /// node [with a store](Node::with_store) ignores this.
+    pub durable: Durable,
+}
+
+/// Rejoining.
+impl Node {
+    /// Whether it is time to call [`rejoin`](Self::rejoin). `now` is a reading of the `boot` clock.
+    ///
+    /// Call this after draining the output, and before [`poll_timeout`](Self::poll_timeout). Call
+    /// it while the node is healthy too, because that determines the backoff.
+    ///
+    /// It returns what [`must_rejoin`](Self::must_rejoin) does, but only once the backoff has
+    /// elapsed. There is none unless several incarnations were evicted without ever being
+    /// [healthy](Self::is_well). Keep driving the node during the backoff: it may be a voter.
+    pub fn poll_rejoin(&mut self, now: Duration) -> Option<Rejoin> {
+        let healthy = self.is_well();
+        self.lifecycle.rejoin.note_health(now, healthy);
+        let rejoin = self.must_rejoin()?;
+        let due = self.lifecycle.rejoin.start_backoff(now, rejoin.why, &mut self.cx.timers);
+        (now >= due).then_some(rejoin)
+    }
+
+    /// When the backoff ends, on the `boot` clock, if [`poll_rejoin`](Self::poll_rejoin) has found
+    /// that this incarnation has ended. [`poll_timeout`](Self::poll_timeout) includes it.
+    pub fn rejoin_due(&self) -> Option<Duration> {
+        self.lifecycle.rejoin.due().filter(|_| !self.is_leaving())
+    }
+
+    /// Starts the next incarnation of this process. Finish the write that is under way first, if
+    /// there is one.
+    ///
+    /// The node keeps its settings, seeds, address, metadata, key/value state, counters and rejoin
+    /// backoff, and its vote if it has a store. It learns the members anew. It holds and wants no
+    /// leases, so [acquire](Self::acquire) them again. Output that was not drained is dropped.
+    pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
+        let RejoinSetup { incarnation, storage, durable } = setup;
+        let setup = Setup {
+            config: self.cx.config.clone(),
+            // The boot id stays, because it identifies the process.
+            identity: Identity { incarnation, storage, ..self.cx.identity.clone() },
+            addr: self.record().addr,
+            seeds: self.seeds.configured().to_vec(),
+            metadata: self.record().metadata.clone(),
+            durable,
+            rng_seed: self.cx.rng.word(),
+        };
+        let next = match self.voting.has_store() {
+            true => Self::with_store(now, setup, Some(self)),
+            false => Self::new(now, setup),
+        };
+        let mut previous = std::mem::replace(self, next);
+        self.inherit_state(&mut previous);
+        self.inherit_counters(previous.counters());
+        self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);
+        // This includes who observed a learnt address, so that a peer on the same host does not
+        // replace one that other hosts use.
+        self.own_address = previous.own_address;
+    }
+}
