@@ -141,19 +141,10 @@ impl Scenario {
         }
         faults.sort_by_key(|fault| fault.from);
         let record = (voters > 0 && rng.chance(0.05)).then(|| Record::random(&mut rng));
-        let (defers_reads, end) = (seed.is_multiple_of(2), calm + 240 * interval);
+        let end = calm + 240 * interval;
         let calm_run = Self::calm(seed, hosts, interval_ms);
-        let scenario = Self {
-            voters,
-            record,
-            full_mesh_max,
-            defers_reads,
-            raises,
-            faults,
-            calm,
-            end,
-            ..calm_run
-        };
+        let scenario =
+            Self { voters, record, full_mesh_max, raises, faults, calm, end, ..calm_run };
         let scenario = if seed % 7 >= 5 { scenario.with_refusals() } else { scenario };
         let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
         let scenario = if seed % 11 == 10 { scenario.with_lossy_start() } else { scenario };

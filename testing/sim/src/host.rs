@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gossip::core::quorum::Durable;
-use gossip::core::{Node, Now, RejoinBackoff, Setup};
+use gossip::core::{Node, Now, RejoinSetup, Setup};
 use gossip::crypto::Sealer;
 use gossip::member::StorageId;
 use gossip::voters::View;
@@ -137,7 +137,7 @@ pub struct Host {
     /// When the process last read its socket, and when it is to do so again.
     pub last_read: Nanos,
     pub next_read: Nanos,
-    /// How many received datagrams the current incarnation may reject: damaged ones, and those
+    /// How many received datagrams the current process may reject: damaged ones, and those
     /// addressed to a previous incarnation, which may have understood more of the protocol.
     pub excused: u64,
     /// How many datagrams the host has sent in all its incarnations.
@@ -156,15 +156,21 @@ pub struct Host {
     pub raw: Clock,
     /// Whether its node listens on all addresses, and has to learn from others which one they use.
     pub learns_addr: bool,
-    /// The rejoin backoff after an eviction, and the run (`incarnation`) in which the host is
-    /// waiting to rejoin.
-    pub rejoin_backoff: RejoinBackoff,
-    pub rejoin_scheduled_in: Option<u64>,
+    /// The backoffs of all its incarnations, oldest first.
+    pub backoffs: Vec<Backoff>,
     /// The metadata that its node starts with.
     pub metadata: Metadata,
     /// Whether its node decides views in an external store, and so has no seeds.
     pub has_store: bool,
     pub suspicions: AnnouncedSuspicions,
+}
+
+/// A wait before a rejoin, in true time.
+#[derive(Debug, Clone, Copy)]
+pub struct Backoff {
+    /// When the incarnation that waits had started.
+    pub incarnation_started: Nanos,
+    pub until: Nanos,
 }
 
 /// How many datagrams a socket holds for a process that does not read.
@@ -213,8 +219,7 @@ impl Host {
             was_known: false,
             raw,
             learns_addr: false,
-            rejoin_backoff: RejoinBackoff::default(),
-            rejoin_scheduled_in: None,
+            backoffs: Vec::new(),
             metadata: Metadata::default(),
             has_store: false,
             suspicions: AnnouncedSuspicions::default(),
@@ -253,7 +258,7 @@ impl Host {
         self.durable = Durable::default();
     }
 
-    /// Starts a new incarnation.
+    /// Starts a new process.
     pub fn start(
         &mut self,
         now: Nanos,
@@ -265,57 +270,55 @@ impl Host {
         let mut boot = [0; 16];
         boot[..8].copy_from_slice(&rng.word().to_le_bytes());
         boot[8..].copy_from_slice(&rng.word().to_le_bytes());
-        // A process that rejoins keeps its boot id.
-        let former = self.node.as_ref().filter(|node| !node.is_stopped());
         // As in the driver, the boot id also announces the protocol version that the process
         // supports.
         let mut random = [0; 11];
         random.copy_from_slice(&boot[..11]);
-        let boot = former.map_or(Minor::announce(random), |node| node.identity().boot);
-        self.last_record = self.node.as_ref().map(|node| node.record().clone());
+        let boot = Minor::announce(random);
         let incarnation =
-            self.durable.begins_at(Incarnation::new(incarnation).expect("a small number"));
-        self.stored = incarnation.get();
-        self.writing = None;
-        self.starts += 1;
-        self.was_known = false;
-        self.started = now;
+            self.begin_incarnation(now, Incarnation::new(incarnation).expect("a small number"));
         self.inbox.clear();
         self.excused = 0;
         (self.last_read, self.next_read) = (now, Nanos::MAX);
         self.paused = false;
-        self.wake = Nanos::MAX;
-        let previous = self.node.take().filter(|node| !node.is_stopped());
-        // As in the driver, a process that rejoins still knows that it is partially connected.
-        let mut metadata = self.metadata.clone();
-        if let Some(previous) = &previous
-            && let Some(value) = previous.record().metadata.value(Metadata::CONNECTED)
-        {
-            metadata.set(Metadata::CONNECTED, value).expect("it fitted before");
-        }
-        let create = |now, setup| match self.has_store {
-            true => Node::with_store(now, Setup { seeds: Vec::new(), ..setup }, previous.as_ref()),
-            false => Node::new(now, setup),
-        };
-        self.node = Some(create(
-            self.now(now),
-            Setup {
-                config: config.clone(),
-                identity: Identity { id: self.id.clone(), storage: self.disk, incarnation, boot },
-                addr: if self.learns_addr {
-                    (Ipv4Addr::UNSPECIFIED, self.addr.port()).into()
-                } else {
-                    self.addr
-                },
-                seeds,
-                metadata,
-                durable: self.durable.clone(),
-                rng_seed: rng.word(),
+        let setup = Setup {
+            config: config.clone(),
+            identity: Identity { id: self.id.clone(), storage: self.disk, incarnation, boot },
+            addr: if self.learns_addr {
+                (Ipv4Addr::UNSPECIFIED, self.addr.port()).into()
+            } else {
+                self.addr
             },
-        ));
-        if let Some((node, mut previous)) = self.node.as_mut().zip(previous) {
-            node.inherit_state(&mut previous);
-        }
+            seeds,
+            metadata: self.metadata.clone(),
+            durable: self.durable.clone(),
+            rng_seed: rng.word(),
+        };
+        self.node = Some(match self.has_store {
+            true => Node::with_store(self.now(now), Setup { seeds: Vec::new(), ..setup }, None),
+            false => Node::new(self.now(now), setup),
+        });
+    }
+
+    /// Lets the running process rejoin in the incarnation `lowest` or above.
+    pub fn rejoin(&mut self, now: Nanos, lowest: Incarnation) {
+        let incarnation = self.begin_incarnation(now, lowest);
+        let setup = RejoinSetup { incarnation, storage: self.disk, durable: self.durable.clone() };
+        let now = self.now(now);
+        self.node.as_mut().expect("a process runs").rejoin(now, setup);
+    }
+
+    /// Stores and returns the next incarnation, which is `lowest` unless the view demands more.
+    fn begin_incarnation(&mut self, now: Nanos, lowest: Incarnation) -> Incarnation {
+        let incarnation = self.durable.begins_at(lowest);
+        self.stored = incarnation.get();
+        self.last_record = self.node.as_ref().map(|node| node.record().clone());
+        self.writing = None;
+        self.starts += 1;
+        self.was_known = false;
+        self.started = now;
+        self.wake = Nanos::MAX;
+        incarnation
     }
 
     /// Whether the host runs in this incarnation.

@@ -87,7 +87,6 @@ fn partial_links(
     let mut pools = pools_of(run, others);
     let mut lost = others.to_vec();
     lost.remove(rng.index(lost.len()));
-    run.world.driver.backs_off = true;
     run.begin(Fault::Net(Rule::OneWay(vec![sick], lost.clone())))?;
     run.begin(Fault::Net(Rule::OneWay(lost, vec![sick])))?;
     let mut offered = 0;

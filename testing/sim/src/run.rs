@@ -173,9 +173,21 @@ impl<'a> Run<'a> {
     /// Runs to the end, when the cluster must have recovered.
     pub fn finish(&mut self) -> Result<(), Failure> {
         while self.step()? {}
+        if let Some(until) = self.last_backoff_end() {
+            self.end = self.end.max(until + self.scenario.end.saturating_sub(self.scenario.calm));
+            while self.step()? {}
+        }
         self.check_counters()
             .and_then(|()| self.check_recovered())
             .map_err(|what| self.failed(what))
+    }
+
+    /// When the last backoff ends that the faults have caused. The time for recovery counts from
+    /// then. An incarnation that starts after the faults has no excuse for a backoff.
+    fn last_backoff_end(&self) -> Option<Nanos> {
+        let backoffs = self.world.hosts.iter().flat_map(|host| &host.backoffs);
+        let excused = backoffs.filter(|backoff| backoff.incarnation_started <= self.scenario.calm);
+        excused.map(|backoff| backoff.until).max()
     }
 
     /// Goes on after the end of the schedule.

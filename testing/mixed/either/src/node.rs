@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use today::core::quorum::{Durable, Moment, Wanted};
-use today::core::{DATAGRAM_MAX, Member, Now, Rejoin, Setup, Transmit};
+use today::core::{DATAGRAM_MAX, Member, Now, Rejoin, RejoinSetup, Setup, Transmit};
 use today::lease::{Epoch, LeaseName};
 use today::voters::{QuorumStatus, View};
 use today::wire::Minor;
@@ -97,25 +97,15 @@ impl Node {
         }
     }
 
-    /// A new incarnation runs the version of its process. Releases without the store engine are
-    /// replaced by today's version.
+    /// Releases without the store engine are replaced by today's version.
     pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
-        let today = |setup, previous| {
-            Self::Today(Box::new(today::core::Node::with_store(now, setup, previous)))
-        };
-        let v0_3 =
-            |setup, previous| Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, previous)));
-        let v0_4 =
-            |setup, previous| Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, previous)));
-        match previous {
-            Some(Self::Today(previous)) => today(setup, Some(&**previous)),
-            Some(Self::V0_3(previous)) => v0_3(setup, Some(&**previous)),
-            Some(Self::V0_4(previous)) => v0_4(setup, Some(&**previous)),
-            _ => match mix::choose(mix::random_part(setup.identity.boot)) {
-                Version::V0_3 => v0_3(setup, None),
-                Version::V0_4 => v0_4(setup, None),
-                Version::Today | Version::V0_1 | Version::V0_2 => today(setup, None),
-            },
+        assert!(previous.is_none(), "a later incarnation starts with `rejoin`");
+        match mix::choose(mix::random_part(setup.identity.boot)) {
+            Version::V0_3 => Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, None))),
+            Version::V0_4 => Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, None))),
+            Version::Today | Version::V0_1 | Version::V0_2 => {
+                Self::Today(Box::new(today::core::Node::with_store(now, setup, None)))
+            }
         }
     }
 
@@ -187,6 +177,23 @@ impl Node {
 
     pub fn must_rejoin(&self) -> Option<Rejoin> {
         either!(self, must_rejoin())
+    }
+
+    pub fn poll_rejoin(&mut self, now: Duration) -> Option<Rejoin> {
+        either!(self, poll_rejoin(now))
+    }
+
+    pub fn rejoin_due(&self) -> Option<Duration> {
+        either!(self, rejoin_due())
+    }
+
+    pub fn is_rolled_back(&self) -> bool {
+        either!(self, is_rolled_back())
+    }
+
+    /// The next incarnation runs the version of its process.
+    pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
+        either!(self, rejoin(now, setup));
     }
 
     pub fn poll_seed_refresh(&mut self) -> bool {
@@ -317,15 +324,6 @@ impl Node {
 
     pub fn state(&self) -> Option<&Snapshot> {
         since_0_3!(self, node => Some(node.state()?), None)
-    }
-
-    pub fn inherit_state(&mut self, previous: &mut Self) {
-        match (self, previous) {
-            (Self::Today(node), Self::Today(previous)) => node.inherit_state(previous),
-            (Self::V0_3(node), Self::V0_3(previous)) => node.inherit_state(previous),
-            (Self::V0_4(node), Self::V0_4(previous)) => node.inherit_state(previous),
-            _ => {}
-        }
     }
 
     /// Whether the node has caught up with the cluster.

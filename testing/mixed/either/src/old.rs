@@ -11,6 +11,7 @@ use today::lease::{Epoch, LeaseName};
 use today::voters::{QuorumStatus, View};
 use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
+use super::old_rejoin::Driver;
 use super::released::core::Node;
 use super::{released, translate as to};
 
@@ -18,6 +19,7 @@ use super::{released, translate as to};
 #[derive(Debug, Clone)]
 pub struct Old {
     pub(super) node: Node,
+    pub(super) driver: Driver,
     identity: Identity,
     record: (Arc<released::Record>, Arc<Record>),
     view: Option<(Arc<released::View>, Arc<View>)>,
@@ -27,14 +29,15 @@ pub struct Old {
 
 impl Old {
     pub fn new(now: Now, setup: &Setup) -> Self {
-        Self::of(Node::new(to::now(now), to::setup(setup)))
+        Self::of(Node::new(to::now(now), to::setup(setup)), setup)
     }
 
-    pub(super) fn of(node: Node) -> Self {
+    pub(super) fn of(node: Node, setup: &Setup) -> Self {
         let identity = to::today(node.identity());
         let record = (node.record().clone(), to::today(node.record()));
+        let driver = Driver::new(setup.clone());
         let mut old =
-            Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
+            Self { node, driver, identity, record, view: None, leases: Vec::new(), writing: None };
         old.look();
         old
     }
@@ -148,7 +151,7 @@ impl Old {
     }
 
     pub fn rejected_all(&self) -> u64 {
-        self.node.counters().rejected_all()
+        self.driver.rejected + self.node.counters().rejected_all()
     }
 
     pub fn view(&self) -> Option<&Arc<View>> {
@@ -187,6 +190,7 @@ impl Old {
     }
 
     pub fn set_seeds(&mut self, now: Now, seeds: Vec<SocketAddr>) {
+        self.driver.set_seeds(seeds.clone());
         self.act(|node| node.set_seeds(to::now(now), seeds));
     }
 

@@ -18,11 +18,12 @@ implement_for_release!(released);
 impl Old {
     pub fn with_store(now: Now, setup: &Setup, previous: Option<&Self>) -> Self {
         let previous = previous.map(|old| &old.node);
-        Self::of(released::core::Node::with_store(
+        let node = released::core::Node::with_store(
             translate::now(now),
             translate::setup(setup),
             previous,
-        ))
+        );
+        Self::of(node, setup)
     }
 
     pub fn poll_store(&mut self) -> Option<StoreRequest> {
@@ -77,8 +78,14 @@ impl Old {
         Some(self.node.state()?)
     }
 
-    pub fn inherit_state(&mut self, previous: &mut Self) {
-        self.act(|node| node.inherit_state(&mut previous.node));
+    /// The next incarnation, which takes this one's key/value state, and its vote in a store.
+    pub(super) fn successor(&mut self, now: Now, setup: &Setup) -> Self {
+        let mut next = match self.node.store_status(translate::now(now)) {
+            Some(_) => Self::with_store(now, setup, Some(self)),
+            None => Self::new(now, setup),
+        };
+        next.act(|node| node.inherit_state(&mut self.node));
+        next
     }
 }
 

@@ -2,13 +2,15 @@
 
 #[path = "old.rs"]
 mod old;
+#[path = "old_rejoin.rs"]
+mod old_rejoin;
 #[path = "translate.rs"]
 mod translate;
 
 use std::time::Duration;
 
 use gossip_0_1 as released;
-use today::core::{Now, Rejoin, RejoinReason};
+use today::core::{Now, Rejoin, RejoinReason, Setup};
 
 pub use old::Old;
 
@@ -30,6 +32,11 @@ fn config(of: &today::Config) -> released::ConfigBuilder {
 }
 
 impl Old {
+    /// The next incarnation, which inherits nothing.
+    fn successor(&mut self, now: Now, setup: &Setup) -> Self {
+        Self::new(now, setup)
+    }
+
     /// Its driver does not sort datagrams.
     pub fn heartbeats_can_wait(&self, _now: Duration) -> bool {
         false

@@ -17,6 +17,8 @@ pub struct Mutants {
     pub replays_timers: bool,
     /// Drivers read the clocks before they receive, and may be paused in between.
     pub early_clock_reads: bool,
+    /// Drivers rejoin without the backoff.
+    pub skips_backoff: bool,
     /// Disks report writes as done before they are.
     pub early_write_acks: bool,
     /// What wiped disks keep.

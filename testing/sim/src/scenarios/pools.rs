@@ -24,7 +24,7 @@ impl Cluster {
     pub fn new(nodes: usize, voters: usize, seed: u64) -> Self {
         let names = (0..voters).map(|number| format!("n{number}"));
         let mut world = World::new(config(100).voters(names).build().expect("valid"), nodes, seed);
-        (world.driver.backs_off, world.observers.records_heartbeats) = (true, false);
+        world.observers.records_heartbeats = false;
         if voters > 0 {
             world.give_disks();
         }

@@ -2,21 +2,20 @@
 
 use super::{Next, Step, World};
 use crate::Nanos;
-use gossip::Event;
+use crate::host::Backoff;
 use gossip::core::DATAGRAM_MAX;
 use gossip::crypto::Sealer;
 use gossip::member::Refusal;
-use gossip::voters::QuorumStatus;
+use gossip::{Event, Incarnation};
 
-/// Which of the real driver's optional behaviours the hosts have. By default they have none.
+/// What the real driver does only on UDP sockets, and only for seeds that are names. Scenarios turn
+/// both on.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Driver {
     /// Processes leave heartbeats unread for a while when no peer waits for a reply.
     pub defers_reads: bool,
     /// A process whose seeds are silent looks up their names again.
     pub refreshes_seeds: bool,
-    /// An evicted node backs off before it rejoins. Random schedules are too short for that.
-    pub backs_off: bool,
 }
 
 impl World {
@@ -74,11 +73,8 @@ impl World {
             host.suspicions.apply(&host.id, &event);
             events.push(event);
         }
-        if let Some(node) = &self.hosts[index].node {
-            let (now, well) = (self.hosts[index].now(self.now).boot, node.is_well());
-            self.hosts[index].rejoin_backoff.note(now, well);
-        }
         self.handle_events(index, &events);
+        self.rejoin_if_due(index);
         if self.driver.refreshes_seeds
             && self.hosts[index].node.as_mut().is_some_and(gossip::core::Node::poll_seed_refresh)
         {
@@ -106,64 +102,65 @@ impl World {
         }
     }
 
-    /// Reacts to events as the driver or an application would.
+    /// Reacts to events as the driver does, and records what the checkers need of them.
     fn handle_events(&mut self, index: usize, events: &[Event]) {
-        let rewound = |event: &&Event| {
-            matches!(event, Event::Refused { reason: Refusal::Rewound { .. }, .. })
-        };
-        // The driver reads all events before it starts another incarnation.
-        for event in events.iter().find(rewound).into_iter().chain(events) {
-            let wanted = match event {
-                Event::Ready => {
-                    self.hosts[index].was_known = true;
-                    continue;
-                }
+        for event in events {
+            match event {
+                Event::Ready => self.hosts[index].was_known = true,
+                // If the node notified no neighbour, this does not count as a leave that other
+                // nodes know of.
                 Event::LeaveDone { acknowledged, told } => {
-                    // If the node notified no neighbour, this does not count as a leave that other
-                    // nodes know of.
                     self.hosts[index].left = *told > 0 && 2 * acknowledged >= *told;
-                    continue;
                 }
                 Event::SeedsSilent { .. } if self.driver.refreshes_seeds => {
                     self.refresh_seeds(index);
-                    continue;
                 }
-                Event::Refused {
-                    reason: Refusal::Incarnation { highest } | Refusal::BelowFloor { highest },
-                    ..
-                } => highest.get(),
-                Event::Refused { reason: Refusal::Rewound { highest }, .. } => {
-                    self.replace_disk(index);
+                Event::Refused { reason: Refusal::Rewound { .. }, .. } => {
                     self.disks.rollbacks_reported += 1;
-                    highest.get()
                 }
-                Event::Standing { standing: QuorumStatus::Evicted, .. } => self.hosts[index].stored,
-                _ => continue,
-            };
-            let up = self.hosts[index].is_up() && !self.hosts[index].leaving;
-            if up && self.driver.backs_off && self.hosts[index].stored <= wanted {
-                self.schedule_rejoin(index, wanted + 1);
-                return;
-            }
-            if up && self.hosts[index].stored <= wanted {
-                self.start(index, wanted + 1);
-                self.schedule_wake(index);
-                return;
+                _ => {}
             }
         }
     }
 
-    fn schedule_rejoin(&mut self, index: usize, incarnation: u64) {
+    fn rejoin_if_due(&mut self, index: usize) {
         let host = &mut self.hosts[index];
-        let why = host.node.as_ref().and_then(|node| node.must_rejoin()).map(|over| over.why);
-        if let Some(why) = why.filter(|_| host.rejoin_scheduled_in != Some(host.starts)) {
-            host.rejoin_scheduled_in = Some(host.starts);
-            let (wait, starts) = (host.rejoin_backoff.wait(why), host.starts);
-            self.schedule(
-                self.now + wait.as_nanos() as Nanos,
-                Next::Rejoin(index, starts, incarnation),
-            );
+        let now = host.now(self.now).boot;
+        let Some(node) = &mut host.node else { return };
+        let was_backing_off = node.rejoin_due().is_some();
+        let rejoin =
+            if self.mutants.skips_backoff { node.must_rejoin() } else { node.poll_rejoin(now) };
+        if let Some(rejoin) = rejoin {
+            self.rejoin(index, rejoin.highest.next());
+        } else if !was_backing_off && let Some(due) = node.rejoin_due() {
+            let until = host.clock.when(due.as_nanos() as Nanos);
+            host.backoffs.push(Backoff { incarnation_started: host.started, until });
+            self.log(|| format!("n{index} backs off for {:?}", due - now));
         }
+    }
+
+    /// Lets a running process rejoin in this incarnation, or a higher one if its view demands it.
+    pub fn rejoin(&mut self, index: usize, incarnation: Incarnation) {
+        let host = &mut self.hosts[index];
+        // The driver waits for the write in progress.
+        if let Some(durable) = host.writing.take()
+            && !host.disk_fails
+        {
+            host.durable = durable;
+        }
+        if host.node.as_ref().is_some_and(gossip::core::Node::is_rolled_back) {
+            let view = host.durable.view.clone();
+            self.replace_disk(index);
+            self.hosts[index].durable.view = view;
+        }
+        self.hosts[index].rejoin(self.now, incarnation);
+        self.give_key(index);
+        if self.driver.refreshes_seeds {
+            self.refresh_seeds(index);
+        }
+        self.faults.last_disturbance = self.now;
+        let incarnation = self.hosts[index].stored;
+        self.log(|| format!("n{index} rejoins in incarnation {incarnation}"));
     }
 
     /// Resolves the seeds' names: to the current addresses of the first hosts, and to the first

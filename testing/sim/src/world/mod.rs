@@ -54,8 +54,6 @@ pub enum Next {
     Written(usize, u64),
     /// A host that crashed at a write starts again.
     Restart(usize),
-    /// An evicted node rejoins in this incarnation, unless it has done so already.
-    Rejoin(usize, u64, u64),
     /// A number whose meaning is up to the caller of `World::step`.
     Mark(usize),
 }
@@ -172,13 +170,6 @@ impl World {
             Next::Dispatch(machine) => self.dispatch(machine),
             Next::Written(index, starts) => self.written(index, starts),
             Next::Restart(index) => self.restart(index),
-            Next::Rejoin(index, starts, incarnation) => {
-                if self.hosts[index].starts != starts || !self.hosts[index].is_up() {
-                    return Some(Step::Nothing);
-                }
-                self.start(index, incarnation);
-                Step::Host(index, self.drain(index))
-            }
             Next::Deliver(packet) => self.deliver(packet),
             Next::Refuse(refusal) => self.deliver_refusal(refusal),
         })

@@ -199,8 +199,8 @@ fn records_that_are_undone_are_caught() {
     let (mut world, mut checker) = until(60);
     let undone = checker.clone().after(&before, 0, &[]).err().unwrap_or_default();
     assert!(undone.starts_with("S6: at n0 the record of n2 went back"), "{undone:?}");
-    world.hosts[2].addr.set_port(1);
-    world.start(2, 1);
+    // The first version of its record had no metadata.
+    world.rejoin(2, Incarnation::FIRST);
     let rewritten = checker.after(&world, 2, &[]).err().unwrap_or_default();
     assert!(rewritten.starts_with("S6: n2 wrote two records of the same version"), "{rewritten:?}");
 }

@@ -12,7 +12,7 @@ fn cluster(hosts: usize, large: bool, backs_off: bool, seed: u64) -> World {
     let config = config(200).voters(["n0", "n1", "n2"]).full_mesh_max(if large { 4 } else { 16 });
     let mut world = World::new(config.build().expect("valid"), hosts, seed);
     world.give_disks();
-    (world.driver.refreshes_seeds, world.driver.backs_off) = (true, backs_off);
+    (world.driver.refreshes_seeds, world.mutants.skips_backoff) = (true, !backs_off);
     world.start_all();
     world.run_for(Duration::from_secs(20));
     world

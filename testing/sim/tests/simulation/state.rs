@@ -75,7 +75,7 @@ fn state_survives_an_eviction_and_the_checker_notices_a_missing_write() {
     assert!(state_has_converged(&world).is_err());
     world.run_for(Duration::from_secs(1));
     let before = node(&mut world, 3).state_stats();
-    world.start(3, 99);
+    world.rejoin(3, gossip::Incarnation::new(99).expect("in range"));
     world.drain(3);
     world.run_for(Duration::from_secs(5));
     assert_eq!((state_has_converged(&world), node(&mut world, 3).state_stats()), (Ok(()), before));
