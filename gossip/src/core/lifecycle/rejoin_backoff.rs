@@ -33,7 +33,7 @@ pub struct RejoinBackoff {
 }
 
 impl RejoinBackoff {
-    /// The first delay. It is a round figure of several default lease lengths, so that the delay
+    /// The first delay. It is several default lease lengths, so that the delay
     /// and not the eviction sets the pace.
     const DELAY_MIN: Duration = Duration::from_secs(5);
     /// The longest delay. With less, a broken node costs more decisions. With more, a repaired one
