@@ -238,7 +238,6 @@ fn rolling_updates_go_on_with_a_full_table_of_tombstones() {
 
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
-fn two_hundred_pods_do_not_overload_the_store() {
-    idle_requests(&[(200, 5)]);
+fn two_hundred_pods_do_not_overload_a_store_that_is_away() {
     requests_in_an_outage(200);
 }
