@@ -103,7 +103,7 @@ impl<'a> MakeWriter<'a> for Log {
     }
 
     fn make_writer_for(&'a self, metadata: &Metadata<'_>) -> LineWriter<'a> {
-        // Whoever asks for debug lines wants each of them.
+        // Debug lines are never summarised, because they are switched on to see each one.
         let is_limited = *metadata.level() <= Level::INFO;
         LineWriter { log: self, callsite: is_limited.then_some(metadata.name()) }
     }
