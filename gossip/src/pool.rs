@@ -48,7 +48,8 @@
 //!
 //! | the member | is removed |
 //! | --- | --- |
-//! | is suspected, suspended or partially connected | after the hold time, unless it recovers first |
+//! | is suspected or suspended | after the hold time, unless it recovers first |
+//! | says that it is flapping or partially connected | at once, unless the pool cannot spare it |
 //! | has ended, by an exit notice or the ICMP errors of two observers | at once, unless you have set a hold time |
 //! | leaves, is declared dead, or is forgotten | at once |
 //! | drains, is no longer ready, announces a pause, or no longer passes the filter | at once |
@@ -58,25 +59,30 @@
 //!
 //! # Members that flap
 //!
-//! A member that is removed on suspicion twice in two minutes stays out until 30 s have passed
-//! without a new failure, unless that would keep out half of the pool. Only what two observers or
-//! the voters hold against it counts. A silent crash counts too, but not a process that is known to
-//! have ended.
-//!
-//! Each pool counts for itself, so pools may differ for those 30 s. One that was made since has
-//! counted nothing. Nor has that of a node that lost most of its neighbours, since the fault was
-//! probably its own.
+//! A node that is paused or cut off for 0.8 s, twice in two minutes, sets
+//! [`Metadata::FLAPPING`](crate::Metadata::FLAPPING). All pools then keep it out until 30 s after
+//! its last outage began, except those whose hold time is longer than its outages. A process that
+//! has crashed remembers nothing, and returns at once.
 //!
 //! # Members that only some can reach
 //!
-//! A node is *partially connected* if, for 3 s, it has had no round trip with most of its
-//! neighbours, and with at least two, although heartbeats or relays show that they are running. It
-//! then sets [`Metadata::CONNECTED`](crate::Metadata::CONNECTED), and takes no work on any node,
-//! itself included. It returns 2 s after its links. The times are for the default interval.
+//! A node is *partially connected* if it has no round trip with most members that take work, and
+//! with at least two, although every member that it reaches has a path to them. It then sets
+//! [`Metadata::CONNECTED`](crate::Metadata::CONNECTED), and all pools keep it out, its own
+//! included. One bad link removes no node.
 //!
-//! One bad link removes no node, and a node can remove only itself. If half of all members are
-//! partially connected, all of them stay. That is counted over the cluster, so a pool with a narrow
-//! filter can become empty.
+//! # At most half is kept out
+//!
+//! If flapping and partially connected members have more than half of a pool's weight, all of them
+//! stay, and keys go to members that some nodes cannot reach. Each pool counts after its filter.
+//! `Node::exclusions` says which members the default pool keeps out, and [why](Exclusion).
+//!
+//! # Partial partitions
+//!
+//! If two groups of members lose each other while some member reaches both, each node probes all
+//! members, and its pools hold those that it reaches. That takes a cluster of at most 128 members.
+//!
+//! All these times are for the default interval, and grow with a longer one.
 //!
 //! # Placement
 //!
@@ -97,6 +103,7 @@
 //! A [`Tracker`] is the pool as a state machine, for programs that drive a [`core::Node`](crate::core::Node) themselves.
 
 pub use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
+pub use crate::core::types::exclusion::Exclusion;
 #[cfg(feature = "stream")]
 pub use crate::handle::ChangeStream;
 #[cfg(feature = "tokio")]

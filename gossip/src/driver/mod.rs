@@ -13,6 +13,7 @@ pub(crate) mod disk_thread;
 pub(crate) mod dns;
 pub(crate) mod encryption;
 pub(crate) mod error;
+mod exclusion_log;
 pub(crate) mod exit;
 pub(crate) mod feeds;
 pub(crate) mod handover;

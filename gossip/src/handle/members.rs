@@ -1,10 +1,13 @@
 //! Reading and following the member list.
 
+use std::collections::BTreeMap;
+
 use tokio::sync::watch;
 
 use super::{Node, NodeError, PoolBuilder};
 use crate::driver::Status;
 use crate::error::Stopped;
+use crate::pool::Exclusion;
 use crate::{Member, NodeId};
 
 /// # Members and pools
@@ -38,6 +41,12 @@ impl Node {
     /// [`Pool::wait_for`](crate::Pool::wait_for).
     pub fn pool(&self) -> PoolBuilder {
         PoolBuilder::new(self.clone())
+    }
+
+    /// The members that a pool with the default settings keeps out because they are flapping or
+    /// partially connected. This node may be one of them.
+    pub async fn exclusions(&self) -> Result<BTreeMap<NodeId, Exclusion>, Stopped> {
+        self.ask(|core, _| core.exclusions()).await
     }
 
     /// The other members that may be sent work ([`Member::takes_work`]). This does not need a

@@ -1,6 +1,6 @@
 //! The definitions of all metrics, and their collection from a node.
 
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 use super::collector::{Collector, flag};
 use super::{Kind, Metrics};
@@ -9,6 +9,7 @@ use crate::core::events::counters::Counters;
 use crate::core::events::voter_health::VoterCondition;
 use crate::core::quorum::StorageState;
 use crate::core::state::Status;
+use crate::core::types::exclusion::Exclusion;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Now;
 use crate::report;
@@ -63,6 +64,14 @@ const CLOCK: (&str, &str) = (
     "gossip_clock_ahead_seconds",
     "Lower and upper bound on how far this host's wall clock is ahead of the voters' median",
 );
+const EXCLUDED: (&str, &str) =
+    ("gossip_members_excluded", "Members that the default pool keeps out as a precaution");
+const EXCLUDED_UNTIL: (&str, &str) = (
+    "gossip_excluded_until_seconds",
+    "The Unix time at which an excluded member returns, or 0 if that is not known",
+);
+/// The most members that get a sample of their own, so that a fault cannot flood the monitoring.
+const EXCLUSIONS_MAX: usize = 32;
 const RTT: (&str, &str) = ("gossip_rtt_seconds", "Round-trip time to neighbours");
 
 /// The `reason` labels of rejected datagrams. All kinds of corruption share one label.
@@ -136,6 +145,16 @@ impl Node {
             "Members that may be sent work, this node included",
             usable.into(),
         );
+        let exclusions = self.exclusions();
+        for reason in Exclusion::REASONS {
+            let count = exclusions.values().filter(|it| it.reason() == reason).count();
+            all.add(Kind::Gauge, EXCLUDED, &[("reason", reason)], count as f64);
+        }
+        for (member, exclusion) in exclusions.iter().take(EXCLUSIONS_MAX) {
+            let labels = [("member", member.as_str()), ("reason", exclusion.reason())];
+            let until = exclusion.until().and_then(|until| until.duration_since(UNIX_EPOCH).ok());
+            all.add(Kind::Gauge, EXCLUDED_UNTIL, &labels, until.unwrap_or_default().as_secs_f64());
+        }
         all.gauge("gossip_accusers", "Nodes that suspect this one", accusers as f64);
         all.gauge(
             "gossip_phi_max",

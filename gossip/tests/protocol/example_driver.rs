@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use gossip::core::{Minor, Setup};
 use gossip::state::Batch;
 use gossip::voters::QuorumStatus;
+use gossip::wire::{self, Head};
 use gossip::{Config, Identity, Incarnation, NodeId, Verdict};
 
 /// The node that does not vote.
@@ -89,8 +90,8 @@ fn start(index: usize) -> (Node, Host) {
     (Node::new(host.now(), setup), host)
 }
 
-/// Runs all nodes for some seconds, in steps of 5 ms. `passes` says which paths work.
-fn run(cluster: &mut [(Node, Host)], seconds: u32, passes: impl Fn(usize, usize) -> bool) {
+/// Runs all nodes for some seconds, in steps of 5 ms. `passes` says which datagrams arrive.
+fn run(cluster: &mut [(Node, Host)], seconds: u32, passes: impl Fn(usize, usize, &[u8]) -> bool) {
     for _ in 0..200 * seconds {
         for from in 0..cluster.len() {
             let (node, host) = &mut cluster[from];
@@ -98,7 +99,7 @@ fn run(cluster: &mut [(Node, Host)], seconds: u32, passes: impl Fn(usize, usize)
             run_round(node, host).expect("the disk works").expect("the node runs");
             for (to, datagram) in std::mem::take(&mut host.outbox) {
                 let to = usize::from(to.port() - 7000);
-                if passes(from, to) {
+                if passes(from, to, &datagram) {
                     cluster[to].1.inbox.push_back((addr(from), datagram));
                 }
             }
@@ -108,7 +109,7 @@ fn run(cluster: &mut [(Node, Host)], seconds: u32, passes: impl Fn(usize, usize)
 
 fn cluster() -> Vec<(Node, Host)> {
     let mut cluster: Vec<_> = (0..=VICTIM).map(start).collect();
-    run(&mut cluster, 3, |_, _| true);
+    run(&mut cluster, 3, |_, _, _| true);
     assert_eq!(cluster[VICTIM].0.quorum().quorum_status(), QuorumStatus::InQuorum);
     cluster
 }
@@ -119,11 +120,11 @@ fn an_evicted_node_rejoins_with_its_metadata_state_and_counters() {
     let (node, host) = &mut cluster[VICTIM];
     node.set_metadata(host.now(), "role", "cache").expect("it fits");
     node.write_state(host.now(), &Batch::new().set("load", "7")).expect("it fits");
-    run(&mut cluster, 4, |from, to| from != VICTIM && to != VICTIM);
+    run(&mut cluster, 4, |from, to, _| from != VICTIM && to != VICTIM);
     assert!(matches!(cluster[0].0.verdict(&name(VICTIM)), Verdict::Dead { .. }));
     let sent = cluster[VICTIM].0.counters().sent;
 
-    run(&mut cluster, 3, |_, _| true);
+    run(&mut cluster, 3, |_, _, _| true);
     let (node, host) = &cluster[VICTIM];
     let second = Incarnation::FIRST.next();
     assert_eq!((node.identity().incarnation, host.disk.incarnation), (second, second));
@@ -137,14 +138,33 @@ fn an_evicted_node_rejoins_with_its_metadata_state_and_counters() {
 }
 
 #[test]
-fn a_node_that_only_one_voter_hears_backs_off() {
+fn a_node_that_only_one_voter_hears_stays_out_until_the_repair() {
     let mut cluster = cluster();
-    run(&mut cluster, 45, |from, to| from != VICTIM || to == 0);
+    run(&mut cluster, 30, |from, to, _| from != VICTIM || to == 0);
+    assert!(cluster[VICTIM].0.must_rejoin().is_some());
+    assert_eq!(cluster[VICTIM].0.identity().incarnation, Incarnation::FIRST);
+    run(&mut cluster, 2, |_, _, _| true);
+    assert!(cluster[VICTIM].0.is_well());
+}
+
+/// As with a voter of 0.4.0, which relays nothing for an evicted node.
+#[test]
+fn without_proof_that_the_voters_run_it_backs_off() {
+    let mut cluster = cluster();
+    let config = cluster[0].0.config().clone();
+    let asks_relay = |datagram: &[u8]| {
+        let frame = wire::decode(&config, datagram, &mut Vec::new()).expect("valid");
+        matches!(frame.head, Head::Probe { .. })
+    };
+    run(&mut cluster, 50, |from, to, datagram| {
+        from != VICTIM || (to == 0 && !asks_relay(datagram))
+    });
     let starts = &cluster[VICTIM].1.starts;
     let gaps: Vec<Duration> = starts.windows(2).map(|pair| pair[1] - pair[0]).collect();
-    // The first incarnation was healthy, and the second is the first failure.
-    let [_, without_backoff, after_5_s, after_10_s, ..] = gaps[..] else { panic!("{starts:?}") };
+    // The first incarnation was healthy, and the second is the first failure. It only looks for
+    // proof, which takes 4 s.
+    let [_, after_4_s, after_5_s, after_10_s, ..] = gaps[..] else { panic!("{starts:?}") };
     // Each of these incarnations takes about as long to be evicted.
-    let backoff = |gap: Duration| (gap - without_backoff).as_secs_f64().round();
-    assert_eq!([backoff(after_5_s), backoff(after_10_s)], [5.0, 10.0], "{gaps:?}");
+    let wait = |gap: Duration| (gap - after_4_s).as_secs_f64().round() + 4.0;
+    assert_eq!([wait(after_5_s), wait(after_10_s)], [5.0, 10.0], "{gaps:?}");
 }

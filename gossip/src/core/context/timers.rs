@@ -23,7 +23,7 @@ pub(crate) enum Timer {
     Reports = 7,
     /// When a voter sends the next probes of its sweep.
     Sweep = 8,
-    /// When the backoff before the next incarnation ends.
+    /// When the wait for the next incarnation begins or ends.
     Rejoin = 9,
 }
 

@@ -30,7 +30,6 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use self::connectivity::Connectivity;
-pub(crate) use self::connectivity::Links;
 pub(crate) use self::heartbeat_receipt::{TrustChange, written_after};
 use self::heartbeat_schedule::Schedule;
 use self::local_health::LocalHealth;
@@ -166,12 +165,6 @@ impl Detection {
     pub(crate) fn lacks_neighbours(&self) -> bool {
         self.trusted().count() < 2
             && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
-    }
-
-    /// Whether this node doubts more of its present and recent neighbours than it trusts.
-    pub(crate) fn has_lost_most_neighbours(&self) -> bool {
-        let doubted = self.peers.iter().filter(|peer| peer.is_doubted()).count();
-        doubted + self.retired.doubts().count() > self.trusted().count()
     }
 
     /// Whether so many datagrams are lost that long exchanges seldom succeed.

@@ -1,43 +1,82 @@
-//! When the next incarnation starts. This state passes from each incarnation to the next.
+//! When the next incarnation starts. The backoff passes from each incarnation to the next.
 
 use std::time::Duration;
 
 use super::RejoinReason;
 use super::rejoin_backoff::RejoinBackoff;
-use crate::core::context::timers::{Timer, Timers};
+use crate::core::context::Context;
+use crate::core::context::timers::Timer;
+use crate::core::link_test::Prospect;
+
+/// For how long an evicted node that lacks most voters or members looks for proof that they run.
+/// It is four rounds of the link test, which are enough for seven voters.
+const PROOF_INTERVALS: u32 = 40;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct RejoinSchedule {
     backoff: RejoinBackoff,
-    /// When the next incarnation starts, if this one has ended.
-    due: Option<Duration>,
+    wait: Option<Wait>,
+}
+
+/// The wait of an incarnation that has ended.
+#[derive(Debug, Clone, Copy)]
+struct Wait {
+    began: Duration,
+    backoff_ends: Duration,
+    /// Whether the node has found that it is cut off from running voters.
+    was_cut_off: bool,
 }
 
 impl RejoinSchedule {
     /// Records whether the node is healthy, which determines the next backoff.
     pub(crate) fn note_health(&mut self, now: Duration, healthy: bool) {
         // The backoff would count the wait towards the lifetime of the next incarnation.
-        if self.due.is_none() {
+        if self.wait.is_none() {
             self.backoff.note(now, healthy);
         }
     }
 
-    /// Starts the backoff unless it has started already, and returns when it ends.
-    pub(crate) fn start_backoff(
+    /// Starts the wait unless it has started already, and returns whether it is over.
+    pub(crate) fn is_due(
         &mut self,
+        cx: &mut Context,
         now: Duration,
         why: RejoinReason,
-        timers: &mut Timers,
-    ) -> Duration {
-        let due = *self.due.get_or_insert_with(|| now + self.backoff.wait(why));
+        prospect: Prospect,
+    ) -> bool {
+        let is_new = self.wait.is_none();
+        let wait = self.wait.get_or_insert_with(|| Wait {
+            began: now,
+            backoff_ends: now + self.backoff.wait(why),
+            was_cut_off: false,
+        });
+        let due = match prospect {
+            // The repair is what the backoff was waiting for.
+            Prospect::Connected if wait.was_cut_off => now,
+            Prospect::Connected => wait.backoff_ends,
+            Prospect::Unclear => {
+                wait.backoff_ends.max(wait.began + PROOF_INTERVALS * cx.config.interval)
+            }
+            Prospect::CutOff => {
+                wait.was_cut_off = true;
+                return false;
+            }
+        };
         if due > now {
-            timers.set(Timer::Rejoin, due);
+            // At first the timer starts the link test.
+            cx.timers.set(Timer::Rejoin, if is_new { now } else { due });
         }
-        due
+        now >= due
     }
 
+    /// When the backoff ends, if there is one.
     pub(crate) fn due(&self) -> Option<Duration> {
-        self.due
+        self.wait.filter(|wait| wait.backoff_ends > wait.began).map(|wait| wait.backoff_ends)
+    }
+
+    #[cfg(feature = "tokio")]
+    pub(crate) fn was_cut_off(&self) -> bool {
+        self.wait.is_some_and(|wait| wait.was_cut_off)
     }
 
     /// Continues the schedule of the previous incarnation.

@@ -20,6 +20,7 @@ impl Node {
             self.cx.counters.senseless += 1;
             return;
         }
+        self.note_datagram(frame.from);
         let incoming = Incoming::classify(frame, items);
         // A transfer of state can be long, and its datagrams say nothing about membership.
         if let Incoming::State(message) = incoming {
@@ -56,10 +57,10 @@ impl Node {
             Incoming::Probe => self.on_probe_message(from, frame, items),
             Incoming::AntiEntropy => self.on_anti_entropy(frame, items),
             // Such a member may have no peer that it reaches, so any member takes its record.
-            Incoming::PartiallyConnected(record) if !self.is_stranger(frame.from) => {
+            Incoming::Excluded(record) if !self.is_stranger(frame.from) => {
                 self.on_record(from, record, true);
             }
-            Incoming::Updates | Incoming::PartiallyConnected(_) => {
+            Incoming::Updates | Incoming::Excluded(_) => {
                 self.on_updates(from, frame, items);
             }
             Incoming::UnreachableMembers if !self.is_stranger(frame.from) => {
@@ -211,6 +212,8 @@ impl Node {
                 if matches!(merged, Merged::New) {
                     self.voting.reset_estimate(key);
                 }
+                self.flaps.note_new_member();
+                self.publish_flapping();
                 // What was measured of the previous incarnation says nothing about this one.
                 self.detection.remove_peer(key);
                 self.reachability.clear(&mut self.cx, key);
@@ -232,6 +235,9 @@ impl Node {
                 return merged;
             }
             _ => return merged,
+        }
+        if record.metadata.is_partially_connected() {
+            self.membership.renewals.note(&self.cx, key);
         }
         self.membership.disseminate(&mut self.cx, record, disseminate);
         merged

@@ -69,6 +69,9 @@ impl Node {
         // Clock samples, contacts and vouchers are all timed from this node's own acknowledged
         // heartbeat.
         if let Some(sent) = self.detection.note_ack(&self.cx, at, beat) {
+            if self.detection.peers()[at].acks.advanced_at() == Some(self.cx.now.boot) {
+                self.note_round_trip();
+            }
             if frame.reads >= Minor::MORE {
                 // Release 0.1.0 does not read its clocks together.
                 self.handle_peer_clock(at, beat, sent, items);

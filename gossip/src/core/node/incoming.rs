@@ -5,9 +5,11 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use crate::core::events::event::Refusal;
 use crate::core::quorum::{Envelope, Message};
+use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::Version;
 use crate::core::types::record::{Record, Status};
 use crate::wire::{ExitNotice, Frame, Head, Heartbeat, Item, More, StateMessage};
@@ -34,8 +36,8 @@ pub(super) enum Incoming<'a> {
     AntiEntropy,
     /// Records, opinions and reports from a peer.
     Updates,
-    /// The sender's own record, which says that it is partially connected.
-    PartiallyConnected(&'a Arc<Record>),
+    /// The sender's own record, which says that it is partially connected or flapping.
+    Excluded(&'a Arc<Record>),
     /// Members that the sender cannot reach, each as a report and a record.
     UnreachableMembers,
     /// A message of the replication of key/value state.
@@ -88,9 +90,10 @@ impl<'a> Incoming<'a> {
                 Self::UnreachableMembers
             }
             (Head::Delta, [Item::Record(record)])
-                if record.metadata.is_partially_connected() && is_senders(record) =>
+                if Exclusion::of(&record.metadata, Duration::ZERO).is_some()
+                    && is_senders(record) =>
             {
-                Self::PartiallyConnected(record)
+                Self::Excluded(record)
             }
             (Head::Delta, _) => Self::Updates,
             (Head::Quorum(envelope), [Item::More(More::Batch(batch))]) => {

@@ -16,11 +16,13 @@ pub struct Member {
     /// observe is [`Opinion::Suspect`] while it is [unreachable](crate::Event::Unreachable), and
     /// [`Opinion::Unsure`] while this node hears no other node. Any member, also this node, is
     /// [`Opinion::Suspect`] while it is [partially
-    /// connected](crate::pool#members-that-only-some-can-reach).
+    /// connected](crate::pool#members-that-only-some-can-reach), and so is one that this node does
+    /// not reach in a [partial partition](crate::pool#partial-partitions).
     pub opinion: Option<Opinion>,
     /// How many observers publish that they suspect the member. An observer that this node or two
     /// others doubt does not count: a crashed node's last opinions remain until it returns, and it
-    /// has never heard members that started since.
+    /// has never heard members that started since. In a partial partition, none counts against a
+    /// member that this node reaches.
     pub accusers: usize,
     /// The link to the member, if this node observes it and has heard it.
     pub link: Option<Link>,

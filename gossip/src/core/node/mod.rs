@@ -5,6 +5,7 @@ mod addresses;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
+mod exclusion;
 mod exits;
 pub(crate) mod handover;
 mod heartbeats;
@@ -36,9 +37,11 @@ use crate::core::context::timers::Timer;
 use crate::core::detection::Detection;
 use crate::core::detection::name_conflict_probe::NameProbes;
 use crate::core::events::event::Event;
+use crate::core::flaps::Flaps;
 use crate::core::lifecycle::Lifecycle;
 use crate::core::lifecycle::own_address::OwnAddress;
 use crate::core::lifecycle::seeds::Seeds;
+use crate::core::link_test::LinkTest;
 use crate::core::mass_failure::MassFailure;
 use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
@@ -106,6 +109,8 @@ pub struct Node {
     prober: Prober,
     name_probes: NameProbes,
     reachability: ReachabilityTracker,
+    link_test: LinkTest,
+    flaps: Flaps,
     mass_failure: MassFailure,
     seeds: Seeds,
     voting: Voting,
@@ -149,6 +154,8 @@ impl Node {
             prober: Prober::default(),
             name_probes: NameProbes::default(),
             reachability: ReachabilityTracker::default(),
+            link_test: LinkTest::default(),
+            flaps: Flaps::default(),
             mass_failure: MassFailure::default(),
             seeds: Seeds::new(seeds, now.boot),
             voting: Voting::new(&cx, durable, rng_seed),
@@ -250,8 +257,8 @@ impl Node {
                     self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
                     self.confirm_own_addr();
                 }
-                // It only wakes the driver, which then calls `poll_rejoin`.
-                Timer::Rejoin => {}
+                // It also wakes the driver, which then calls `poll_rejoin`.
+                Timer::Rejoin => self.start_link_test(),
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_voting(),
             }
@@ -276,6 +283,9 @@ impl Node {
         self.membership.handle_local_pause(&self.cx, length);
         self.mass_failure.handle_local_pause(length);
         self.voting.handle_local_pause(length);
+        if !self.is_leaving() {
+            self.judge_outage();
+        }
         if length >= self.cx.config.pause_reported {
             self.cx.events.push(Event::ProcessPaused { length });
             self.end_pause();
@@ -303,7 +313,7 @@ impl Node {
         }
         self.prober.tick(self.detection.peers().len());
         self.detection.tick(&self.cx);
-        self.judge_connectivity();
+        self.tick_exclusion();
         self.name_probes.tick(&mut self.cx);
         self.tick_reachability();
         if self.detection.has_old_voucher_links() && !self.voting.relies_on_vouchers() {

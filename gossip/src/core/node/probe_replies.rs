@@ -4,9 +4,9 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::probing::Purpose;
+use crate::core::probing::{NO_NONCE, Purpose, Reply};
 use crate::core::types::time::Now;
-use crate::wire::{Frame, Item};
+use crate::wire::{Frame, Head, Item};
 
 impl Node {
     /// Handles an ICMP "port unreachable" for a datagram that this node `sent` (on the `boot`
@@ -37,7 +37,24 @@ impl Node {
 
     /// Handles one of the messages that make up a probe.
     pub(super) fn on_probe_message(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
-        let tables = (&self.membership.members, self.detection.peers());
+        let members = &self.membership.members;
+        match frame.head {
+            Head::Ping { nonce, origin }
+                if self.is_addressee(frame) && members.by_instance(frame.from) == Some(origin) =>
+            {
+                self.link_test.on_probe(nonce);
+            }
+            Head::Probe { nonce: NO_NONCE, target }
+                if self.is_stranger(frame.from) && self.departures.has(frame.from) =>
+            {
+                if let Some(target) = members.listed(target) {
+                    self.prober.relay_for_evicted(&mut self.cx, (from, frame.from), &target.record);
+                }
+                return;
+            }
+            _ => {}
+        }
+        let tables = (members, self.detection.peers());
         let Some(reply) = self.prober.on_message(&mut self.cx, tables, from, frame, items) else {
             return;
         };
@@ -48,11 +65,23 @@ impl Node {
                 Purpose::NameConflict => {
                     self.name_probes.on_probe_reply(reply.from, self.cx.now.boot);
                 }
+                Purpose::LinkTest => self.on_link_test_reply(reply),
                 Purpose::Sweep => self.note_heard(reply.from),
                 Purpose::ObserverPoll => {
                     self.offer_to_voting(|voting, env| voting.on_poll_reply(env, reply));
                 }
             }
+        }
+    }
+
+    fn on_link_test_reply(&mut self, reply: Reply) {
+        let Some(key) = self.membership.members.by_instance(reply.from) else { return };
+        if reply.relay.is_some() && self.membership.is_unreachable(key) {
+            self.link_test.note_cause();
+        }
+        self.link_test.on_probe_reply(&mut self.cx, key, reply);
+        if reply.relay.is_none() && !self.is_evicted() {
+            self.note_round_trip();
         }
     }
 }

@@ -9,7 +9,7 @@ use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
 use crate::core::clock_offset::{Clock, MemberClock};
-use crate::core::detection::{DetectorReading, Links, read_delay_max};
+use crate::core::detection::{DetectorReading, read_delay_max};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
@@ -38,8 +38,9 @@ const HEARTBEATS_PER_POLL_MIN: f64 = 1.5;
 struct Objections {
     /// The number of credible observers that suspect each member.
     accusers: BTreeMap<Key, usize>,
-    /// This takes a scan of all members, so it is found out only if one is partially connected.
-    excludes_partially_connected: OnceCell<bool>,
+    /// These take a scan, and are seldom needed.
+    ended: OnceCell<BTreeSet<Key>>,
+    default_pool_excludes: OnceCell<bool>,
 }
 
 impl Node {
@@ -97,19 +98,51 @@ impl Node {
         Some(self.member_of(key, slot, &objections))
     }
 
+    /// Like [`members`](Self::members), but none is suspected for being partially connected. Each
+    /// pool decides that for itself.
+    pub(crate) fn members_before_exclusion(&self) -> impl Iterator<Item = Member> {
+        let objections = self.objections();
+        let members = self.membership.members.iter_listed();
+        members.map(move |(key, slot)| self.member_before_exclusion(key, slot, &objections))
+    }
+
     fn member_of(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
+        let mut member = self.member_before_exclusion(key, slot, objections);
+        if slot.record.metadata.is_partially_connected()
+            && *objections.default_pool_excludes.get_or_init(|| self.default_pool_excludes())
+        {
+            member.opinion = Some(Opinion::Suspect);
+        }
+        member
+    }
+
+    fn member_before_exclusion(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
         let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard() || !peer.presumed);
-        let is_excluded = slot.record.metadata.is_partially_connected()
-            && *objections
-                .excludes_partially_connected
-                .get_or_init(|| self.knowledge().excludes_partially_connected());
-        let opinion = match peer {
-            _ if self.membership.is_unreachable(key) => Some(Opinion::Suspect),
-            _ if is_excluded => Some(Opinion::Suspect),
-            Some(peer) => Some(peer.judgement.stated()),
+        let mut accusers = objections.accusers.get(&key).copied().unwrap_or_default();
+        let has_ended = || objections.ended.get_or_init(|| self.ended_members()).contains(&key);
+        let is_partial = |record: &Record| record.metadata.is_partially_connected();
+        let is_unreachable = self.membership.is_unreachable(key);
+        let is_lost = || is_unreachable && !self.membership.renewals.has(key);
+        let opinion = match (self.link_test.reaches(self.cx.key, key, &slot.record.identity), peer)
+        {
+            // Its observers keep changing their minds. Each pool decides alike if none heeds them.
+            _ if is_partial(&slot.record) && !is_lost() && !has_ended() => {
+                accusers = 0;
+                None
+            }
+            // This node's own opinions only show its bad links.
+            _ if is_partial(self.record()) => None,
+            (Some(false), _) => Some(Opinion::Suspect),
+            // In a partial partition, the accusers may be those that are cut off.
+            (Some(true), _) if !has_ended() => {
+                accusers = 0;
+                peer.filter(|peer| peer.is_heard()).map(|peer| peer.judgement.stated())
+            }
+            _ if is_unreachable => Some(Opinion::Suspect),
+            (_, Some(peer)) => Some(peer.judgement.stated()),
             // If no gossip reaches this node, the absence of suspicions means nothing.
-            None if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
-            None => self.reachability.is_unsure_of(key).then_some(Opinion::Unsure),
+            _ if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
+            _ => self.reachability.is_unsure_of(key).then_some(Opinion::Unsure),
         };
         let link = match peer {
             Some(peer) if peer.is_heard() => {
@@ -120,7 +153,7 @@ impl Node {
         Member {
             record: slot.record.clone(),
             opinion,
-            accusers: objections.accusers.get(&key).copied().unwrap_or_default(),
+            accusers,
             verdict: self.verdict(&slot.record.identity.id),
             link,
         }
@@ -130,7 +163,7 @@ impl Node {
         let known = self.knowledge();
         Objections {
             accusers: known.members().suspicion_counts(|observer| known.is_credible(observer)),
-            excludes_partially_connected: OnceCell::new(),
+            ..Objections::default()
         }
     }
 
@@ -140,19 +173,11 @@ impl Node {
         known.members().ended(|observer| known.is_credible(observer))
     }
 
-    pub(crate) fn is_unreachable(&self, key: Key) -> bool {
-        self.membership.members.unreachable().slot(key).is_some()
-    }
-
     /// The number of [`members`](Self::members).
     #[cfg(feature = "tokio")]
     pub(crate) fn listed_count(&self) -> usize {
         let members = &self.membership.members;
         members.len() + members.unreachable().len()
-    }
-
-    pub(crate) fn has_lost_most_neighbours(&self) -> bool {
-        self.detection.has_lost_most_neighbours()
     }
 
     /// Every observer's opinion of a node, sorted by observer. Empty if it is not a member. The
@@ -353,7 +378,7 @@ impl Node {
             QuorumStatus::InQuorum => true,
             // In a full mesh the voters observe and vouch for every node, so only they count.
             QuorumStatus::Unvoted if self.view().is_some() && !self.membership.is_full_mesh() => {
-                self.detection.links() == Links::Working
+                self.detection.has_working_links()
             }
             _ => false,
         }

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use super::{Node, Setup};
-use crate::core::lifecycle::Rejoin;
+use crate::core::lifecycle::{Rejoin, RejoinReason};
+use crate::core::link_test::Prospect;
 use crate::core::quorum::Durable;
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::time::Now;
@@ -29,19 +30,44 @@ impl Node {
     /// Call this after draining the output, and before [`poll_timeout`](Self::poll_timeout). Call
     /// it while the node is healthy too, because that determines the backoff.
     ///
-    /// It returns what [`must_rejoin`](Self::must_rejoin) does, but only once the backoff has
-    /// elapsed. There is none unless several incarnations were evicted without ever being
-    /// [healthy](Self::is_well). Keep driving the node during the backoff: it may be a voter.
+    /// It returns what [`must_rejoin`](Self::must_rejoin) does, but only once the wait is over.
+    /// Keep driving the node meanwhile: it probes the members, and may be a voter.
+    ///
+    /// - An evicted node waits until most voters and members have answered, which takes a round
+    ///   trip. If they do not, it waits for 40 intervals, and then for as long as relays show that
+    ///   the voters are running.
+    /// - There is a backoff if several incarnations were evicted without ever being
+    ///   [healthy](Self::is_well).
     pub fn poll_rejoin(&mut self, now: Duration) -> Option<Rejoin> {
         let healthy = self.is_well();
         self.lifecycle.rejoin.note_health(now, healthy);
         let rejoin = self.must_rejoin()?;
-        let due = self.lifecycle.rejoin.start_backoff(now, rejoin.why, &mut self.cx.timers);
-        (now >= due).then_some(rejoin)
+        let prospect = match self.is_evicted() {
+            true => self.link_test.prospect(&self.cx, self.knowledge()),
+            false => Prospect::Connected,
+        };
+        self.lifecycle.rejoin.is_due(&mut self.cx, now, rejoin.why, prospect).then_some(rejoin)
     }
 
-    /// When the backoff ends, on the `boot` clock, if [`poll_rejoin`](Self::poll_rejoin) has found
-    /// that this incarnation has ended. [`poll_timeout`](Self::poll_timeout) includes it.
+    pub(super) fn is_evicted(&self) -> bool {
+        self.must_rejoin().is_some_and(|rejoin| matches!(rejoin.why, RejoinReason::Evicted { .. }))
+    }
+
+    pub(super) fn start_link_test(&mut self) {
+        if self.is_evicted() {
+            let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
+            self.link_test.start(&mut self.cx, known);
+        }
+    }
+
+    /// Whether this evicted incarnation has found that it is cut off from running voters.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn was_cut_off(&self) -> bool {
+        self.lifecycle.rejoin.was_cut_off()
+    }
+
+    /// When the backoff ends, on the `boot` clock, if [`poll_rejoin`](Self::poll_rejoin) has
+    /// started one. [`poll_timeout`](Self::poll_timeout) includes it.
     pub fn rejoin_due(&self) -> Option<Duration> {
         self.lifecycle.rejoin.due().filter(|_| !self.is_leaving())
     }
@@ -53,6 +79,7 @@ impl Node {
     /// backoff, and its vote if it has a store. It learns the members anew. It holds and wants no
     /// leases, so [acquire](Self::acquire) them again. Output that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
+        self.flaps.note_eviction(now.boot);
         let RejoinSetup { incarnation, storage, durable } = setup;
         let setup = Setup {
             config: self.cx.config.clone(),
@@ -72,6 +99,7 @@ impl Node {
         self.inherit_state(&mut previous);
         self.inherit_counters(previous.counters());
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);
+        self.flaps = previous.flaps;
         // This includes who observed a learnt address, so that a peer on the same host does not
         // replace one that other hosts use.
         self.own_address = previous.own_address;

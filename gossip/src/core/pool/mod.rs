@@ -2,8 +2,8 @@
 //! [`crate::pool`].
 
 mod filter;
-mod flaps;
 mod hold;
+mod limit;
 mod peer;
 mod placement;
 mod snapshot;
@@ -11,6 +11,7 @@ mod tracker;
 
 pub use filter::Filter;
 pub use hold::HOLD_DEFAULT;
+pub(crate) use limit::allows_exclusions;
 pub use peer::Peer;
 pub use snapshot::{Change, Snapshot};
 pub use tracker::Tracker;

@@ -3,15 +3,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::flaps::{Evidence, Flaps};
 use super::hold::Hold;
-use super::{Filter, Peer, Snapshot};
+use super::{Filter, Peer, Snapshot, allows_exclusions};
 use crate::core::Node;
+use crate::core::types::exclusion::Exclusion;
 use crate::{Member, NodeId, Status, Verdict};
-
-/// After the local node has lost most of its neighbours, removals do not count as flapping for this
-/// long. Its checks and the suspicions from that time may still conclude.
-const OWN_FAULT_LASTS: Duration = Duration::from_secs(5);
 
 /// A pool as a state machine without I/O, for programs that drive a
 /// [`core::Node`](crate::core::Node) themselves.
@@ -23,12 +19,10 @@ pub struct Tracker {
     local: NodeId,
     filter: Filter,
     hold: Hold,
+    /// The members of the pool, and those that it keeps out only because they ask for it.
     entries: BTreeMap<NodeId, Entry>,
-    flaps: Flaps,
-    /// Until when removals may be the local node's own fault.
-    own_fault_until: Duration,
     snapshot: Snapshot,
-    /// When the next member is removed, or may return.
+    /// When the next member is removed.
     deadline: Option<Duration>,
 }
 
@@ -37,39 +31,10 @@ struct Entry {
     peer: Peer,
     /// When the member is removed, unless it takes work again before.
     deadline: Option<Duration>,
-    suspected_by: SuspectedBy,
     /// Whether only an earlier incarnation of the local node has listed the member.
     inherited: bool,
     /// Whether the update in progress has found the member eligible.
     listed: bool,
-}
-
-/// Who holds something against a member. Its removal counts as a flap if others do.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum SuspectedBy {
-    Nobody,
-    ThisNode,
-    Others,
-}
-
-/// What a node knows of a member's failure beyond the [`Member`].
-#[derive(Debug, Clone, Copy, Default)]
-struct Failure {
-    /// Whether its process is known to have ended.
-    has_ended: bool,
-    is_unreachable: bool,
-}
-
-impl Entry {
-    fn new(peer: Peer) -> Self {
-        Self {
-            peer,
-            deadline: None,
-            suspected_by: SuspectedBy::Nobody,
-            inherited: false,
-            listed: false,
-        }
-    }
 }
 
 impl Tracker {
@@ -87,8 +52,6 @@ impl Tracker {
             filter,
             hold: Hold::Default,
             entries: BTreeMap::new(),
-            flaps: Flaps::default(),
-            own_fault_until: Duration::ZERO,
             snapshot: Snapshot::default(),
             deadline: None,
         }
@@ -99,7 +62,7 @@ impl Tracker {
         &self.snapshot
     }
 
-    /// When the next hold time ends or a flapping member may return, on the clock of the updates.
+    /// When the next hold time ends, on the clock of the updates.
     pub fn poll_timeout(&self) -> Option<Duration> {
         self.deadline
     }
@@ -107,27 +70,21 @@ impl Tracker {
     /// Reads the members of `node` at `now`, on any monotonic clock. Returns true if the snapshot
     /// has changed.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
-        if node.has_lost_most_neighbours() {
-            self.own_fault_until = now.saturating_add(OWN_FAULT_LASTS);
-        }
-        let counts_flaps = now >= self.own_fault_until;
         let ended = node.ended_members();
-        let members = node.members().map(|member| {
-            // A member that takes work has not failed, which saves hashing its name.
-            if member.takes_work() {
-                return (member, Failure::default());
-            }
-            let key = member.record.identity.id.key();
-            let is_unreachable = node.is_unreachable(key);
-            (member, Failure { has_ended: ended.contains(&key), is_unreachable })
+        let members = node.members_before_exclusion().map(|member| {
+            // A member that takes work has not ended, which saves hashing its name.
+            let has_ended =
+                !member.takes_work() && ended.contains(&member.record.identity.id.key());
+            (member, has_ended)
         });
-        self.apply(now, members, counts_flaps)
+        self.apply(now, members)
     }
 
     /// Like [`update_from`](Self::update_from), with nothing but a list of all members. That does
-    /// not say why they are suspected, so the hold time always applies, and no flap is counted.
+    /// not say why they are suspected. So the hold time always applies, and a partially connected
+    /// member is kept out whenever the default pool keeps it out.
     pub fn update(&mut self, now: Duration, members: impl IntoIterator<Item = Member>) -> bool {
-        self.apply(now, members.into_iter().map(|member| (member, Failure::default())), false)
+        self.apply(now, members.into_iter().map(|member| (member, false)))
     }
 
     /// Notes that the local node has begun a new incarnation, which starts without members.
@@ -138,97 +95,49 @@ impl Tracker {
         let deadline = now.saturating_add(grace.max(self.hold.length(false)));
         for entry in self.entries.values_mut() {
             entry.inherited = true;
-            entry.suspected_by = SuspectedBy::Nobody;
             // A member that is already suspected keeps its earlier deadline.
             entry.deadline.get_or_insert(deadline);
         }
         self.find_deadline();
     }
 
-    fn apply(
-        &mut self,
-        now: Duration,
-        members: impl Iterator<Item = (Member, Failure)>,
-        counts_flaps: bool,
-    ) -> bool {
-        self.flaps.expire(now);
+    /// Each member comes with whether its process is known to have ended.
+    fn apply(&mut self, now: Duration, members: impl Iterator<Item = (Member, bool)>) -> bool {
         let mut changed = false;
-        let mut kept_out = Vec::new();
-        for (member, failure) in members {
-            changed |= self.on_member(now, member, failure, &mut kept_out);
+        for (member, has_ended) in members {
+            changed |= self.on_member(now, member, has_ended);
         }
         let before = self.entries.len();
-        self.entries.retain(|id, entry| {
+        self.entries.retain(|_, entry| {
             // Clearing the mark here prepares the entry for the next update.
             let listed = std::mem::take(&mut entry.listed);
-            let stays =
-                (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline);
-            if !stays && counts_flaps {
-                match entry.suspected_by {
-                    SuspectedBy::Nobody => {}
-                    SuspectedBy::ThisNode => self.flaps.note_unconfirmed_removal(id, now),
-                    SuspectedBy::Others => self.flaps.note_removal(id, now),
-                }
-            }
-            stays
+            (listed || entry.inherited) && entry.deadline.is_none_or(|deadline| now < deadline)
         });
         changed |= self.entries.len() != before;
-        // Damping never keeps out half of a pool: the rest could not carry the load.
-        if kept_out.len() >= self.entries.len() {
-            for peer in kept_out {
-                self.entries.insert(peer.id().clone(), Entry::new(peer));
-                changed = true;
-            }
-        }
         self.find_deadline();
-        // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
-        if changed {
-            let peers = self.entries.values().map(|entry| entry.peer.clone()).collect();
-            self.snapshot = Snapshot::new(peers, Some(&self.local));
-        }
-        changed
+        changed && self.take_snapshot()
     }
 
     /// Returns true if the member was added or updated. An entry that is not marked as listed is
-    /// removed afterwards. A member that is not added only because it flaps goes to `kept_out`.
-    fn on_member(
-        &mut self,
-        now: Duration,
-        member: Member,
-        Failure { has_ended, is_unreachable }: Failure,
-        kept_out: &mut Vec<Peer>,
-    ) -> bool {
+    /// removed afterwards.
+    fn on_member(&mut self, now: Duration, member: Member, has_ended: bool) -> bool {
         let is_wanted =
             member.record.status == Status::Running && self.filter.matches(&member.record.metadata);
         let is_gone = matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. });
-        let is_suspected = is_suspected_by_others(&member) && !has_ended;
         let works = member.takes_work();
         let peer = Peer::from(member.record);
 
         let Some(entry) = self.entries.get_mut(peer.id()) else {
-            let is_unreachable = is_unreachable && !has_ended;
-            self.flaps.observe(peer.id(), Evidence { is_suspected, is_unreachable }, now);
             // The hold time only keeps members in. A suspected one is not added.
             if !is_wanted || !works {
                 return false;
             }
-            self.flaps.note_recovery(peer.id());
-            if self.flaps.keeps_out(peer.id()) {
-                kept_out.push(peer);
-                return false;
-            }
-            self.entries.insert(peer.id().clone(), Entry { listed: true, ..Entry::new(peer) });
+            let id = peer.id().clone();
+            self.entries.insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
             return true;
         };
         entry.listed = is_wanted && !is_gone;
         entry.inherited = false;
-        entry.suspected_by = if !is_wanted || works || has_ended {
-            SuspectedBy::Nobody
-        } else if is_suspected {
-            SuspectedBy::Others
-        } else {
-            entry.suspected_by.max(SuspectedBy::ThisNode)
-        };
         if works {
             entry.deadline = None;
         } else {
@@ -242,15 +151,22 @@ impl Tracker {
         updated
     }
 
-    fn find_deadline(&mut self) {
-        let removals = self.entries.values().filter_map(|entry| entry.deadline);
-        self.deadline = removals.chain(self.flaps.next_return()).min();
+    /// Returns true if the new snapshot differs from the old one.
+    fn take_snapshot(&mut self) -> bool {
+        let hold = self.hold.length(false);
+        let mut peers: Vec<Peer> = self.entries.values().map(|entry| entry.peer.clone()).collect();
+        if allows_exclusions(peers.iter().map(Peer::metadata), hold) {
+            peers.retain(|peer| Exclusion::of(peer.metadata(), hold).is_none());
+        }
+        // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
+        let differs = !self.snapshot.iter().eq(&peers);
+        if differs {
+            self.snapshot = Snapshot::new(peers, Some(&self.local));
+        }
+        differs
     }
-}
 
-/// Whether two observers or the voters hold something against a member. A suspicion of this node
-/// alone would make its pool differ from the others' for a long time.
-fn is_suspected_by_others(member: &Member) -> bool {
-    member.accusers >= 2
-        || matches!(member.verdict, Verdict::Suspended { .. } | Verdict::Dead { .. })
+    fn find_deadline(&mut self) {
+        self.deadline = self.entries.values().filter_map(|entry| entry.deadline).min();
+    }
 }

@@ -19,11 +19,13 @@
 //! | `reachability` | a member that may have become unreachable, or may be back | random | yes | `Reachability` |
 //! | `detection::name_conflict_probe` | the known process of a name that another process claims | none | no | `NameConflict` |
 //! | `detection::connectivity` | a neighbour with which there is no round trip | none | only | `Suspicion` |
+//! | `link_test` | every member, in a partial partition or after an eviction | none, or a notice | yes | `LinkTest` |
 //! | `mass_failure` | members that may have failed together | none | no | `Sweep` |
 //! | `quorum` | a suspect whose observers do not answer a voter's poll | the poll's number | no | `ObserverPoll` |
 //!
 //! Indirect probes, and the direct ones for a suspicion, are limited by a [budget](budget). The
-//! other callers limit their direct probes themselves.
+//! other callers limit their direct probes themselves, and those without a nonce their indirect
+//! ones too.
 
 mod budget;
 mod relay;
@@ -37,10 +39,18 @@ use self::relay::RelayedProbes;
 use crate::core::context::{Context, Route};
 use crate::core::membership::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
+use crate::core::types::record::Record;
 use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
 /// The nonce of a probe to which any reply will do, however old.
 pub(crate) const NO_NONCE: Tag = Tag(0);
+
+/// The nonces with which a link test tells of a partial partition. No poll has such a number.
+pub(crate) const FOUND_NONCE: Tag = Tag(RANDOM_BIT - 1);
+pub(crate) const PASSED_ON_NONCE: Tag = Tag(RANDOM_BIT - 2);
+
+/// The budget for evicted nodes is that of so many peers. It covers the link tests of 160.
+const EVICTED_PEERS: usize = 16;
 
 /// Set in every random nonce. Voters number their polls from one, so the two kinds never collide.
 const RANDOM_BIT: u32 = 1 << 31;
@@ -48,6 +58,8 @@ const RANDOM_BIT: u32 = 1 << 31;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Prober {
     budget: Budget,
+    /// A whole zone may be evicted, and have only this node as a relay.
+    evicted_budget: Budget,
     relayed: RelayedProbes,
 }
 
@@ -66,6 +78,7 @@ pub(crate) enum Purpose {
     Suspicion,
     Reachability,
     NameConflict,
+    LinkTest,
     Sweep,
     ObserverPoll,
 }
@@ -74,14 +87,14 @@ impl Reply {
     /// Who gets this reply, in order. The prober keeps no list of open probes, so a receiver that
     /// used a nonce must compare it.
     pub(crate) fn purposes(&self) -> &'static [Purpose] {
-        use Purpose::{NameConflict, ObserverPoll, Reachability, Suspicion, Sweep};
+        use Purpose::{LinkTest, NameConflict, ObserverPoll, Reachability, Suspicion, Sweep};
         match self.relay {
             // The sweep is missing here because it has seen this reply already: it takes any
             // datagram from a member as a reply.
-            None => &[NameConflict, Suspicion, Reachability, ObserverPoll],
+            None => &[LinkTest, NameConflict, Suspicion, Reachability, ObserverPoll],
             // The sweep asks no relays, but a reply that another caller gets through one also
             // shows that the member runs.
-            Some(_) => &[Sweep, Suspicion, Reachability],
+            Some(_) => &[LinkTest, Sweep, Suspicion, Reachability],
         }
     }
 }
@@ -144,9 +157,16 @@ impl Prober {
         is_allowed
     }
 
+    /// Asks a relay to probe `target`, outside the budget. That depends on the peers, of which a
+    /// node with bad links has few.
+    pub(crate) fn probe_through_unlimited(cx: &mut Context, (addr, tag): Route, target: Key) {
+        cx.send(addr, tag, &Head::Probe { nonce: NO_NONCE, target }, &[]);
+    }
+
     /// Refills the budget. Called once per interval.
     pub(crate) fn tick(&mut self, peers: usize) {
         self.budget.refill(peers);
+        self.evicted_budget.refill(EVICTED_PEERS);
     }
 }
 
@@ -192,6 +212,19 @@ impl Prober {
             _ => {}
         }
         None
+    }
+
+    /// Relays a probe of the link test of a former member, which wants to know whether the voters are running.
+    pub(crate) fn relay_for_evicted(
+        &mut self,
+        cx: &mut Context,
+        prober: (SocketAddr, InstanceId),
+        target: &Record,
+    ) {
+        let is_allowed = self.evicted_budget.spend_relayed(EVICTED_PEERS);
+        if is_allowed {
+            self.relayed.relay_for_evicted(cx, prober, target, NO_NONCE);
+        }
     }
 
     /// Handles an ICMP "port unreachable" for a datagram that this node `sent` to `to`, in case

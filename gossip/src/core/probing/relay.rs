@@ -2,7 +2,7 @@
 //!
 //! Ping and pong name the prober, so a relay needs no state to forward a reply. Each step sends one
 //! small datagram for the one that it got, which rules out amplification. A relay remembers only
-//! the probes for which it is to report an ICMP error.
+//! the probes for which it is to report an ICMP error, and the addresses of evicted probers.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -18,6 +18,9 @@ use crate::wire::{Head, Item, More, Tag};
 /// fewer are outstanding. Beyond this, the prober detects the crash by silence.
 const REMEMBERED_MAX: usize = 32;
 
+/// The most evicted probers whose replies can be forwarded.
+const EVICTED_MAX: usize = 128;
+
 /// What a relay must know about the nodes with which it exchanges heartbeats.
 pub(crate) trait PeerTable {
     fn len(&self) -> usize;
@@ -26,9 +29,13 @@ pub(crate) trait PeerTable {
     fn addr_of(&self, key: Key) -> Option<SocketAddr>;
 }
 
-/// The latest relayed probes whose refusal is to be reported, oldest first.
 #[derive(Debug, Clone, Default)]
-pub(super) struct RelayedProbes(VecDeque<RelayedProbe>);
+pub(super) struct RelayedProbes {
+    /// The latest probes whose refusal is to be reported, oldest first.
+    refusable: VecDeque<RelayedProbe>,
+    /// The latest probers that are no members any more, oldest first.
+    evicted: VecDeque<(SocketAddr, InstanceId)>,
+}
 
 #[derive(Debug, Clone)]
 struct RelayedProbe {
@@ -57,14 +64,38 @@ impl RelayedProbes {
             && cx.config.icmp
             && target.status == Status::Running;
         if reports_refusal {
-            if self.0.len() >= REMEMBERED_MAX {
-                self.0.pop_front();
+            if self.refusable.len() >= REMEMBERED_MAX {
+                self.refusable.pop_front();
             }
-            self.0.push_back(RelayedProbe { nonce, target: addr, prober, sent: cx.now.boot });
+            self.refusable.push_back(RelayedProbe {
+                nonce,
+                target: addr,
+                prober,
+                sent: cx.now.boot,
+            });
         }
     }
 
-    /// Forwards the reply of `target` to the prober `origin`, which must be a member.
+    /// Pings `target` for a former member. Its instance id stands for its key, which may be that of
+    /// its next incarnation by now.
+    pub(super) fn relay_for_evicted(
+        &mut self,
+        cx: &mut Context,
+        prober: (SocketAddr, InstanceId),
+        target: &Record,
+        nonce: Tag,
+    ) {
+        self.evicted.retain(|(_, instance)| *instance != prober.1);
+        if self.evicted.len() >= EVICTED_MAX {
+            self.evicted.pop_front();
+        }
+        self.evicted.push_back(prober);
+        let (addr, tag) = route_to(target);
+        cx.send(addr, tag, &Head::Ping { nonce, origin: Key(prober.1.0) }, &[]);
+    }
+
+    /// Forwards the reply of `target` to the prober `origin`, which must be a member or have been
+    /// one.
     pub(super) fn forward_reply(
         &mut self,
         cx: &mut Context,
@@ -73,8 +104,13 @@ impl RelayedProbes {
         target: InstanceId,
         nonce: Tag,
     ) {
-        let Some(slot) = members.listed(origin) else { return };
-        self.0.retain(|probe| probe.nonce != nonce);
+        let Some(slot) = members.listed(origin) else {
+            if let Some((addr, prober)) = self.evicted.iter().find(|(_, id)| id.0 == origin.0) {
+                cx.send(*addr, prober.tag(), &Head::Alive { nonce, life: target }, &[]);
+            }
+            return;
+        };
+        self.refusable.retain(|probe| probe.nonce != nonce);
         let (recorded, tag) = route_to(&slot.record);
         let addr = peers.addr_of(origin).unwrap_or(recorded);
         cx.send(addr, tag, &Head::Alive { nonce, life: target }, &[]);
@@ -89,7 +125,7 @@ impl RelayedProbes {
         sent: Duration,
         is_believed: bool,
     ) {
-        self.0.retain(|probe| {
+        self.refusable.retain(|probe| {
             let is_refused = is_same_addr(probe.target, to) && sent >= probe.sent;
             if is_refused && is_believed {
                 let (addr, tag) = probe.prober;

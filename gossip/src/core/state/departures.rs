@@ -1,9 +1,10 @@
 //! Remembers the members that a view has removed or that a rejoin has unlisted, so that their last
-//! writes are still taken by a node that has none of their state yet.
+//! writes are still taken by a node that has none of their state yet, and so that their
+//! probes are relayed.
 
 use std::collections::BTreeMap;
 
-use crate::core::types::identity::{Identity, Key};
+use crate::core::types::identity::{Identity, InstanceId, Key};
 
 /// How many members are remembered. Their state follows within a few heartbeats, so this only has
 /// to cover those that go together. It takes a few dozen kilobytes.
@@ -25,6 +26,10 @@ impl Departures {
         {
             self.members.remove(&first);
         }
+    }
+
+    pub(crate) fn has(&self, instance: InstanceId) -> bool {
+        self.members.values().any(|(_, identity)| identity.instance_id() == instance)
     }
 
     pub(crate) fn get(&self, key: Key) -> Option<&Identity> {

@@ -67,15 +67,6 @@ impl<'a> Knowledge<'a> {
             && !self.detection.doubts(observer)
     }
 
-    /// Whether to give partially connected members no work. False if they are half of the members
-    /// or more: the fault is then the network's, and the rest could not carry the load.
-    pub(crate) fn excludes_partially_connected(self) -> bool {
-        let members = self.members();
-        let partial =
-            members.iter().filter(|(_, slot)| slot.record.metadata.is_partially_connected());
-        2 * partial.count() < members.len()
-    }
-
     /// Whether at least half of a member's credible observers trust it. For a full mesh, where
     /// every node knows all opinions.
     pub(crate) fn is_trusted(self, member: Key) -> bool {

@@ -1,5 +1,5 @@
-//! The reserved metadata entries: readiness, draining, connectivity, zone, host, weight and
-//! willingness to vote.
+//! The reserved metadata entries: readiness, draining, connectivity, flapping, zone, host, weight
+//! and willingness to vote.
 //!
 //! They are ordinary metadata, so nodes of every release pass them on. A node that uses none of
 //! them stores none.
@@ -16,6 +16,10 @@ impl Metadata {
     /// The key whose value is `partially` while a node is [partially
     /// connected](crate::pool#members-that-only-some-can-reach). The node sets and removes it.
     pub const CONNECTED: &str = "gossip.connected";
+    /// The key that a node has while it is [flapping](crate::pool#members-that-flap). The node sets
+    /// and removes it. The value is the length of a recent outage in milliseconds and, after a
+    /// comma, the Unix time at which the entry ends: `1500,1798375530`.
+    pub const FLAPPING: &str = "gossip.flapping";
     /// The key of a node's zone.
     pub const ZONE: &str = "gossip.zone";
     /// The key of a node's host. Automatically chosen voters are spread over zones, and then over
@@ -43,8 +47,8 @@ impl Metadata {
         self.value(Self::DRAINING) == Some("true")
     }
 
-    /// Whether the node has found that most of its neighbours are running, and that it reaches them
-    /// only through relays.
+    /// Whether the node has found that it reaches most of the running members only through
+    /// relays.
     pub fn is_partially_connected(&self) -> bool {
         self.value(Self::CONNECTED) == Some("partially")
     }
@@ -64,5 +68,10 @@ impl Metadata {
     /// is no `u32`.
     pub fn weight(&self) -> u32 {
         self.value(Self::WEIGHT).and_then(|weight| weight.parse().ok()).unwrap_or(1)
+    }
+
+    /// The node's weight, or 0 if it is not ready or is draining.
+    pub(crate) fn load_share(&self) -> u32 {
+        if self.is_ready() && !self.is_draining() { self.weight() } else { 0 }
     }
 }

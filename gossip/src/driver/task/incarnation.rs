@@ -11,6 +11,7 @@ impl Task {
     pub(super) async fn rejoin_if_due(&mut self) -> Result<(), StopReason> {
         let now = self.clocks.boot();
         let was_backing_off = self.core.rejoin_due().is_some();
+        let was_cut_off = self.core.was_cut_off();
         if let Some(rejoin) = self.core.poll_rejoin(now) {
             return self.start_incarnation(rejoin.highest).await;
         }
@@ -18,6 +19,11 @@ impl Task {
             let advice = "few nodes receive this node's datagrams: check its network, and the \
                           firewalls between it and the voters";
             tracing::warn!(wait = ?due.saturating_sub(now), advice, "gossip.comes_back_later");
+        }
+        if !was_cut_off && self.core.was_cut_off() {
+            let advice = "the voters are running, but this node reaches too few of them, or too \
+                          few members: it rejoins when the firewalls or routes are repaired";
+            tracing::warn!(advice, "gossip.cut_off");
         }
         Ok(())
     }

@@ -32,6 +32,7 @@ use self::wake_timer::WakeTimer;
 use super::clock::Clocks;
 use super::command::{Call, Command};
 use super::error::StopReason;
+use super::exclusion_log::ExclusionLog;
 use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
 use super::leases::Leases;
@@ -77,6 +78,7 @@ struct Task {
     readiness: TimedReadiness,
     writes: WriteQueue<Call>,
     no_voters: NoVotersWarning,
+    exclusions: ExclusionLog,
     handles: Handles,
     publisher: Publisher,
     timer: WakeTimer,
@@ -173,6 +175,7 @@ impl Task {
         }
         self.seeds.handle_timeout(now.boot, &mut self.core, &self.clocks);
         self.readiness.handle_timeout(&mut self.core, now);
+        self.exclusions.update(&self.core, now.boot);
     }
 }
 

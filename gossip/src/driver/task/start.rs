@@ -15,6 +15,7 @@ use crate::core::crypto::Keys;
 use crate::core::{Node as Core, Setup};
 use crate::driver::encryption::{Encryption, KeySource};
 use crate::driver::error::StartError;
+use crate::driver::exclusion_log::ExclusionLog;
 use crate::driver::exit::writer::{ExitFiles, ExitUpdates};
 use crate::driver::feeds::Feeds;
 use crate::driver::handover::Handover;
@@ -141,6 +142,7 @@ pub(crate) fn start(
         leases,
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         no_voters: NoVotersWarning::default(),
+        exclusions: ExclusionLog::default(),
         feeds: Feeds::default(),
         readiness: TimedReadiness::default(),
         writes: WriteQueue::new(),
