@@ -4,18 +4,21 @@
 //! none.
 
 mod about;
+mod exclusion;
 mod lease;
 mod own;
 mod pool;
 mod state;
 mod store;
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
 use axum::Json;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use gossip::NodeId;
 use gossip::error::{NodeError, Stopped};
 use gossip::pool::Filter;
 use gossip::report::{self, Line};
@@ -23,6 +26,7 @@ use gossip::state::WriteError;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 pub(crate) use about::{About, DescribedEvent, ObserverOpinion};
+pub(crate) use exclusion::Exclusion;
 pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
 pub(crate) use pool::{LeaseHolder, Peer, Peers};
@@ -179,20 +183,27 @@ pub(crate) struct EventRecord {
 pub(crate) struct Member {
     #[serde(flatten)]
     pub(crate) member: report::Member,
-    /// Whether it may be sent work: it is heard, ready, and not draining.
+    /// Whether it may be sent work: it is heard, ready, not draining and not excluded.
     pub(crate) usable: bool,
     /// Whether it answers no probe, so that the agent has stopped observing it.
     #[serde(default)]
     pub(crate) unreachable: bool,
+    #[serde(default)]
+    pub(crate) exclusion: Option<Exclusion>,
 }
 
-impl From<&gossip::Member> for Member {
-    fn from(member: &gossip::Member) -> Self {
+impl Member {
+    pub(crate) fn new(
+        member: &gossip::Member,
+        exclusions: &BTreeMap<NodeId, gossip::pool::Exclusion>,
+    ) -> Self {
         // A partially connected member is suspected without a link too, although it answers.
         let unreachable = member.opinion == Some(gossip::Opinion::Suspect)
             && member.link.is_none()
             && !member.record.metadata.is_partially_connected();
-        Self { member: member.into(), usable: Filter::default().admits(member), unreachable }
+        let exclusion = exclusions.get(&member.record.identity.id).copied().map(Exclusion::from);
+        let usable = Filter::default().admits(member) && exclusion.is_none();
+        Self { member: member.into(), usable, unreachable, exclusion }
     }
 }
 

@@ -8,7 +8,7 @@ use gossip::report::{MemberClock, Opinion, Status, SuspicionReason, Verdict, Vot
 use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::EventRecord;
+use super::{EventRecord, Exclusion};
 
 /// A present or former member. Has all fields of a member in a list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -28,6 +28,8 @@ pub(crate) struct About {
     pub(crate) usable: bool,
     #[serde(default)]
     pub(crate) unreachable: bool,
+    #[serde(default)]
+    pub(crate) exclusion: Option<Exclusion>,
     /// For how many seconds it has announced to be silent.
     pub(crate) pause: Option<f64>,
     /// Round trip to it in seconds, if the agent observes it.

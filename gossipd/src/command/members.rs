@@ -9,11 +9,11 @@ use crate::answer::{Member, Members as Answer};
 use crate::args::value::pair;
 use crate::client::in_path;
 use crate::failure::Failure;
-use crate::print::{Table, pairs};
+use crate::print::{Table, pairs, plain};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Members {
-    /// Only those that may be sent work: heard, ready, and not draining
+    /// Only those that may be sent work: heard, ready, not draining and not excluded
     #[arg(long)]
     usable: bool,
     /// Only those with this metadata
@@ -32,7 +32,7 @@ impl Members {
             _ = write!(path, "meta.{}={}&", in_path(key), in_path(value));
         }
         let answer = shell.agent().await?.get(&path).await?;
-        shell.print(&answer, |Answer { members }| table(&members).to_string())
+        shell.print(&answer, |Answer { members }| describe(&members))
     }
 }
 
@@ -47,6 +47,18 @@ impl Forget {
         let path = format!("/v1/members/{}", in_path(&self.name));
         shell.done(&shell.agent().await?.call(Method::DELETE, &path, None::<&()>).await?)
     }
+}
+
+/// The table, and below it a line for each member that the default pool keeps out.
+fn describe(members: &[Member]) -> String {
+    let mut text = table(members).to_string();
+    for Member { member, exclusion, .. } in members {
+        if let Some(exclusion) = exclusion {
+            let name = plain(member.node.as_str());
+            _ = write!(text, "\n{name} is in no pool: {}", exclusion.summary());
+        }
+    }
+    text
 }
 
 fn table(members: &[Member]) -> Table {

@@ -89,7 +89,9 @@ fn why_unusable(about: &About) -> String {
         _ if about.unreachable => "it is unreachable".to_owned(),
         _ if says(Metadata::DRAINING, "true") => "it is draining".to_owned(),
         _ if says(Metadata::READY, "false") => "it is not ready".to_owned(),
-        _ if says(Metadata::CONNECTED, "partially") => {
+        _ if let Some(exclusion) = &about.exclusion => exclusion.explanation(),
+        // An agent of 0.4.0 reports no exclusion.
+        (_, _, Some(Opinion::Suspect)) if says(Metadata::CONNECTED, "partially") => {
             "it reaches most of its neighbours only through others".to_owned()
         }
         (Some(Status::Pausing), ..) => "it is pausing".to_owned(),
@@ -148,6 +150,7 @@ mod tests {
             metadata: Default::default(),
             usable: false,
             unreachable: false,
+            exclusion: None,
             pause: None,
             rtt: None,
             clock: None,

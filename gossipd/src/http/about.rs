@@ -36,7 +36,8 @@ pub(super) async fn about(
     let suspicions = node.suspicion(&id).await?;
     let votes = node.voter_health().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
-    let described_member = member.as_ref().map(Member::from);
+    let exclusions = node.exclusions().await?;
+    let described_member = member.as_ref().map(|member| Member::new(member, &exclusions));
     let (usable, unreachable) = described_member
         .as_ref()
         .map(|member| (member.usable, member.unreachable))
@@ -70,6 +71,7 @@ pub(super) async fn about(
         accusers: listed.as_ref().map_or(0, |member| member.accusers),
         usable,
         unreachable,
+        exclusion: exclusions.get(&id).copied().map(Into::into),
         pause: record.and_then(|record| match record.status {
             Status::Pausing { max } => Some(max.get().as_secs_f64()),
             _ => None,

@@ -9,9 +9,9 @@ use gossip::voters::{QuorumStatus, StorageState, VoterCondition};
 use serde::Deserialize;
 
 use super::request::{Flag, Params};
-use super::status::{has_quorum, is_excluded_as_partially_connected, is_ready, own_metadata};
+use super::status::{has_quorum, is_ready, own_exclusion, own_metadata};
 use crate::access::ToProbe;
-use crate::answer::Problem;
+use crate::answer::{Exclusion, Problem};
 
 pub(super) async fn metrics(ToProbe(agent): ToProbe) -> Result<impl IntoResponse, Problem> {
     let metrics = agent.node().metrics().await?.to_string();
@@ -80,12 +80,9 @@ pub(super) async fn ready(
             );
         }
     } else {
-        if is_excluded_as_partially_connected(node).await? {
-            return not(
-                "partially_connected",
-                "this member reaches most of its neighbours only through others: see its firewall \
-                 and routes",
-            );
+        if let Some(exclusion) = own_exclusion(node).await? {
+            let explanation = Exclusion::from(exclusion).explanation();
+            return not(exclusion.reason(), &format!("this member is in no pool: {explanation}"));
         }
         let metadata = own_metadata(node).await?;
         if metadata.is_draining() {

@@ -19,7 +19,9 @@ pub(super) async fn members(
     ToRead(agent): ToRead,
     Params(params): Params<Vec<(String, String)>>,
 ) -> Result<Json<Members>, Problem> {
-    let mut members: Vec<Member> = agent.node().members().await?.iter().map(Member::from).collect();
+    let (members, exclusions) = (agent.node().members().await?, agent.node().exclusions().await?);
+    let mut members: Vec<Member> =
+        members.iter().map(|member| Member::new(member, &exclusions)).collect();
     for (name, value) in &params {
         match (metadata_filter(name, value)?, &**name, &**value) {
             (Some((key, value)), ..) => {

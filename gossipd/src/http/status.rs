@@ -3,9 +3,10 @@
 
 use axum::Json;
 use gossip::error::Stopped;
+use gossip::pool::Exclusion;
 use gossip::report::{Report, View};
 use gossip::voters::{QuorumStatus, VoterCondition};
-use gossip::{Metadata, Node, Opinion};
+use gossip::{Metadata, Node};
 use tokio::time::timeout;
 
 use crate::access::ToRead;
@@ -28,7 +29,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         ready: is_ready(node).await?,
         not_ready: !metadata.is_ready(),
         draining: metadata.is_draining(),
-        partially_connected: is_excluded_as_partially_connected(node).await?,
+        partially_connected: own_exclusion(node).await? == Some(Exclusion::PartiallyConnected),
         leaving: agent.is_leaving(),
         standing: node.quorum_status().into(),
         quorum: has_quorum(&agent).await?,
@@ -48,11 +49,9 @@ pub(super) async fn own_metadata(node: &Node) -> Result<Metadata, Stopped> {
         .unwrap_or_default())
 }
 
-/// Whether the member is partially connected, and the pools exclude it for that. Nothing else makes
-/// a node suspect itself.
-pub(super) async fn is_excluded_as_partially_connected(node: &Node) -> Result<bool, Stopped> {
-    let own = node.member(node.id()).await?;
-    Ok(own.is_some_and(|member| member.opinion == Some(Opinion::Suspect)))
+/// Why the member's own default pool keeps it out, if it does.
+pub(super) async fn own_exclusion(node: &Node) -> Result<Option<Exclusion>, Stopped> {
+    Ok(node.exclusions().await?.remove(node.id()))
 }
 
 /// Whether the member has caught up with the cluster since it was started.

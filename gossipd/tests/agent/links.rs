@@ -1,7 +1,9 @@
-//! An agent that only some members can reach.
+//! Agents that pools keep out: one that only some members can reach, and one that flaps.
 
 use gossip::Node;
 use gossip::faults::{Direction, Fault, LinkFaults};
+
+use rustix::process::{Pid, Signal, kill_process};
 
 use crate::agents::{Agent, eventually};
 
@@ -29,4 +31,30 @@ async fn an_agent_that_one_member_reaches_is_not_ready_and_says_why() {
 
     faults.heal();
     eventually("it is ready again", || sick.status("GET", "/readyz").0 == 200);
+}
+
+#[test]
+fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
+    let first = Agent::start("first", None, &[]);
+    let second = Agent::start("second", Some(&first), &[]);
+    let frozen = Agent::start("frozen", Some(&first), &[]);
+    let pool_size = |agent: &Agent| agent.json(&["pool"])["members"].as_array().map(Vec::len);
+    let signal = |signal| kill_process(Pid::from_child(&frozen.process), signal).expect("it runs");
+    for _ in 0..2 {
+        eventually("all have met", || [&first, &frozen].map(pool_size) == [Some(3); 2]);
+        frozen.until(&["why", "first"], "A round trip to it takes");
+        signal(Signal::STOP);
+        first.until(&["why", "frozen"], "it is unreachable");
+        signal(Signal::CONT);
+    }
+    // Nobody has asked this agent for its pool before.
+    second.until(&["why", "frozen"], "it is flapping");
+    assert_eq!([&second, &frozen].map(pool_size), [Some(2); 2]);
+    assert_eq!(frozen.status("GET", "/readyz").1, "flapping");
+    assert!(second.ask(&["members"]).contains("\nfrozen is in no pool: flapping until 2"));
+    let doctor = String::from_utf8_lossy(&second.run(&["doctor"]).stdout).into_owned();
+    assert!(doctor.contains("frozen is in no pool: it is flapping"), "{doctor}");
+    let metrics = second.send(b"GET /metrics HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n");
+    assert!(metrics.contains("gossip_members_excluded{reason=\"flapping\"} 1"), "{metrics}");
+    assert!(metrics.contains("gossip_excluded_until_seconds{member=\"frozen\""), "{metrics}");
 }

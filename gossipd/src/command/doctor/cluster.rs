@@ -4,7 +4,7 @@ use gossip::report::{QuorumStatus, Report, VoterCondition};
 
 use super::finding::Finding;
 use super::input::AgentState;
-use crate::print::time;
+use crate::print::{plain, time};
 
 /// The age in seconds up to which events are reported. Older problems may have been fixed.
 const RECENT: f64 = 600.0;
@@ -13,6 +13,7 @@ pub(super) fn check(state: &AgentState) -> Vec<Finding> {
     let mut findings = vec![quorum_status(state), voters(state), clock(state), keys(state)];
     findings.extend(readiness(state));
     findings.extend(connectivity(state));
+    findings.extend(exclusions(state));
     findings.extend(leases(state));
     findings.extend(list_of_initial_voters(state));
     findings.extend(events(state));
@@ -59,6 +60,23 @@ fn connectivity(state: &AgentState) -> Option<Finding> {
     let message = "most of this member's neighbours are running, but it reaches them only through \
                    others, so it is in no pool: see its firewall and routes";
     state.own.partially_connected.then(|| Finding::wrong("links", message))
+}
+
+/// Another member's trouble is a note, so that `doctor` fails only where something can be done.
+fn exclusions(state: &AgentState) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for (member, exclusion) in &state.exclusions {
+        let explanation = exclusion.explanation();
+        if *member != state.own.node {
+            let name = plain(member.as_str());
+            findings.push(Finding::note("pools", format!("{name} is in no pool: {explanation}")));
+        } else if !exclusion.is_partially_connected() {
+            let message =
+                format!("this member is in no pool: {explanation}; see its host and network");
+            findings.push(Finding::wrong("pools", message));
+        }
+    }
+    findings
 }
 
 fn voters(state: &AgentState) -> Finding {

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use gossip::NodeId;
 use gossip::report::Report;
 
-use crate::answer::{EventRecord, Members, Own, StateSize, StateSizes, Store};
+use crate::answer::{EventRecord, Exclusion, Members, Own, StateSize, StateSizes, Store};
 use crate::client::{Answer, Client};
 use crate::failure::Failure;
 use crate::settings::Settings;
@@ -17,6 +17,8 @@ pub(super) struct AgentState {
     pub(super) settings: Settings,
     /// The name and address of each member, including this one.
     pub(super) addrs: Vec<(NodeId, SocketAddr)>,
+    /// The members that the default pool keeps out.
+    pub(super) exclusions: Vec<(NodeId, Exclusion)>,
     /// All events that the agent still has, the oldest first.
     pub(super) events: Vec<EventRecord>,
     pub(super) counters: gossip::report::Counters,
@@ -37,6 +39,10 @@ impl AgentState {
         Ok(Self {
             own: agent.get("/v1/self").await?.parse()?,
             settings: agent.get("/v1/settings").await?.parse()?,
+            exclusions: members
+                .iter()
+                .filter_map(|it| Some((it.member.node.clone(), it.exclusion.clone()?)))
+                .collect(),
             addrs: members.into_iter().map(|it| (it.member.node, it.member.addr)).collect(),
             events: events.filter_map(|line| serde_json::from_slice(line).ok()).collect(),
             counters: agent.get("/v1/counters").await?.parse()?,
