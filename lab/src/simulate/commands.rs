@@ -8,8 +8,11 @@ use anyhow::{Error, Result, anyhow, ensure};
 use gossip_sim::MS;
 use gossip_sim::campaign::{Batch, fingerprints, run_seeds};
 use gossip_sim::cpu::Costs;
+use gossip_sim::fault::Scenario;
 use gossip_sim::fingerprint::Fingerprint;
+use gossip_sim::lasting::pools::{Stage, Timing};
 use gossip_sim::rng::Rng;
+use gossip_sim::run::Run;
 use gossip_sim::scale::zone::Zone;
 use gossip_sim::scenarios::churn::CrashedNames;
 use gossip_sim::scenarios::clocks::CheckedBounds;
@@ -195,6 +198,19 @@ fn pool_changes(nodes: usize, seeds: u64) -> Result<()> {
                 pools::keep_one_path(cluster.clone()) / MS,
                 pools::keep_one_path_one_way(&cluster).map(|until| until / MS),
                 pools::flap(cluster.clone()),
+            ))?;
+            let scenario =
+                Scenario { voters, full_mesh_max: 16, ..Scenario::calm(seed, nodes, 100) };
+            let mut run = Run::new(&scenario, false, &|_| {});
+            let Timing { settled, back, datagrams_per_second } = run
+                .finish()
+                .and_then(|()| Stage::new(&mut run, seed)?.two_zones())
+                .map_err(|failure| anyhow!(failure.what))?;
+            print(format_args!(
+                "  two zones and a bridge: settled after {} ms, complete {} ms after the repair, \
+                 at most {datagrams_per_second} datagrams a second meanwhile",
+                settled / MS,
+                back / MS,
             ))?;
         }
     }

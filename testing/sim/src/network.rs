@@ -100,6 +100,18 @@ impl Network {
         arrivals
     }
 
+    /// Whether no rule cuts the link between two hosts, in either direction.
+    pub fn connects(&self, one: usize, other: usize) -> bool {
+        self.rules.iter().all(|(_, rule)| match rule {
+            Rule::Partition(side) => side.contains(&one) == side.contains(&other),
+            Rule::OneWay(sources, sinks) | Rule::Reject(sources, sinks) => {
+                let cuts = |from, to| sources.contains(from) && sinks.contains(to);
+                one == other || !(cuts(&one, &other) || cuts(&other, &one))
+            }
+            _ => true,
+        })
+    }
+
     fn is_narrow(&self, from: usize, to: usize) -> bool {
         self.rules.iter().any(|(_, rule)| match rule {
             Rule::Narrow(sources, sinks) => sources.contains(&from) && sinks.contains(&to),

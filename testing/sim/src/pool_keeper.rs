@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use gossip::NodeId;
 use gossip::pool::{Filter, Tracker};
+use gossip::{Metadata, NodeId};
 
 use crate::Nanos;
 use crate::host::Host;
+use crate::mutants::PoolBug;
 
 #[derive(Clone)]
 pub struct PoolKeeper {
@@ -17,8 +18,10 @@ pub struct PoolKeeper {
     revision: Option<u64>,
     /// How often the set of members has changed since the first update.
     changes: u32,
-    /// A mutant: the pool does not count flaps.
-    forgets_flaps: bool,
+    names: BTreeSet<NodeId>,
+    pub bug: Option<PoolBug>,
+    /// The members that a pool with a private history has removed.
+    removed: BTreeSet<NodeId>,
 }
 
 impl PoolKeeper {
@@ -28,35 +31,42 @@ impl PoolKeeper {
     }
 
     pub fn with(host: &Host, tracker: Tracker) -> Self {
-        Self { tracker, starts: host.starts, revision: None, changes: 0, forgets_flaps: false }
-    }
-
-    #[must_use]
-    pub fn forgetting_flaps(self) -> Self {
-        Self { forgets_flaps: true, ..self }
+        let (names, removed) = Default::default();
+        Self { tracker, starts: host.starts, revision: None, changes: 0, names, bug: None, removed }
     }
 
     pub fn update(&mut self, host: &Host, now: Nanos) {
-        let (Some(node), now) = (&host.node, Duration::from_nanos(now)) else { return };
+        let Some(node) = host.node.as_ref().filter(|_| !host.paused) else { return };
+        let now = Duration::from_nanos(now);
         let has_rejoined = self.starts != host.starts;
         if has_rejoined {
-            self.tracker.handle_rejoin(now, Duration::from_secs(1));
+            self.tracker.handle_rejoin(now, 10 * node.config().interval());
         }
         let is_due = self.tracker.poll_timeout().is_some_and(|due| due <= now);
         if is_due || has_rejoined || self.revision != Some(node.revision()) {
-            let before = self.names();
-            if self.forgets_flaps {
-                self.tracker.update(now, node.members());
-            } else {
-                self.tracker.update_from(now, node);
+            let has_changed = self.tracker.update_from(now, node);
+            if has_changed {
+                let names = self.read_names();
+                self.changes += u32::from(self.revision.is_some() && names != self.names);
+                self.names = names;
             }
-            self.changes += u32::from(self.revision.is_some() && self.names() != before);
             (self.starts, self.revision) = (host.starts, Some(node.revision()));
         }
     }
 
-    pub fn names(&self) -> BTreeSet<NodeId> {
-        self.tracker.snapshot().iter().map(|peer| peer.id().clone()).collect()
+    fn read_names(&mut self) -> BTreeSet<NodeId> {
+        let peers = self.tracker.snapshot().iter().filter(|peer| {
+            self.bug != Some(PoolBug::NoLimit) || peer.value(Metadata::FLAPPING).is_none()
+        });
+        let names: BTreeSet<NodeId> = peers.map(|peer| peer.id().clone()).collect();
+        if self.bug == Some(PoolBug::PrivateHistory) {
+            self.removed.extend(self.names.difference(&names).cloned());
+        }
+        &names - &self.removed
+    }
+
+    pub fn names(&self) -> &BTreeSet<NodeId> {
+        &self.names
     }
 
     pub fn changes(&self) -> u32 {

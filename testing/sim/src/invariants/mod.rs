@@ -12,6 +12,8 @@ pub mod large_clusters;
 pub mod leases;
 pub mod liveness;
 pub mod membership;
+#[cfg(feature = "lasting")]
+pub mod pool_rules;
 pub mod pools;
 pub mod state;
 pub(crate) mod store;

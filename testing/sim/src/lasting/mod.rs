@@ -4,27 +4,31 @@
 //! when the cluster has recovered from the schedule, with whatever that has left of it: dead
 //! members, other voters, new addresses. All other checkers go on running.
 
-use std::collections::BTreeSet;
+pub mod pools;
 
-use gossip::NodeId;
 use gossip::state::Batch;
-use gossip::voters::View;
 
+use self::pools::Stage;
 use crate::fault::Fault;
-use crate::invariants::pools::{pool, pools_are_exact};
+use crate::invariants::pools::pools_are_exact;
 use crate::invariants::state::live_copies_are_current;
 use crate::network::Rule;
-use crate::pool_keeper::PoolKeeper;
 use crate::rng::Rng;
 use crate::run::{Failure, Run};
 use crate::{MS, SECOND};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LastingFault {
-    /// A member has a path to only one other. It leaves every pool, and no other member does.
+    /// A member has a path to only one other.
     PartialLinks,
-    /// A member is cut off for 2 s in every 5. No pool changes more than four times.
+    /// The link between two zones fails, and one member reaches both.
+    TwoZones,
+    /// Most members take no work, and reach only one of those that do.
+    IdleSubnet,
+    /// A member is paused, cut off or unheard for 2 s in every 5.
     Flapping,
+    /// Most members stall twice.
+    Stalls,
     /// No large datagram reaches a member, or leaves it. No outdated copy of a state is live.
     NarrowPath,
     /// All hosts restart while their seeds' name gives each only a few of them. They are one
@@ -32,15 +36,19 @@ pub enum LastingFault {
     LaggingName,
 }
 
-/// With fewer members, one that is cut off from all but one has not lost most of its links.
-const MEMBERS_MIN: usize = 5;
-/// For how long in all a member with partial links may be in a pool. It leaves within 50 intervals.
-/// If it is evicted before it has judged its links, it returns once for as long.
-const OFFERED_INTERVALS_MAX: u32 = 100;
+/// With fewer members, none can be a bridge or a witness.
+const MEMBERS_MIN: usize = 3;
 
 impl LastingFault {
-    pub const ALL: [Self; 4] =
-        [Self::PartialLinks, Self::Flapping, Self::NarrowPath, Self::LaggingName];
+    pub const ALL: [Self; 7] = [
+        Self::PartialLinks,
+        Self::Flapping,
+        Self::NarrowPath,
+        Self::LaggingName,
+        Self::TwoZones,
+        Self::IdleSubnet,
+        Self::Stalls,
+    ];
 
     /// The fault that follows the schedule of this seed, if any. The modulus is a prime that no
     /// other choice uses.
@@ -57,15 +65,12 @@ impl LastingFault {
             return Ok(());
         }
         let sick = others.remove(rng.index(others.len()));
-        // The only voter of a cluster decides alone who is alive, however bad its links are.
-        let decides_alone = |view: &View| view.electorate.majority(|id| *id == hosts[sick].disk);
-        let decides_alone = run.world.view(sick).is_some_and(|view| decides_alone(view));
         match self {
-            Self::PartialLinks | Self::Flapping if decides_alone => Ok(()),
-            // Only flaps that two observers notice are damped, and these would not.
-            Self::Flapping if 10 * run.world.interval() > 2 * SECOND => Ok(()),
-            Self::PartialLinks => partial_links(run, sick, &others, &mut rng),
-            Self::Flapping => flapping(run, sick, &others),
+            Self::PartialLinks => Stage::new(run, seed)?.one_path().map(drop),
+            Self::TwoZones => Stage::new(run, seed)?.two_zones().map(drop),
+            Self::IdleSubnet => Stage::new(run, seed)?.idle_subnet().map(drop),
+            Self::Flapping => Stage::new(run, seed)?.flapping().map(drop),
+            Self::Stalls => Stage::new(run, seed)?.stalls().map(drop),
             Self::NarrowPath => narrow_path(run, sick, others, &mut rng),
             Self::LaggingName => {
                 others.push(sick);
@@ -73,75 +78,6 @@ impl LastingFault {
             }
         }
     }
-}
-
-fn partial_links(
-    run: &mut Run<'_>,
-    sick: usize,
-    others: &[usize],
-    rng: &mut Rng,
-) -> Result<(), Failure> {
-    let (interval, sick_id) = (run.world.interval(), run.world.hosts[sick].id.clone());
-    let mut healthy: BTreeSet<NodeId> = pool(&run.world.hosts[others[0]]);
-    healthy.remove(&sick_id);
-    let mut pools = pools_of(run, others);
-    let mut lost = others.to_vec();
-    lost.remove(rng.index(lost.len()));
-    run.begin(Fault::Net(Rule::OneWay(vec![sick], lost.clone())))?;
-    run.begin(Fault::Net(Rule::OneWay(lost, vec![sick])))?;
-    let mut offered = 0;
-    for _ in 0..2 * OFFERED_INTERVALS_MAX {
-        let mut is_offered = false;
-        for (&host, pool) in others.iter().zip(&mut pools) {
-            pool.update(&run.world.hosts[host], run.world.now);
-            let names = pool.names();
-            is_offered |= names.contains(&sick_id);
-            if let Some(id) = healthy.difference(&names).next() {
-                return Err(run.failed(format!("partial links: n{host} has removed {id}")));
-            }
-        }
-        offered += u32::from(is_offered);
-        run.run_for(interval)?;
-    }
-    if offered > OFFERED_INTERVALS_MAX {
-        return Err(
-            run.failed(format!("partial links: n{sick} was offered for {offered} intervals"))
-        );
-    }
-    Ok(())
-}
-
-fn pools_of(run: &Run<'_>, hosts: &[usize]) -> Vec<PoolKeeper> {
-    let mut pools = Vec::new();
-    for &host in hosts {
-        let pool = PoolKeeper::of(&run.world.hosts[host]);
-        pools.push(if run.world.mutants.forgets_flaps { pool.forgetting_flaps() } else { pool });
-    }
-    pools
-}
-
-fn flapping(run: &mut Run<'_>, sick: usize, others: &[usize]) -> Result<(), Failure> {
-    let mut pools = pools_of(run, others);
-    let mut watch = |run: &mut Run<'_>, length| {
-        run.end = run.world.now + length;
-        while run.step()? {
-            for (&host, pool) in others.iter().zip(&mut pools) {
-                pool.update(&run.world.hosts[host], run.world.now);
-                if pool.changes() > 4 {
-                    let what = format!("flapping: n{sick} keeps changing the pool of n{host}");
-                    return Err(run.failed(what));
-                }
-            }
-        }
-        Ok(())
-    };
-    for _ in 0..4 {
-        let cut = run.begin(Fault::Net(Rule::Partition(vec![sick])))?;
-        watch(run, 2 * SECOND)?;
-        run.end(&cut)?;
-        watch(run, 3 * SECOND)?;
-    }
-    Ok(())
 }
 
 fn narrow_path(

@@ -27,8 +27,7 @@ pub struct Mutants {
     pub echoes_datagrams: bool,
     /// Probes to a crashed process are answered in its name.
     pub answers_for_dead: bool,
-    /// Pools do not count flaps.
-    pub forgets_flaps: bool,
+    pub pools: Option<PoolBug>,
     /// Hosts report paused processes as ended, as after a check of a reused process id or of a
     /// copied disk.
     pub reports_paused_as_exited: bool,
@@ -37,6 +36,15 @@ pub struct Mutants {
     /// Exit notices name only the node, so that a late one is taken for one about its current
     /// process.
     pub notices_omit_process: bool,
+}
+
+/// A bug of all pools.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PoolBug {
+    /// Each keeps out the members that it has removed before.
+    PrivateHistory,
+    /// They keep out all members that ask for it, however many those are.
+    NoLimit,
 }
 
 /// What a wiped disk keeps.

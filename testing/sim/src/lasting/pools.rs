@@ -1,0 +1,323 @@
+//! The lasting faults under which the rules for pools are checked.
+//!
+//! Times are counted in *ticks*: the heartbeat interval, or 100 ms if that is shorter.
+
+use gossip::Metadata;
+use gossip::voters::View;
+
+use crate::fault::Fault;
+use crate::invariants::pool_rules::{PoolRules, ROLE, is_active};
+use crate::network::Rule;
+use crate::rng::Rng;
+use crate::run::{Begun, Failure, Run};
+use crate::{MS, Nanos};
+
+/// The pools stop changing this soon after a fault has begun.
+const SETTLE_TICKS: u32 = 100;
+/// They agree this soon after a change of status: 3 s and the hold time.
+const AGREE_TICKS: u32 = 35;
+/// A member with one path is out this soon, and any member is back this soon after a repair.
+const PROMPT_TICKS: u32 = 50;
+/// A flapping member is back this soon.
+const FLAPPING_TICKS: u32 = 300;
+
+/// When the pools did what, for `simulate pools`.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Timing {
+    /// The last change of any pool after the fault began.
+    pub settled: Nanos,
+    /// When all pools were complete after the repair.
+    pub back: Nanos,
+    /// The most datagrams that a node sent in a second, once the pools had settled.
+    pub datagrams_per_second: u64,
+}
+
+/// A run whose pools are watched.
+pub struct Stage<'a, 'b> {
+    run: &'a mut Run<'b>,
+    rules: PoolRules,
+    /// The running hosts, in random order.
+    hosts: Vec<usize>,
+    rng: Rng,
+    faults: Vec<Begun>,
+    timing: Timing,
+}
+
+impl<'a, 'b> Stage<'a, 'b> {
+    /// Gives the running hosts random roles and weights.
+    pub fn new(run: &'a mut Run<'b>, seed: u64) -> Result<Self, Failure> {
+        let mut rng = Rng::new(seed.rotate_left(24));
+        let all = &run.world.hosts;
+        let mut running: Vec<usize> = (0..all.len()).filter(|&at| all[at].is_up()).collect();
+        let hosts = (0..running.len()).map(|_| running.remove(rng.index(running.len()))).collect();
+        let rules = PoolRules::new(&run.world);
+        let timing = Timing::default();
+        let mut stage = Self { run, rules, hosts, rng, faults: Vec::new(), timing };
+        for host in stage.hosts.clone() {
+            if stage.rng.chance(0.5) {
+                stage.set(host, ROLE, "db");
+            }
+            if stage.rng.chance(0.3) {
+                stage.set(host, Metadata::WEIGHT, "2");
+            }
+        }
+        // The schedule may have left members flapping.
+        for _ in 0..FLAPPING_TICKS {
+            let mut nodes = stage.run.world.hosts.iter().filter_map(|host| host.node.as_ref());
+            if nodes.any(|node| node.record().metadata.value(Metadata::FLAPPING).is_some()) {
+                stage.pass(1)?;
+            }
+        }
+        stage.pass(AGREE_TICKS)?;
+        Ok(stage)
+    }
+
+    /// One member keeps a path to only one other.
+    pub fn one_path(mut self) -> Result<Timing, Failure> {
+        let hosts = self.hosts.clone();
+        let (sick, others) = (hosts[0], &hosts[1..]);
+        // A sole voter decides who is alive, however bad its links are.
+        if self.decides_alone(sick) {
+            return self.finish();
+        }
+        self.cut(&[sick], &others[1..])?;
+        // Of three members, one with one path has only one bad link.
+        let is_removed = others.len() > 2;
+        self.watch_fault(|stage, tick| {
+            let (rules, world) = (&mut stage.rules, &stage.run.world);
+            rules.violate("one side", rules.lacks(world, others, others));
+            let offering = rules.offers(world, others, sick);
+            let late = offering.filter(|_| is_removed && tick >= PROMPT_TICKS);
+            rules.violate("one path", late.map(|host| format!("n{host} still offers n{sick}")));
+        })?;
+        self.repair()
+    }
+
+    /// The link between two zones fails, and one member reaches both.
+    pub fn two_zones(mut self) -> Result<Timing, Failure> {
+        let hosts = self.hosts.clone();
+        if hosts.len() < 5 {
+            return self.one_path();
+        }
+        // Small zones are the harder case.
+        let most = self.rng.index(hosts.len() - 4);
+        let size = 2 + if self.rng.chance(0.5) { most } else { most.min(self.rng.index(3)) };
+        let (bridge, (small, large)) = (hosts[0], hosts[1..].split_at(size));
+        self.cut(small, large)?;
+        self.watch_fault(|stage, tick| {
+            let (rules, world) = (&mut stage.rules, &stage.run.world);
+            if tick >= SETTLE_TICKS {
+                for zone in [small, large] {
+                    // A member whose zone was evicted around it has only one path.
+                    if zone.iter().filter(|&&host| is_active(&world.hosts[host])).count() > 1 {
+                        rules.violate("one side", rules.lacks(world, zone, zone));
+                        rules.violate("one side", rules.lacks(world, &[bridge], zone));
+                    }
+                }
+            }
+        })?;
+        self.restart_one()?;
+        self.repair()
+    }
+
+    /// Most members take no work, and reach only one of those that do.
+    pub fn idle_subnet(mut self) -> Result<Timing, Failure> {
+        let hosts = self.hosts.clone();
+        let (working, idle) = hosts.split_at(2 + self.rng.index(2).min(hosts.len() - 3));
+        for &host in idle {
+            match self.rng.chance(0.5) {
+                true => self.set(host, Metadata::READY, "false"),
+                false => self.set(host, Metadata::WEIGHT, "0"),
+            }
+        }
+        self.pass(AGREE_TICKS)?;
+        self.cut(&working[1..], idle)?;
+        self.watch_fault(|stage, tick| {
+            let (rules, world) = (&mut stage.rules, &stage.run.world);
+            if tick >= SETTLE_TICKS {
+                rules.violate("idle members", rules.lacks(world, working, working));
+            }
+        })?;
+        self.repair()
+    }
+
+    /// One member is paused, cut off or unheard for 2 s in every 5.
+    pub fn flapping(mut self) -> Result<Timing, Failure> {
+        let hosts = self.hosts.clone();
+        let (sick, others) = (hosts[0], &hosts[1..]);
+        if self.decides_alone(sick) {
+            return self.finish();
+        }
+        let fault = match self.rng.index(3) {
+            0 => Fault::Pause(sick),
+            1 => Fault::Net(Rule::Partition(vec![sick])),
+            _ => Fault::Net(Rule::OneWay(vec![sick], others.to_vec())),
+        };
+        self.rules = PoolRules::new(&self.run.world);
+        for _ in 0..4 {
+            self.flap([fault.clone()], 20)?;
+            self.pass(30)?;
+        }
+        // The default pools come first, in the order of the hosts.
+        let mut sorted = hosts.clone();
+        sorted.sort_unstable();
+        for (host, changes) in sorted.into_iter().zip(self.rules.changes()) {
+            let what = format!("n{sick} has changed the pool of n{host} {changes} times");
+            self.rules.violate("flapping", (host != sick && changes > 4).then_some(what));
+        }
+        self.pass(AGREE_TICKS - 30)?;
+        self.rules.check_settled(&self.run.world);
+        let offering = self.rules.offers(&self.run.world, &hosts, sick);
+        self.rules.violate("flapping", offering.map(|host| format!("n{host} offers n{sick}")));
+        self.restart_one()?;
+        self.await_return(sick, FLAPPING_TICKS - 3 * AGREE_TICKS)
+    }
+
+    /// Most members stall twice for 1.5 s.
+    pub fn stalls(mut self) -> Result<Timing, Failure> {
+        let stalled = self.hosts[..=self.hosts.len() / 2].to_vec();
+        for _ in 0..2 {
+            self.flap(stalled.iter().map(|&host| Fault::Pause(host)), 15)?;
+            self.pass(SETTLE_TICKS)?;
+            self.rules.check_settled(&self.run.world);
+        }
+        self.await_return(stalled[0], FLAPPING_TICKS - SETTLE_TICKS)
+    }
+
+    /// Runs while the faults last. Calls `check` at each tick, beside the rules for all faults.
+    fn watch_fault(&mut self, check: impl Fn(&mut Self, u32)) -> Result<(), Failure> {
+        let began = self.run.world.now;
+        let starts: Vec<u64> = self.run.world.hosts.iter().map(|host| host.starts).collect();
+        let mut changes = self.rules.changes();
+        let mut sent = Vec::new();
+        // A late verdict is the voters' decision, and the pools must follow it.
+        let (mut epoch, mut quiet_from) = (None, SETTLE_TICKS);
+        for tick in 1..=2 * SETTLE_TICKS {
+            self.pass(1)?;
+            let world = &self.run.world;
+            self.rules.check_self_exclusion(world);
+            self.rules.check_stays_out(world);
+            let newest =
+                self.hosts.iter().filter_map(|&host| world.view(host)).map(|it| it.epoch).max();
+            if std::mem::replace(&mut epoch, newest) != newest {
+                quiet_from = quiet_from.max(tick + AGREE_TICKS);
+            }
+            if let Some(what) = self.rules.has_changed(world, &changes) {
+                self.timing.settled = world.now - began;
+                self.rules.violate("one side", (tick > quiet_from).then_some(what));
+            }
+            changes = self.rules.changes();
+            if tick == SETTLE_TICKS {
+                sent = world.hosts.iter().map(|host| host.sent).collect();
+            }
+            if tick >= quiet_from && tick % 25 == 0 {
+                self.rules.check_settled(world);
+            }
+            check(self, tick);
+        }
+        let hosts = &self.run.world.hosts;
+        let most = hosts.iter().zip(sent).map(|(host, before)| host.sent - before).max();
+        self.timing.datagrams_per_second =
+            most.unwrap_or_default() * 1000 * MS / (Nanos::from(SETTLE_TICKS) * self.tick());
+        for (host, before) in hosts.iter().zip(starts) {
+            let deaths = host.starts - before + u64::from(host.is_up() && !is_active(host));
+            let what = format!("{} was declared dead {deaths} times", host.id);
+            self.rules.violate("return", (deaths > 2).then_some(what));
+        }
+        Ok(())
+    }
+
+    /// Restarts a node that reaches a seed, and checks that it comes to the same pools.
+    fn restart_one(&mut self) -> Result<(), Failure> {
+        let world = &self.run.world;
+        let is_voter = |host: usize| {
+            world.view(host).is_some_and(|view| view.electorate.vouches(&world.hosts[host].disk))
+        };
+        let reaches_seed = |host: usize| {
+            (0..3).any(|seed| {
+                seed != host && is_active(&world.hosts[seed]) && world.network.connects(host, seed)
+            })
+        };
+        // The first host is the bridge, or the one that flaps.
+        let mut hosts = self.hosts[1..].iter().copied();
+        let chosen = hosts
+            .find(|&host| is_active(&world.hosts[host]) && !is_voter(host) && reaches_seed(host));
+        let Some(host) = chosen else { return self.pass(2 * AGREE_TICKS) };
+        let crash = self.run.begin(Fault::Crash { host, disk: true })?;
+        self.run.end(&crash)?;
+        self.rules.rebuild(&self.run.world, host);
+        // Its status changes until it has joined, and the others have learnt of that.
+        self.pass(2 * AGREE_TICKS)?;
+        self.rules.check_settled(&self.run.world);
+        Ok(())
+    }
+
+    /// Ends the faults, and checks that all members are back soon.
+    fn repair(mut self) -> Result<Timing, Failure> {
+        for fault in std::mem::take(&mut self.faults) {
+            self.run.end(&fault)?;
+        }
+        let repaired = self.run.world.now;
+        for tick in 1..=2 * PROMPT_TICKS {
+            self.pass(1)?;
+            let incomplete = self.rules.incomplete(&self.run.world);
+            if incomplete.is_some() {
+                self.timing.back = self.run.world.now + self.tick() - repaired;
+            }
+            self.rules.violate("return", incomplete.filter(|_| tick >= PROMPT_TICKS));
+        }
+        self.rules.check_settled(&self.run.world);
+        self.finish()
+    }
+
+    /// Checks that a flapping member is back after this many ticks.
+    fn await_return(mut self, member: usize, ticks: u32) -> Result<Timing, Failure> {
+        self.pass(ticks)?;
+        let is_out = self.rules.offers(&self.run.world, &self.hosts, member).is_none();
+        self.rules.violate("return", is_out.then(|| format!("n{member} is still out")));
+        self.rules.violate("return", self.rules.incomplete(&self.run.world));
+        self.finish()
+    }
+
+    fn finish(self) -> Result<Timing, Failure> {
+        self.rules.result().map(|()| self.timing).map_err(|what| self.run.failed(what))
+    }
+
+    fn flap(&mut self, faults: impl IntoIterator<Item = Fault>, ticks: u32) -> Result<(), Failure> {
+        let begun: Result<Vec<Begun>, Failure> =
+            faults.into_iter().map(|fault| self.run.begin(fault)).collect();
+        let begun = begun?;
+        self.pass(ticks)?;
+        begun.iter().try_for_each(|fault| self.run.end(fault))
+    }
+
+    fn cut(&mut self, these: &[usize], those: &[usize]) -> Result<(), Failure> {
+        for (from, to) in [(these, those), (those, these)] {
+            self.faults.push(self.run.begin(Fault::Net(Rule::OneWay(from.to_vec(), to.to_vec())))?);
+        }
+        Ok(())
+    }
+
+    /// Lets time pass, and updates the pools five times in each tick.
+    fn pass(&mut self, ticks: u32) -> Result<(), Failure> {
+        for _ in 0..5 * ticks {
+            self.run.run_for(self.tick() / 5)?;
+            self.rules.update(&self.run.world);
+        }
+        Ok(())
+    }
+
+    fn tick(&self) -> Nanos {
+        self.run.world.interval().max(100 * MS)
+    }
+
+    fn set(&mut self, host: usize, key: &str, value: &str) {
+        self.run.world.command(host, |node, now| node.set_metadata(now, key, value).is_ok());
+    }
+
+    fn decides_alone(&self, host: usize) -> bool {
+        let world = &self.run.world;
+        let alone = |view: &View| view.electorate.majority(|id| *id == world.hosts[host].disk);
+        world.view(host).is_some_and(|view| alone(view))
+    }
+}
