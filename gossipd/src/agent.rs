@@ -1,11 +1,13 @@
 //! What all requests share: the member, and what has happened to it.
 
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use gossip::error::NodeError;
-use gossip::{Node, Pool};
+use gossip::error::Stopped;
+use gossip::pool::{Exclusion, HOLD_DEFAULT};
+use gossip::{Node, NodeId, Pool};
 use tokio::sync::{Mutex, OnceCell, watch};
 
 use crate::answer::Problem;
@@ -138,6 +140,11 @@ impl Agent {
             }
         };
         self.0.pool.get_or_try_init(build).await
+    }
+
+    /// The members that the pool keeps out, if it has no filter.
+    pub(crate) async fn exclusions(&self) -> Result<BTreeMap<NodeId, Exclusion>, Stopped> {
+        self.node().exclusions_with_hold(self.0.pool_hold.unwrap_or(HOLD_DEFAULT)).await
     }
 
     /// The leases that programs hold through this agent.

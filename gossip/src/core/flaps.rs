@@ -18,6 +18,8 @@ const SILENT_INTERVALS: u32 = 8;
 /// Or it is this long without a round trip, on a network without much loss. At the reduced
 /// heartbeat rate, each link has one in eight intervals.
 const UNACKNOWLEDGED_INTERVALS: u32 = 10;
+/// With fewer other members, this node cannot tell whose fault a silence is.
+const WITNESSES_MIN: usize = 2;
 /// Two outages that begin within this time count as flapping. With less, a node that fails once a
 /// minute would never count.
 const REMEMBERED_INTERVALS: u32 = 1200;
@@ -33,6 +35,8 @@ pub(crate) struct Flaps {
     round_trip_at: Option<Duration>,
     /// The outage that is going on, with the penalty for it.
     current: Option<(Duration, Option<Penalty>)>,
+    /// Whether enough other members were running when this node last had a round trip.
+    has_witnesses: bool,
     previous: Option<Outage>,
     /// The penalty for the outages that have ended.
     penalty: Option<Penalty>,
@@ -62,6 +66,15 @@ impl Flaps {
         self.end_outage(now)
     }
 
+    /// Notes a local pause. The usual gap between two heartbeats before it is no part of an outage.
+    pub(crate) fn note_pause(&mut self, now: Duration, length: Duration) {
+        if length >= INTERVAL_MIN {
+            let began = now.saturating_sub(length);
+            self.heard_at = self.heard_at.max(began);
+            self.round_trip_at = self.round_trip_at.map(|at| at.max(began));
+        }
+    }
+
     /// Notes that this node has met a new member or incarnation. If that ends a silence, the others
     /// had crashed, and the outage was not this node's.
     pub(crate) fn note_new_member(&mut self) {
@@ -80,22 +93,25 @@ impl Flaps {
     pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
         let Some(began) = self.round_trip_at.filter(|_| self.current.is_none()) else { return };
         let (now, interval) = (cx.now.boot, cx.config.interval.max(INTERVAL_MIN));
+        if now < began + SILENT_INTERVALS / 2 * interval {
+            // Later in an outage, the others become unreachable.
+            let members = known.members().iter();
+            let mut running = members.filter(|(_, slot)| slot.record.status == Status::Running);
+            self.has_witnesses = running.nth(WITNESSES_MIN).is_some();
+        }
         if now < began + SILENT_INTERVALS * interval {
             return;
         }
-        // Of two nodes, neither can tell whose fault a silence is. An announced pause is no fault.
-        let listed = known.members().iter_listed();
-        let mut running = listed.filter(|(_, slot)| slot.record.status == Status::Running);
-        let has_witnesses =
-            known.membership.own().status == Status::Running && running.nth(2).is_some();
-        if !has_witnesses {
+        // An announced pause is no fault.
+        if !self.has_witnesses || known.membership.own().status != Status::Running {
             self.round_trip_at = None;
             return;
         }
         // The peers may have another profile.
         let peers = known.detection.peers().iter();
-        let fastest = peers.map(|peer| peer.silence.detector.interval()).min();
-        let peer_interval = fastest.unwrap_or_default().max(interval);
+        let mut intervals: Vec<Duration> = peers.map(|it| it.silence.detector.interval()).collect();
+        intervals.sort_unstable();
+        let peer_interval = intervals.into_iter().take(WITNESSES_MIN).fold(interval, Duration::max);
         let is_silent = now >= self.heard_at + SILENT_INTERVALS * peer_interval;
         let is_unheard =
             now >= began + UNACKNOWLEDGED_INTERVALS * peer_interval && !known.detection.is_lossy();

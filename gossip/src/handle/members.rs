@@ -1,6 +1,7 @@
 //! Reading and following the member list.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use tokio::sync::watch;
 
@@ -47,6 +48,14 @@ impl Node {
     /// partially connected. This node may be one of them.
     pub async fn exclusions(&self) -> Result<BTreeMap<NodeId, Exclusion>, Stopped> {
         self.ask(|core, _| core.exclusions()).await
+    }
+
+    /// The same for a pool with another [hold time](PoolBuilder::hold).
+    pub async fn exclusions_with_hold(
+        &self,
+        hold: Duration,
+    ) -> Result<BTreeMap<NodeId, Exclusion>, Stopped> {
+        self.ask(move |core, _| core.exclusions_with_hold(hold)).await
     }
 
     /// The other members that may be sent work ([`Member::takes_work`]). This does not need a

@@ -36,7 +36,7 @@ pub(super) async fn about(
     let suspicions = node.suspicion(&id).await?;
     let votes = node.voter_health().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
-    let exclusions = node.exclusions().await?;
+    let exclusions = agent.exclusions().await?;
     let described_member = member.as_ref().map(|member| Member::new(member, &exclusions));
     let (usable, unreachable) = described_member
         .as_ref()

@@ -80,7 +80,7 @@ pub(super) async fn ready(
             );
         }
     } else {
-        if let Some(exclusion) = own_exclusion(node).await? {
+        if let Some(exclusion) = own_exclusion(&agent).await? {
             let explanation = Exclusion::from(exclusion).explanation();
             return not(exclusion.reason(), &format!("this member is in no pool: {explanation}"));
         }

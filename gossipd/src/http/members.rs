@@ -19,7 +19,7 @@ pub(super) async fn members(
     ToRead(agent): ToRead,
     Params(params): Params<Vec<(String, String)>>,
 ) -> Result<Json<Members>, Problem> {
-    let (members, exclusions) = (agent.node().members().await?, agent.node().exclusions().await?);
+    let (members, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
     let mut members: Vec<Member> =
         members.iter().map(|member| Member::new(member, &exclusions)).collect();
     for (name, value) in &params {

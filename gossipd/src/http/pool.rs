@@ -7,7 +7,7 @@ use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 use gossip::Node;
 use gossip::lease::LeaseName;
-use gossip::pool::{self, Filter, Snapshot};
+use gossip::pool::{self, Filter};
 use serde::Deserialize;
 
 use super::request::{Flag, Named, Params, metadata_filter};
@@ -29,7 +29,7 @@ pub(super) async fn pool(
     let filter = filter(params, "watch, keepalive")?;
     require_joined(agent.node()).await?;
     let pool = agent.pool().await?.clone();
-    let mut members = select(&pool.snapshot(), &filter);
+    let mut members = pool.snapshot().select(&filter);
     if !watch {
         return Ok(Json(peers(agent.node(), members.iter())).into_response());
     }
@@ -41,11 +41,9 @@ pub(super) async fn pool(
         // ends without saying so.
         while pool.node().identity().await.is_ok() {
             out.send(format.item(&peers(pool.node(), members.iter()))).await;
-            let changed = pool.wait_for(|all| {
-                !all.iter().filter(|peer| filter.matches(peer.metadata())).eq(members.iter())
-            });
+            let changed = pool.wait_for(|all| all.select(&filter).as_slice() != members.as_slice());
             let Ok(all) = changed.await else { return };
-            members = select(&all, &filter);
+            members = all.select(&filter);
         }
     })
 }
@@ -65,7 +63,7 @@ pub(super) async fn placement(
     let across_zones = take_flag(&mut params, "across-zones")?;
     let filter = filter(params, "key=KEY, replicas=COUNT, across-zones")?;
     require_joined(agent.node()).await?;
-    let members = select(&agent.pool().await?.snapshot(), &filter);
+    let members = agent.pool().await?.snapshot().select(&filter);
     Ok(Json(if across_zones {
         peers(agent.node(), members.replicas_across_zones(key).take(count.get()))
     } else {
@@ -112,10 +110,6 @@ pub(super) async fn holder(
 /// Before it has joined, a member is alone in its pool and would own every key.
 async fn require_joined(node: &Node) -> Result<(), Problem> {
     if is_ready(node).await? { Ok(()) } else { Err(Problem::joining()) }
-}
-
-fn select(all: &Snapshot, filter: &Filter) -> Snapshot {
-    all.iter().filter(|peer| filter.matches(peer.metadata())).cloned().collect()
 }
 
 fn peers<'a>(node: &Node, peers: impl Iterator<Item = &'a pool::Peer>) -> Peers {

@@ -29,7 +29,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         ready: is_ready(node).await?,
         not_ready: !metadata.is_ready(),
         draining: metadata.is_draining(),
-        partially_connected: own_exclusion(node).await? == Some(Exclusion::PartiallyConnected),
+        partially_connected: own_exclusion(&agent).await? == Some(Exclusion::PartiallyConnected),
         leaving: agent.is_leaving(),
         standing: node.quorum_status().into(),
         quorum: has_quorum(&agent).await?,
@@ -50,8 +50,8 @@ pub(super) async fn own_metadata(node: &Node) -> Result<Metadata, Stopped> {
 }
 
 /// Why the member's own default pool keeps it out, if it does.
-pub(super) async fn own_exclusion(node: &Node) -> Result<Option<Exclusion>, Stopped> {
-    Ok(node.exclusions().await?.remove(node.id()))
+pub(super) async fn own_exclusion(agent: &Agent) -> Result<Option<Exclusion>, Stopped> {
+    Ok(agent.exclusions().await?.remove(agent.node().id()))
 }
 
 /// Whether the member has caught up with the cluster since it was started.

@@ -37,7 +37,7 @@ async fn an_agent_that_one_member_reaches_is_not_ready_and_says_why() {
 fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
     let first = Agent::start("first", None, &[]);
     let second = Agent::start("second", Some(&first), &[]);
-    let frozen = Agent::start("frozen", Some(&first), &[]);
+    let frozen = Agent::start("frozen", Some(&first), &["--meta", "role=db"]);
     let pool_size = |agent: &Agent| agent.json(&["pool"])["members"].as_array().map(Vec::len);
     let signal = |signal| kill_process(Pid::from_child(&frozen.process), signal).expect("it runs");
     for _ in 0..2 {
@@ -50,6 +50,8 @@ fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
     // Nobody has asked this agent for its pool before.
     second.until(&["why", "frozen"], "it is flapping");
     assert_eq!([&second, &frozen].map(pool_size), [Some(2); 2]);
+    let databases = second.get("/v1/pool?meta.role=db");
+    assert_eq!(databases["members"][0]["node"], "frozen", "that pool cannot spare it");
     assert_eq!(frozen.status("GET", "/readyz").1, "flapping");
     assert!(second.ask(&["members"]).contains("\nfrozen is in no pool: flapping until 2"));
     let doctor = String::from_utf8_lossy(&second.run(&["doctor"]).stdout).into_owned();

@@ -54,6 +54,12 @@ impl Detection {
         }
     }
 
+    /// How many of this node's intervals the longest one of any peer takes, rounded up.
+    pub(crate) fn slowness(&self, cx: &Context) -> u32 {
+        let longest = self.peers.iter().map(|peer| link_interval(cx, peer)).max();
+        longest.map_or(1, |longest| longest.div_duration_f64(cx.config.interval).ceil() as u32)
+    }
+
     /// Whether most links have had a round trip for some time.
     pub(crate) fn has_working_links(&self) -> bool {
         self.connectivity.working_for >= SETTLE_INTERVALS

@@ -11,11 +11,16 @@ use crate::core::link_test::Prospect;
 /// For how long an evicted node that lacks most voters or members looks for proof that they run.
 /// It is four rounds of the link test, which are enough for seven voters.
 const PROOF_INTERVALS: u32 = 40;
+/// For how long after one eviction another counts as a repetition. It is also the longest that a
+/// node which reaches the voters waits for the other members.
+const REPETITION_INTERVALS: u32 = 3000;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct RejoinSchedule {
     backoff: RejoinBackoff,
     wait: Option<Wait>,
+    /// When the previous incarnation ended.
+    previous_end: Option<Duration>,
 }
 
 /// The wait of an incarnation that has ended.
@@ -69,6 +74,11 @@ impl RejoinSchedule {
         now >= due
     }
 
+    /// Whether the previous incarnation has ended lately too.
+    pub(crate) fn is_repeated(&self, cx: &Context, now: Duration) -> bool {
+        self.previous_end.is_some_and(|end| now < end + REPETITION_INTERVALS * cx.config.interval)
+    }
+
     /// When the backoff ends, if there is one.
     pub(crate) fn due(&self) -> Option<Duration> {
         self.wait.filter(|wait| wait.backoff_ends > wait.began).map(|wait| wait.backoff_ends)
@@ -82,5 +92,6 @@ impl RejoinSchedule {
     /// Continues the schedule of the previous incarnation.
     pub(crate) fn inherit(&mut self, previous: &Self) {
         self.backoff = previous.backoff.clone();
+        self.previous_end = previous.wait.map(|wait| wait.began);
     }
 }

@@ -10,7 +10,7 @@
 //! | --- | --- |
 //! | that it lacks a quarter of the members, and that two of those run | is in a *partial partition*, and tells the others |
 //! | that it lacks most members that take work, and that each one that it reaches has a path to them | is *partially connected* |
-//! | that it lacks most voters or a quarter of the members, and that they run | does not rejoin after an eviction |
+//! | that it lacks most voters, and that they run | does not rejoin after an eviction |
 //!
 //! `docs/design/membership-failures.md` has the reasons. All times are counted in this node's
 //! ticks, so a local pause expires nothing.
@@ -45,6 +45,9 @@ const TARGETS_PER_RELAY: usize = 2;
 /// The members that a node in a partial partition adds to its neighbours. With two, the ring
 /// survives a crash.
 const CONTACTS: usize = 2;
+/// For how long a node stays the odd one out. A member that joins meanwhile takes a round to show
+/// that it has a path to the others.
+const ODD_INTERVALS: u64 = 20;
 /// For how long a single sign keeps the test running. It is enough to conclude it.
 const CAUSE_INTERVALS: u64 = 20;
 
@@ -63,6 +66,8 @@ pub(crate) struct LinkTest {
     lacks_many: bool,
     /// Until which tick the test runs without another cause.
     has_cause_until: u64,
+    /// Until which tick this node counts as the odd one out, while it lacks many members.
+    odd_until: u64,
     contacts: Vec<Key>,
     /// How many indirect probes this node has sent, so that their targets take turns.
     indirect_probes: usize,
@@ -71,7 +76,7 @@ pub(crate) struct LinkTest {
 /// What an evicted node has found out about its links.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Prospect {
-    /// It reaches most voters and three quarters of the members, or knows of none.
+    /// It reaches most voters, or knows of none.
     Connected,
     /// The voters are running, and would evict its next incarnation too.
     CutOff,
@@ -108,10 +113,14 @@ impl LinkTest {
         let running = self.count(|link| link.is_indirect(self.tick));
         self.lacks_many = running >= LACKED_MIN && self.is_many(lacked);
 
+        if self.is_odd_one_out(known) {
+            self.odd_until = self.tick + ODD_INTERVALS;
+        }
+
         let is_complete = known.members().iter_listed().nth(MEMBERS_MAX).is_none();
         self.set_decides_pools(cx, is_complete && (self.lacks_many || is_told));
         // The others have no need to test their links for a node that takes no work anyway.
-        let is_reportable = !is_excluded && !is_evicted && !self.is_partially_connected(known);
+        let is_reportable = !is_excluded && !is_evicted && !self.is_partially_connected();
         let notice = match is_complete {
             true if self.lacks_many && is_reportable => Notice::Found,
             true => self.notices.to_pass_on(self.tick),
@@ -132,9 +141,10 @@ impl LinkTest {
         self.probe_directly(cx, known);
     }
 
-    /// Handles a member's direct probe, which may tell of a partial partition.
-    pub(crate) fn on_probe(&mut self, nonce: Tag) {
-        self.notices.receive(nonce, self.tick);
+    /// Handles a member's direct probe, which may tell of a partial partition. The member's
+    /// interval may be `slowness` times this node's.
+    pub(crate) fn on_probe(&mut self, nonce: Tag, slowness: u32) {
+        self.notices.receive(nonce, self.tick, slowness);
     }
 
     /// Handles the reply of the member `key` to a probe of any purpose.
@@ -268,9 +278,13 @@ impl LinkTest {
         self.is_running() && self.links.values().all(|link| link.outcome().is_some())
     }
 
+    pub(crate) fn is_partially_connected(&self) -> bool {
+        self.tick < self.odd_until && self.lacks_many
+    }
+
     /// Whether this node is the odd one out. A member that it reaches, and that has no path to the
     /// others either, would show that the fault is that of a zone.
-    pub(crate) fn is_partially_connected(&self, known: Knowledge<'_>) -> bool {
+    fn is_odd_one_out(&self, known: Knowledge<'_>) -> bool {
         let (mut reached, mut lacked) = (0, 0);
         for (&key, link) in &self.links {
             if link.is_reached() && !link.is_relaying(self.tick) {
@@ -286,17 +300,24 @@ impl LinkTest {
     }
 
     /// Whether this node's next incarnation would be evicted too.
-    pub(crate) fn prospect(&self, cx: &Context, known: Knowledge<'_>) -> Prospect {
+    pub(crate) fn prospect(
+        &self,
+        cx: &Context,
+        known: Knowledge<'_>,
+        is_repeated: bool,
+    ) -> Prospect {
         if known.members().iter_listed().nth(1).is_none() {
             return Prospect::Connected;
         }
+        // Beyond a full mesh, the voters also evict a node that its observers lack. That is taken
+        // for the cause only if the eviction `is_repeated`. It ends when the observers are evicted
+        // themselves, and no relay reaches them any more.
+        let lacks_members = is_repeated
+            && (!self.is_running() || self.is_many(self.count(|link| !link.is_reached())));
         let reaches_voters = self.has_voters(cx, known, Link::is_reached);
-        let unreached = self.count(|link| !link.is_reached());
-        if reaches_voters && self.is_running() && !self.is_many(unreached) {
+        if reaches_voters && !lacks_members {
             return Prospect::Connected;
         }
-        // Beyond a full mesh, the voters also evict a node that its observers lack. That ends when
-        // those are evicted themselves, and no relay reaches them any more.
         let would_be_evicted =
             !reaches_voters || self.count(|link| link.is_still_indirect(self.tick)) >= LACKED_MIN;
         let is_running = |link: &Link| link.is_reached() || link.is_indirect(self.tick);

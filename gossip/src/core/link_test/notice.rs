@@ -40,12 +40,13 @@ pub(super) struct Notices {
 }
 
 impl Notices {
-    pub(super) fn receive(&mut self, nonce: Tag, now: u64) {
+    pub(super) fn receive(&mut self, nonce: Tag, now: u64, slowness: u32) {
+        let until = now + VALID_INTERVALS * u64::from(slowness);
         if nonce == FOUND_NONCE || nonce == PASSED_ON_NONCE {
-            self.any_until = now + VALID_INTERVALS;
+            self.any_until = until;
         }
         if nonce == FOUND_NONCE {
-            self.found_until = now + VALID_INTERVALS;
+            self.found_until = until;
         }
     }
 

@@ -20,8 +20,9 @@ const VALID_INTERVALS: u32 = 4 * RENEWAL_INTERVALS;
 pub(crate) struct Renewals(BTreeMap<Key, Duration>);
 
 impl Renewals {
-    pub(crate) fn note(&mut self, cx: &Context, key: Key) {
-        self.0.insert(key, cx.now.boot + VALID_INTERVALS * cx.config.interval);
+    /// The member's interval may be `slowness` times this node's.
+    pub(crate) fn note(&mut self, cx: &Context, key: Key, slowness: u32) {
+        self.0.insert(key, cx.now.boot + VALID_INTERVALS * cx.config.interval * slowness);
     }
 
     pub(crate) fn expire(&mut self, cx: &mut Context) {

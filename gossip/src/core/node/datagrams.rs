@@ -20,8 +20,12 @@ impl Node {
             self.cx.counters.senseless += 1;
             return;
         }
-        self.note_datagram(frame.from);
         let incoming = Incoming::classify(frame, items);
+        self.flaps.note_datagram(self.cx.now.boot);
+        // Two flapping nodes must not answer each other's answers.
+        if !matches!(incoming, Incoming::Excluded(_)) {
+            self.warn_of_flapping(frame.from);
+        }
         // A transfer of state can be long, and its datagrams say nothing about membership.
         if let Incoming::State(message) = incoming {
             return self.on_state_message(from, frame, message);
@@ -237,7 +241,7 @@ impl Node {
             _ => return merged,
         }
         if record.metadata.is_partially_connected() {
-            self.membership.renewals.note(&self.cx, key);
+            self.membership.renewals.note(&self.cx, key, self.detection.slowness(&self.cx));
         }
         self.membership.disseminate(&mut self.cx, record, disseminate);
         merged

@@ -2,8 +2,10 @@
 //! members that pools keep out for that.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use super::Node;
+use super::member::Member;
 use crate::core::context::route_to;
 use crate::core::membership::renewals::RENEWAL_INTERVALS;
 use crate::core::pool::{Filter, HOLD_DEFAULT, allows_exclusions};
@@ -20,25 +22,35 @@ impl Node {
     /// The members that a pool with the default settings keeps out because they are flapping or
     /// partially connected. The call scans all members.
     pub fn exclusions(&self) -> BTreeMap<NodeId, Exclusion> {
-        let exclusion = |metadata| Exclusion::of(metadata, HOLD_DEFAULT);
-        let mut exclusions = BTreeMap::new();
-        for (_, slot) in self.membership.members.iter_listed() {
-            if let Some(exclusion) = exclusion(&slot.record.metadata) {
-                exclusions.insert(slot.record.identity.id.clone(), exclusion);
-            }
+        self.exclusions_with_hold(HOLD_DEFAULT)
+    }
+
+    /// The same for a pool with another hold time.
+    pub fn exclusions_with_hold(&self, hold: Duration) -> BTreeMap<NodeId, Exclusion> {
+        let mut listed = self.membership.members.iter_listed();
+        if listed.all(|(_, slot)| Exclusion::of(&slot.record.metadata, hold).is_none()) {
+            return BTreeMap::new();
         }
-        if !exclusions.is_empty() && !self.default_pool_excludes() {
-            exclusions.clear();
+        let members = self.default_pool_before_exclusion();
+        let mut exclusions = BTreeMap::new();
+        if allows_exclusions(members.iter().map(|member| &member.record.metadata), hold) {
+            for Member { record, .. } in &members {
+                let exclusion = Exclusion::of(&record.metadata, hold);
+                exclusions.extend(exclusion.map(|it| (record.identity.id.clone(), it)));
+            }
         }
         exclusions
     }
 
     /// Whether a pool with the default settings keeps out the members that ask for it.
     pub(super) fn default_pool_excludes(&self) -> bool {
-        let filter = Filter::default();
-        let members: Vec<_> =
-            self.members_before_exclusion().filter(|member| filter.admits(member)).collect();
+        let members = self.default_pool_before_exclusion();
         allows_exclusions(members.iter().map(|member| &member.record.metadata), HOLD_DEFAULT)
+    }
+
+    fn default_pool_before_exclusion(&self) -> Vec<Member> {
+        let filter = Filter::default();
+        self.members_before_exclusion().filter(|member| filter.admits(member)).collect()
     }
 
     /// Once an interval: judges this node's links and outages.
@@ -68,7 +80,7 @@ impl Node {
         let own = self.cx.identity.storage;
         let decides_alone =
             self.view().is_some_and(|view| view.electorate.majority(|voter| *voter == own));
-        if self.link_test.is_partially_connected(self.knowledge()) && !decides_alone {
+        if self.link_test.is_partially_connected() && !decides_alone {
             let is_new = self.set_exclusion_entry(Metadata::CONNECTED, "partially");
             let renews = self.record().metadata.is_partially_connected()
                 && self.detection.schedule.seq().is_multiple_of(RENEWAL_INTERVALS.into());
@@ -97,10 +109,9 @@ impl Node {
         }
     }
 
-    /// Notes a datagram. In an outage, its sender may be about to trust this node again, and must
-    /// learn before that it flaps.
-    pub(super) fn note_datagram(&mut self, sender: InstanceId) {
-        self.flaps.note_datagram(self.cx.now.boot);
+    /// In an outage, the sender of a datagram may be about to trust this node again, and must learn
+    /// before that it flaps.
+    pub(super) fn warn_of_flapping(&mut self, sender: InstanceId) {
         if self.flaps.is_in_outage()
             && self.says_flapping()
             && let Some(key) = self.membership.members.by_instance(sender)

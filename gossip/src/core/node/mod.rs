@@ -284,6 +284,7 @@ impl Node {
         self.mass_failure.handle_local_pause(length);
         self.voting.handle_local_pause(length);
         if !self.is_leaving() {
+            self.flaps.note_pause(self.cx.now.boot, length);
             self.judge_outage();
         }
         if length >= self.cx.config.pause_reported {

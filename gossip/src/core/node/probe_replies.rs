@@ -42,7 +42,7 @@ impl Node {
             Head::Ping { nonce, origin }
                 if self.is_addressee(frame) && members.by_instance(frame.from) == Some(origin) =>
             {
-                self.link_test.on_probe(nonce);
+                self.link_test.on_probe(nonce, self.detection.slowness(&self.cx));
             }
             Head::Probe { nonce: NO_NONCE, target }
                 if self.is_stranger(frame.from) && self.departures.has(frame.from) =>

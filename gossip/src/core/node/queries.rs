@@ -131,7 +131,7 @@ impl Node {
                 None
             }
             // This node's own opinions only show its bad links.
-            _ if is_partial(self.record()) => None,
+            _ if is_partial(self.record()) && !has_ended() => None,
             (Some(false), _) => Some(Opinion::Suspect),
             // In a partial partition, the accusers may be those that are cut off.
             (Some(true), _) if !has_ended() => {

@@ -33,7 +33,7 @@ impl Node {
     /// It returns what [`must_rejoin`](Self::must_rejoin) does, but only once the wait is over.
     /// Keep driving the node meanwhile: it probes the members, and may be a voter.
     ///
-    /// - An evicted node waits until most voters and members have answered, which takes a round
+    /// - An evicted node waits until most voters have answered, which takes a round
     ///   trip. If they do not, it waits for 40 intervals, and then for as long as relays show that
     ///   the voters are running.
     /// - There is a backoff if several incarnations were evicted without ever being
@@ -42,8 +42,9 @@ impl Node {
         let healthy = self.is_well();
         self.lifecycle.rejoin.note_health(now, healthy);
         let rejoin = self.must_rejoin()?;
+        let is_repeated = self.lifecycle.rejoin.is_repeated(&self.cx, now);
         let prospect = match self.is_evicted() {
-            true => self.link_test.prospect(&self.cx, self.knowledge()),
+            true => self.link_test.prospect(&self.cx, self.knowledge(), is_repeated),
             false => Prospect::Connected,
         };
         self.lifecycle.rejoin.is_due(&mut self.cx, now, rejoin.why, prospect).then_some(rejoin)

@@ -1,11 +1,13 @@
 //! The members of a pool at one moment, and the difference between two such moments.
 
 use std::sync::Arc;
+use std::time::Duration;
 use std::{fmt, slice};
 
-use super::Peer;
 use super::placement::Placement;
+use super::{Filter, HOLD_DEFAULT, Peer, allows_exclusions};
 use crate::NodeId;
+use crate::core::types::exclusion::Exclusion;
 
 /// The members of a pool at one moment, sorted by name. It never changes, and cloning it is cheap.
 ///
@@ -20,6 +22,10 @@ struct Inner {
     /// The index of the local node.
     rank: Option<usize>,
     placement: Placement,
+    /// The members that the pool keeps out, and what it needs to decide that anew after a filter.
+    excluded: Vec<Peer>,
+    hold: Duration,
+    local: Option<NodeId>,
 }
 
 /// One difference between two snapshots.
@@ -51,12 +57,42 @@ impl Change {
 impl Snapshot {
     /// `peers` must be sorted by name, with no name twice.
     pub(super) fn new(peers: Vec<Peer>, local: Option<&NodeId>) -> Self {
+        Self::of(peers, Vec::new(), HOLD_DEFAULT, local)
+    }
+
+    /// The same, without the peers that ask to be kept out, if the pool can spare them.
+    pub(super) fn with_exclusions(
+        mut peers: Vec<Peer>,
+        hold: Duration,
+        local: Option<&NodeId>,
+    ) -> Self {
+        let mut excluded = Vec::new();
+        if allows_exclusions(peers.iter().map(Peer::metadata), hold) {
+            excluded
+                .extend(peers.extract_if(.., |it| Exclusion::of(it.metadata(), hold).is_some()));
+        }
+        Self::of(peers, excluded, hold, local)
+    }
+
+    fn of(peers: Vec<Peer>, excluded: Vec<Peer>, hold: Duration, local: Option<&NodeId>) -> Self {
         debug_assert!(
             peers.is_sorted_by(|a, b| a.id() < b.id()),
             "ranks and lookups need sorted, distinct names"
         );
-        let rank = local.and_then(|id| position(&peers, id));
-        Self(Arc::new(Inner { placement: Placement::new(&peers), rank, peers }))
+        let (rank, placement) = (local.and_then(|id| position(&peers, id)), Placement::new(&peers));
+        Self(Arc::new(Inner { peers, rank, placement, excluded, hold, local: local.cloned() }))
+    }
+
+    /// What a pool with this further filter would have. That may include members that this one
+    /// keeps out, since [at most half](crate::pool#at-most-half-is-kept-out) is counted after the
+    /// filter. It takes as long as building a pool.
+    #[must_use]
+    pub fn select(&self, filter: &Filter) -> Self {
+        let Inner { peers, excluded, hold, local, .. } = &*self.0;
+        let matching = peers.iter().chain(excluded).filter(|peer| filter.matches(peer.metadata()));
+        let mut peers: Vec<Peer> = matching.cloned().collect();
+        peers.sort_by(|a, b| a.id().cmp(b.id()));
+        Self::with_exclusions(peers, *hold, local.as_ref())
     }
 
     /// The number of members.

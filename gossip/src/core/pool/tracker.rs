@@ -4,9 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::hold::Hold;
-use super::{Filter, Peer, Snapshot, allows_exclusions};
+use super::{Filter, Peer, Snapshot};
 use crate::core::Node;
-use crate::core::types::exclusion::Exclusion;
 use crate::{Member, NodeId, Status, Verdict};
 
 /// A pool as a state machine without I/O, for programs that drive a
@@ -68,7 +67,7 @@ impl Tracker {
     }
 
     /// Reads the members of `node` at `now`, on any monotonic clock. Returns true if the snapshot
-    /// has changed.
+    /// has changed, if only in a member that it keeps out.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
         let ended = node.ended_members();
         let members = node.members_before_exclusion().map(|member| {
@@ -115,7 +114,13 @@ impl Tracker {
         });
         changed |= self.entries.len() != before;
         self.find_deadline();
-        changed && self.take_snapshot()
+        // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
+        if changed {
+            let peers = self.entries.values().map(|entry| entry.peer.clone()).collect();
+            self.snapshot =
+                Snapshot::with_exclusions(peers, self.hold.length(false), Some(&self.local));
+        }
+        changed
     }
 
     /// Returns true if the member was added or updated. An entry that is not marked as listed is
@@ -149,21 +154,6 @@ impl Tracker {
         let updated = entry.peer != peer;
         entry.peer = peer;
         updated
-    }
-
-    /// Returns true if the new snapshot differs from the old one.
-    fn take_snapshot(&mut self) -> bool {
-        let hold = self.hold.length(false);
-        let mut peers: Vec<Peer> = self.entries.values().map(|entry| entry.peer.clone()).collect();
-        if allows_exclusions(peers.iter().map(Peer::metadata), hold) {
-            peers.retain(|peer| Exclusion::of(peer.metadata(), hold).is_none());
-        }
-        // Building a snapshot hashes every name, so the old one is kept if nothing has changed.
-        let differs = !self.snapshot.iter().eq(&peers);
-        if differs {
-            self.snapshot = Snapshot::new(peers, Some(&self.local));
-        }
-        differs
     }
 
     fn find_deadline(&mut self) {
