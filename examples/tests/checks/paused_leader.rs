@@ -1,10 +1,10 @@
-//! A leader appends numbered entries to a shared ledger, while hosts are paused at random.
+//! A leader appends numbered entries to a shared ledger, under all kinds of faults.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use fencing_gate::FencingGate;
-use gossip::testing::{Failure, FaultKind, Host, Outcome, check_seeds};
+use gossip::testing::{Failure, FaultKind, Host, Outcome, search};
 use tokio::sync::Mutex;
 
 struct Ledger {
@@ -47,15 +47,17 @@ async fn lead(host: Host, ledger: Arc<Mutex<Ledger>>, is_fenced: bool) -> Outcom
     }
 }
 
-async fn with_random_pauses(seeds: u64, is_fenced: bool) -> Result<(), Failure> {
-    check_seeds(0..seeds, async |network| {
+async fn with_faults(seeds: u64, is_fenced: bool) -> Result<(), Failure> {
+    search(0..seeds, async |network| {
         let ledger = Arc::new(Mutex::new(Ledger { entries: 0, gate: None }));
         for host in network.hosts(3) {
             let ledger = ledger.clone();
             host.run(move |host| lead(host, ledger.clone(), is_fenced));
         }
-        network.random_faults(&[FaultKind::Pause], Duration::from_secs(20)).await;
-        assert!(ledger.lock().await.entries > 0, "no host has led");
+        while ledger.lock().await.entries == 0 {
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+        network.explore(FaultKind::ALL, Duration::from_secs(20)).await;
         Ok(())
     })
     .await
@@ -63,7 +65,7 @@ async fn with_random_pauses(seeds: u64, is_fenced: bool) -> Result<(), Failure> 
 
 #[tokio::test(start_paused = true)]
 async fn a_lease_alone_does_not_protect_the_ledger() {
-    let failure = with_random_pauses(100, false).await.expect_err("a pause corrupts it");
+    let failure = with_faults(100, false).await.expect_err("a pause corrupts it");
     println!("{failure}");
     assert!(failure.reason.contains("has the number"));
 }
@@ -71,5 +73,5 @@ async fn a_lease_alone_does_not_protect_the_ledger() {
 #[tokio::test(start_paused = true)]
 async fn fencing_tokens_do() -> Result<(), Failure> {
     let seeds = std::env::var("SEEDS").map_or(10, |seeds| seeds.parse().expect("a number"));
-    with_random_pauses(seeds, true).await
+    with_faults(seeds, true).await
 }

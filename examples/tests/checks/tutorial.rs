@@ -19,6 +19,7 @@ async fn start(number: u16) -> Result<Node> {
 }
 
 async fn show_owners(node: Node) -> Result {
+    node.ready().await?; // waits until the node has joined
     let pool = node.pool().build().await?;
     let mut changes = pool.changes();
     while changes.next().await.is_some() {

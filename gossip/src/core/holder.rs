@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::core::Node as Core;
 use crate::core::pool::Peer;
+use crate::core::quorum::LEASES_MAX;
 use crate::core::types::time::Now;
 use crate::core::view::{ClusterId, Epoch, LeaseName};
 use crate::{Identity, NodeId};
@@ -63,6 +64,8 @@ pub enum LeaseWait {
     Held(Holder),
     /// The node has no view from its [store](crate::store) yet.
     Store,
+    /// The cluster has the most leases that it can, so a request for another is denied.
+    Full,
 }
 
 impl fmt::Display for LeaseWait {
@@ -92,6 +95,11 @@ impl fmt::Display for LeaseWait {
             Self::NoQuorum => f.write_str(
                 "no majority of the voters vouches for this node: check that they are running and \
                  reachable",
+            ),
+            Self::Full => write!(
+                f,
+                "the cluster has {LEASES_MAX} leases, which is the most: release some, or use one \
+                 for several resources"
             ),
             Self::Held(holder) => write!(f, "the lease is held by {holder}"),
         }
@@ -134,7 +142,9 @@ impl Core {
         {
             return Some(LeaseWait::NoQuorum);
         }
-        let holder = self.holder(lease)?;
+        let Some(holder) = self.holder(lease) else {
+            return (self.quorum().view()?.leases.len() >= LEASES_MAX).then_some(LeaseWait::Full);
+        };
         if holder.identity == *self.identity() { None } else { Some(LeaseWait::Held(holder)) }
     }
 }

@@ -27,6 +27,12 @@ pub(crate) trait VirtualHost: Debug + Send + Sync {
     fn bind(&self, port: u16) -> BoxFuture<'_, io::Result<Box<dyn Transport>>>;
     fn open_directory(&self, path: &Path) -> Result<Box<dyn Directory>, StorageError>;
     fn on_event(&self, _event: &Event) {}
+    /// A check of a lease has passed.
+    #[cfg(feature = "testing")]
+    fn on_lease_check(&self) {}
+    /// A node has been given this address as a seed.
+    #[cfg(feature = "testing")]
+    fn on_seed(&self, _addr: SocketAddr) {}
 }
 
 /// The operating system, unless it has a virtual host.
@@ -68,6 +74,10 @@ impl Platform {
     /// and again.
     pub(crate) fn resolve(&self, mut seeds: Vec<Seed>) -> Vec<Seed> {
         for seed in &mut seeds {
+            #[cfg(feature = "testing")]
+            if let (Some(host), Seed::Addr(addr)) = (&self.virtual_host, &seed) {
+                host.on_seed(*addr);
+            }
             if let (Some(host), Some((name, port))) = (&self.virtual_host, seed.name_and_port()) {
                 *seed = Seed::Addr(SocketAddr::new(host.resolve(name), port));
             }

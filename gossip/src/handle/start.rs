@@ -232,7 +232,10 @@ impl Builder {
             handover.as_ref().map_or_else(|| platform.start_clocks(), Handover::clocks);
         #[cfg(feature = "faults")]
         clocks.set_faults(self.faults);
-        let shared_status = Arc::new(SharedStatus::new(own_thread.then_some(runtime), clocks));
+        let shared_status = SharedStatus::new(own_thread.then_some(runtime), clocks);
+        #[cfg(feature = "testing")]
+        let shared_status = shared_status.on(&platform);
+        let shared_status = Arc::new(shared_status);
         let launch = Launch {
             platform,
             config,

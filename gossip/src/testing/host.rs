@@ -2,15 +2,18 @@
 
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use std::{fmt, io};
 
 use tokio::sync::oneshot;
+use tracing::Instrument as _;
 
 use super::clock::HostClock;
 use super::disk::Disk;
-use super::links::Socket;
+use super::moments::Moment;
+use super::net::{Socket, TcpListener, TcpStream, UdpSocket};
 use super::scheduler::HostState;
 use super::world::{Program, World};
 use super::{Outcome, PORT, lock};
@@ -19,6 +22,7 @@ use crate::driver::clock::VirtualClock;
 use crate::driver::error::StorageError;
 use crate::driver::platform::{BoxFuture, VirtualHost};
 use crate::driver::storage::directory::Directory;
+use crate::lease::LeaseState;
 use crate::transport::Transport;
 use crate::{Builder, Event, Node};
 
@@ -39,6 +43,9 @@ struct Shared {
     clock: Arc<HostClock>,
     disk: Disk,
     rng: Mutex<Rng>,
+    /// Whether the host has ever had a task or a socket.
+    is_used: AtomicBool,
+    is_spared: AtomicBool,
 }
 
 /// A task from [`Host::spawn`]. Dropping this does not end it.
@@ -62,6 +69,8 @@ impl Host {
             clock: Arc::new(HostClock::new(WALL_AT_START + world.elapsed())),
             disk: Disk::default(),
             rng: Mutex::new(world.new_rng()),
+            is_used: AtomicBool::new(false),
+            is_spared: AtomicBool::new(false),
             world,
         }))
     }
@@ -103,11 +112,14 @@ impl Host {
     }
 
     /// Starts a task that is paused with the host, and ends when the host crashes or the network is
-    /// dropped. If it returns an error or panics, the test fails.
+    /// dropped. If it returns an error or panics, the test fails. Its `tracing` events are in a span
+    /// with the host's name.
     pub fn spawn(&self, task: impl Future<Output = Outcome> + Send + 'static) -> TaskHandle {
         let (host, (done, finished)) = (self.clone(), oneshot::channel());
+        // With a lower level, a filter could pass a warning and drop its span.
+        let span = tracing::error_span!(parent: None, "host", name = self.name());
         self.0.spawn(Box::pin(async move {
-            match task.await {
+            match task.instrument(span).await {
                 // The handle may have been dropped.
                 Ok(()) => _ = done.send(()),
                 Err(error) => host.0.world.fail(format_args!("{}: {error}", host.name())),
@@ -127,8 +139,57 @@ impl Host {
     }
 }
 
+/// # Sockets
+///
+/// What the application sends through these suffers the same faults as the nodes' datagrams. An
+/// address is a host's name or [`ip`](Self::ip), with a port: `n2:80`.
+impl Host {
+    /// Accepts [streams](TcpStream) on a port.
+    ///
+    /// # Errors
+    ///
+    /// If the port is in use, or the host has crashed.
+    pub fn tcp_listen(&self, port: u16) -> io::Result<TcpListener> {
+        TcpListener::bind(self.0.world.clone(), self.0.socket_addr(port)?)
+    }
+
+    /// Opens a [stream](TcpStream). This takes a round trip, and waits while the other host is down
+    /// or cut off.
+    ///
+    /// # Errors
+    ///
+    /// If no host has this address, if nothing listens there, or if this host has crashed.
+    pub async fn tcp_connect(&self, to: impl fmt::Display) -> io::Result<TcpStream> {
+        let (from, to) = (self.0.socket_addr(0)?, self.0.world.look_up(&to.to_string())?);
+        TcpStream::connect(self.0.world.clone(), from.ip(), to).await
+    }
+
+    /// A socket for datagrams on a port.
+    ///
+    /// # Errors
+    ///
+    /// If the port is in use, or the host has crashed.
+    pub fn udp_bind(&self, port: u16) -> io::Result<UdpSocket> {
+        UdpSocket::bind(self.0.world.clone(), self.0.socket_addr(port)?)
+    }
+}
+
 /// # Faults
 impl Host {
+    /// Keeps [`explore`](super::Network::explore) from choosing this host, for example because it
+    /// stands for a database that is taken to be reliable. Other hosts may still be cut off from it.
+    pub fn spare(&self) {
+        self.0.is_spared.store(true, Ordering::Relaxed);
+    }
+
+    pub(super) fn takes_faults(&self) -> bool {
+        self.0.is_used.load(Ordering::Relaxed) && !self.0.is_spared.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn has_program(&self) -> bool {
+        lock(&self.0.world.programs).contains_key(&self.ip())
+    }
+
     /// Freezes the host's nodes and tasks together, each at its `await`, as a long garbage
     /// collection would. Its clocks run on, and datagrams wait for it. A call to one of its nodes
     /// waits until it resumes.
@@ -166,7 +227,7 @@ impl Host {
     /// Restarts the host without the data directories of its nodes.
     pub fn restart_with_empty_disk(&self) {
         self.crash();
-        self.note("loses its disk");
+        self.note_fault("loses its disk");
         self.0.disk.erase();
         self.restart();
     }
@@ -182,14 +243,14 @@ impl Host {
             Ok(step) => (step, "forward"),
             Err(earlier) => (earlier.duration(), "back"),
         };
-        self.note(format_args!("its wall clock jumps {step:.3?} {direction}"));
+        self.note_fault(format_args!("its wall clock jumps {step:.3?} {direction}"));
         self.0.clock.set_wall(time.duration_since(UNIX_EPOCH).unwrap_or_default());
     }
 
     /// Makes the clocks of the host's nodes and its wall clock run fast or slow, by at most 500,000
     /// parts per million. Your own tokio timers keep the true rate.
     pub fn set_clock_drift(&self, ppm: i32) {
-        self.note(format_args!("its clocks drift by {ppm} ppm"));
+        self.note_fault(format_args!("its clocks drift by {ppm} ppm"));
         self.0.clock.set_drift(ppm);
     }
 
@@ -198,14 +259,33 @@ impl Host {
     }
 
     fn set_state(&self, state: HostState, note: &str) {
-        self.note(note);
-        self.0.world.scheduler.set_state(self.ip(), state);
+        self.note_fault(note);
+        if state != HostState::Running && !self.0.is_used.load(Ordering::Relaxed) {
+            self.0.world.report_mistake(&format!(
+                "the host {:?} {note}, but has never run anything: is its name misspelt?",
+                self.name()
+            ));
+        }
+        self.0.world.set_state(self.ip(), state);
+    }
+
+    fn note_fault(&self, what: impl fmt::Display) {
+        self.0.world.note_fault(format_args!("{}: {what}", self.name()));
     }
 }
 
 impl Shared {
     fn note(&self, what: impl fmt::Display) {
         self.world.note(format_args!("{}: {what}", self.name));
+    }
+
+    /// The address of a new socket.
+    fn socket_addr(&self, port: u16) -> io::Result<SocketAddr> {
+        if self.world.scheduler.state(self.ip) == HostState::Crashed {
+            return Err(io::Error::other(format!("{} has crashed: restart it", self.name)));
+        }
+        self.is_used.store(true, Ordering::Relaxed);
+        Ok(SocketAddr::new(self.ip, port))
     }
 }
 
@@ -219,6 +299,7 @@ impl VirtualHost for Shared {
     }
 
     fn spawn(&self, task: BoxFuture<'static, ()>) {
+        self.is_used.store(true, Ordering::Relaxed);
         self.world.scheduler.spawn(self.ip, task);
     }
 
@@ -228,10 +309,7 @@ impl VirtualHost for Shared {
 
     fn bind(&self, port: u16) -> BoxFuture<'_, io::Result<Box<dyn Transport>>> {
         Box::pin(async move {
-            if self.world.scheduler.state(self.ip) == HostState::Crashed {
-                return Err(io::Error::other(format!("{} has crashed: restart it", self.name)));
-            }
-            let addr = SocketAddr::new(self.ip, if port == 0 { PORT } else { port });
+            let addr = self.socket_addr(if port == 0 { PORT } else { port })?;
             Ok(Box::new(Socket::bind(self.world.links.clone(), addr)?) as Box<dyn Transport>)
         })
     }
@@ -244,6 +322,24 @@ impl VirtualHost for Shared {
         if matches!(event, Event::Lease { .. } | Event::Started { .. } | Event::Unreachable { .. })
         {
             self.note(event);
+        }
+        if matches!(event, Event::Lease { state: LeaseState::Granted, .. }) {
+            self.world.note_moment(self.ip, Moment::Grant);
+        }
+    }
+
+    fn on_lease_check(&self) {
+        self.world.note_moment(self.ip, Moment::Check);
+    }
+
+    fn on_seed(&self, addr: SocketAddr) {
+        if addr.ip().is_loopback() {
+            self.world.report_mistake(&format!(
+                "the seed {addr} of a node on {} leads to no host: give the builder names, such as \
+                 \"n1:{}\"",
+                self.name,
+                addr.port()
+            ));
         }
     }
 }

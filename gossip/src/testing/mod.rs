@@ -19,8 +19,13 @@
 //! ```
 //!
 //! A [`Network`] cuts links, and loses and delays datagrams. Each [`Host`] runs nodes and your own
-//! tasks, and pauses, crashes and restarts them together. [`Network::random_faults`] plays a
-//! schedule that follows from the seed, and [`check_seeds`] runs a test with many seeds.
+//! tasks, and pauses, crashes and restarts them together. Its [streams](TcpStream) and
+//! [datagrams](UdpSocket) suffer the same faults. [`search`](search()) looks for the faults that make
+//! a test fail, and shrinks them to a few.
+//!
+//! A pause or crash takes a task only at an `await` at which simulated time passes, or at the first
+//! one after a [`Moment`]. A crash runs the task's destructors, so these must not save anything that
+//! a real crash would lose.
 //!
 //! A node on a host starts no thread and opens no socket. Its data directory is in memory, and only
 //! a key file is read from the real disk. The host sends no ICMP errors and no exit notices, and a
@@ -40,11 +45,16 @@
 
 mod clock;
 mod disk;
+mod fault;
 mod host;
-mod links;
+mod mistakes;
+mod moments;
+mod net;
 mod network;
+mod player;
 mod random_faults;
 mod scheduler;
+mod search;
 mod seeds;
 mod store;
 mod timeline;
@@ -54,9 +64,13 @@ mod world;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+pub use self::fault::{Fault, Target};
 pub use self::host::{Host, TaskHandle};
+pub use self::moments::Moment;
+pub use self::net::{TcpListener, TcpStream, UdpSocket};
 pub use self::network::Network;
 pub use self::random_faults::FaultKind;
+pub use self::search::search;
 pub use self::seeds::check_seeds;
 pub use self::store::MemoryStore;
 pub use self::timeline::Failure;

@@ -1,5 +1,6 @@
 //! The network: its hosts, and the faults between them.
 
+use std::net::IpAddr;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex};
 use std::thread;
@@ -8,8 +9,11 @@ use std::time::Duration;
 use tokio::task::JoinHandle;
 
 use super::host::Host;
+use super::mistakes::{check_runtime, watch_panics};
+use super::net::Conditions;
+use super::search::Schedule;
 use super::store::MemoryStore;
-use super::world::World;
+use super::world::{Mode, World};
 use super::{PORT, lock};
 use crate::{Builder, Node};
 
@@ -25,13 +29,15 @@ const SEEDS: usize = 3;
 ///
 /// When it is dropped, if a task of a host has failed, or if the test has exceeded its [time
 /// limit](Self::set_time_limit). All hosts crash at that failure, so calls to their nodes fail.
-/// Only [`check_seeds`](super::check_seeds) also ends a test that waits for something else.
+/// Only [`search`](super::search()) and [`check_seeds`](super::check_seeds) also end a test that
+/// waits for something else.
 #[derive(Debug)]
 pub struct Network {
     pub(super) world: Arc<World>,
     hosts: Mutex<Vec<Host>>,
     seeds: Arc<Mutex<Vec<String>>>,
     store: MemoryStore,
+    pub(super) schedule: Mutex<Schedule>,
     runner: JoinHandle<()>,
 }
 
@@ -43,10 +49,25 @@ impl Network {
     ///
     /// Outside a tokio runtime.
     pub fn new(seed: u64) -> Self {
-        let world = Arc::new(World::new(seed));
+        Self::in_mode(seed, Mode::Plain)
+    }
+
+    pub(super) fn in_mode(seed: u64, mode: Mode) -> Self {
+        let world = Arc::new(World::new(seed, mode));
+        if let Err(mistake) = check_runtime() {
+            world.report_mistake(mistake);
+        }
         let runner = tokio::spawn(world.clone().run());
-        let (hosts, seeds) = Default::default();
-        Self { world, hosts, seeds, store: MemoryStore::new(), runner }
+        let watcher = Arc::downgrade(&world);
+        let on_panic = move |message: &str| {
+            if let Some(world) = watcher.upgrade() {
+                world
+                    .report_mistake(&format!("a task from `tokio::spawn` has panicked: {message}"));
+            }
+        };
+        watch_panics(Arc::new(on_panic), runner.id());
+        let (hosts, seeds, schedule) = Default::default();
+        Self { world, hosts, seeds, store: MemoryStore::new(), schedule, runner }
     }
 
     /// The host with this name. The first call adds it.
@@ -105,6 +126,26 @@ impl Network {
         Ok(nodes)
     }
 
+    /// Starts a node on each of [`hosts(count)`](Self::hosts), without voters, and waits until each
+    /// would send work to all the others. Such a cluster has members, pools and state, but no leases.
+    ///
+    /// # Errors
+    ///
+    /// If a node does not start, or stops.
+    pub async fn start_cluster_without_voters(
+        &self,
+        count: usize,
+    ) -> Result<Vec<Node>, Box<dyn std::error::Error + Send + Sync>> {
+        let mut nodes = Vec::new();
+        for host in self.hosts(count) {
+            nodes.push(host.builder().start().await?);
+        }
+        for node in &nodes {
+            node.pool().build().await?.wait_for(|members| members.len() >= count).await?;
+        }
+        Ok(nodes)
+    }
+
     /// The network's store, for [`Builder::store`](crate::Builder::store).
     pub fn store(&self) -> MemoryStore {
         self.store.clone()
@@ -123,7 +164,7 @@ impl Network {
 
 /// # Faults
 ///
-/// These affect the datagrams that are sent from now on.
+/// These affect what is sent from now on, by nodes and through [sockets](Host::tcp_connect).
 ///
 /// # Panics
 ///
@@ -132,48 +173,64 @@ impl Network {
     /// Cuts all links between these hosts and the present others, in both directions.
     #[track_caller]
     pub fn partition(&self, side: &[&str]) {
-        self.world.note(format_args!("{} cut off from the others", side.join(", ")));
+        self.world.note_fault(format_args!("{} cut off from the others", side.join(", ")));
         self.set_partition(side, true);
     }
 
     /// Cuts the link from one host to another. The other direction still works.
     #[track_caller]
     pub fn cut(&self, from: &str, to: &str) {
-        self.world.note(format_args!("link from {from} to {to} cut"));
+        self.world.note_fault(format_args!("link from {from} to {to} cut"));
         self.set_cut(from, to, true);
     }
 
     /// Repairs the link from one host to another.
     #[track_caller]
     pub fn repair(&self, from: &str, to: &str) {
-        self.world.note(format_args!("link from {from} to {to} repaired"));
+        self.world.note_fault(format_args!("link from {from} to {to} repaired"));
         self.set_cut(from, to, false);
+    }
+
+    /// Whether the link from one host to another is cut.
+    #[track_caller]
+    pub fn is_cut(&self, from: &str, to: &str) -> bool {
+        let (from, to) = (self.assert_exists(from), self.assert_exists(to));
+        lock(&self.world.links).conditions().is_cut(from, to)
     }
 
     /// Loses this share of all datagrams, from 0 to 1.
     #[track_caller]
     pub fn set_loss(&self, share: f64) {
         assert!((0.0..=1.0).contains(&share), "a loss of {share} is outside 0..=1");
-        self.world.note(format_args!("loss of {:.0} %", 100.0 * share));
-        lock(&self.world.links).set_loss(share);
+        self.world.note_fault(format_args!("loss of {:.0} %", 100.0 * share));
+        self.world.change_conditions(|it| it.set_loss(share));
     }
 
     /// Delays each datagram by a random time within this range, which also reorders them.
     pub fn set_delay(&self, delay: RangeInclusive<Duration>) {
-        self.world.note(format_args!("delay of {:.0?} to {:.0?}", delay.start(), delay.end()));
-        lock(&self.world.links).set_delay(Some(delay));
+        self.world.note_fault(format_args!(
+            "delay of {:.0?} to {:.0?}",
+            delay.start(),
+            delay.end()
+        ));
+        self.world.change_conditions(|it| it.set_delay(Some(delay)));
+    }
+
+    pub(super) fn end_delay(&self) {
+        self.world.note_fault("delay ends");
+        self.world.change_conditions(|it| it.set_delay(None));
     }
 
     /// Begins or ends an outage of the [store](Self::store), during which it answers nothing.
     pub fn set_store_available(&self, is_available: bool) {
-        self.world.note(if is_available { "store is back" } else { "store is down" });
+        self.world.note_fault(if is_available { "store is back" } else { "store is down" });
         self.store.set_available(is_available);
     }
 
     /// Ends all cuts, loss and delay, and an outage of the store. Hosts stay as they are.
     pub fn heal(&self) {
-        self.world.note("network healed");
-        lock(&self.world.links).heal();
+        self.world.note_fault("network healed");
+        self.world.change_conditions(Conditions::heal);
         self.store.set_available(true);
     }
 
@@ -189,12 +246,16 @@ impl Network {
 
     #[track_caller]
     fn set_cut(&self, from: &str, to: &str, is_cut: bool) {
-        let hosts = self.all_hosts();
-        for name in [from, to] {
-            assert!(hosts.iter().any(|host| host.name() == name), "no host is called {name:?}");
-        }
-        let (from, to) = (self.world.resolve(from), self.world.resolve(to));
-        lock(&self.world.links).set_cut(from, to, is_cut);
+        let (from, to) = (self.assert_exists(from), self.assert_exists(to));
+        self.world.change_conditions(|it| it.set_cut(from, to, is_cut));
+    }
+
+    /// Returns the host's address.
+    #[track_caller]
+    pub(super) fn assert_exists(&self, name: &str) -> IpAddr {
+        let found = lock(&self.hosts).iter().find(|host| host.name() == name).map(Host::ip);
+        let Some(ip) = found else { panic!("no host is called {name:?}") };
+        ip
     }
 }
 

@@ -7,8 +7,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::host::Host;
-use super::links::between;
-use super::lock;
+use super::net::between;
 use super::network::Network;
 use super::scheduler::HostState;
 use crate::core::context::rng::Rng;
@@ -21,7 +20,7 @@ const GAP: RangeInclusive<Duration> = Duration::ZERO..=Duration::from_secs(4);
 /// Within the drift that leases allow for by default.
 const DRIFT_PPM_MAX: f64 = 200.0;
 
-/// What [`Network::random_faults`] may do.
+/// What [`Network::explore`] and [`Network::random_faults`] may do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FaultKind {
@@ -35,7 +34,7 @@ pub enum FaultKind {
     Cut,
     /// Up to half of all datagrams are lost.
     Loss,
-    /// Datagrams are delayed by up to half a second.
+    /// Datagrams are delayed by up to half a second, or a second with `explore`.
     Delay,
     /// A host's wall clock jumps by up to a minute, and jumps back at the end.
     ClockStep,
@@ -131,7 +130,7 @@ impl Network {
                 }
                 self.partition(&names(&side));
                 Box::new(move || {
-                    self.world.note("partition ends");
+                    self.world.note_fault("partition ends");
                     self.set_partition(&names(&side), false);
                 })
             }
@@ -146,10 +145,7 @@ impl Network {
             }
             FaultKind::Delay => {
                 self.set_delay(Duration::ZERO..=Duration::from_millis(rng.below(500) as u64));
-                Box::new(|| {
-                    self.world.note("delay ends");
-                    lock(&self.world.links).set_delay(None);
-                })
+                Box::new(|| self.end_delay())
             }
             FaultKind::ClockStep => {
                 let step = Duration::from_millis(rng.below(60_000) as u64);
@@ -173,7 +169,7 @@ fn names(hosts: &[Host]) -> Vec<&str> {
     hosts.iter().map(Host::name).collect()
 }
 
-fn step_clock(host: &Host, step: Duration, is_forward: bool) {
+pub(super) fn step_clock(host: &Host, step: Duration, is_forward: bool) {
     let now = host.wall_clock();
     host.set_wall_clock(if is_forward { now + step } else { now - step });
 }

@@ -2,21 +2,27 @@
 //!
 //! tokio can neither pause a task nor promise an order: its channels wake their readers in a random
 //! one. So all tasks run within one tokio task, and of those that are ready, the oldest runs first.
+//! In a search, the seed chooses.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex};
-use std::task::{Context, Wake, Waker};
+use std::task::{Context, Poll, Wake, Waker};
 
+use tokio::task::coop;
 use tokio::time::Instant;
 
 use super::lock;
+use super::mistakes::{PollWatch, text_of};
+use crate::core::context::rng::Rng;
 use crate::driver::platform::BoxFuture;
 
 /// Paused time advances only when all tasks wait, so a busy loop would never reach the time limit.
 /// The number is far above any burst of work, and is reached within seconds.
 const POLLS_AT_ONCE_MAX: u32 = 1_000_000;
+/// The operations after which tokio's budget interrupts a task. Each counts like a poll.
+const BUDGET: u32 = 128;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum HostState {
@@ -26,8 +32,8 @@ pub(super) enum HostState {
     Crashed,
 }
 
-#[derive(Default)]
 pub(super) struct Scheduler {
+    poll_watch: PollWatch,
     tasks: Mutex<Tasks>,
     ready: Arc<Mutex<Ready>>,
 }
@@ -39,6 +45,8 @@ struct Tasks {
     /// The moment of the last poll, and the number of polls at that moment.
     polls: Option<(Instant, u32)>,
     hosts: BTreeMap<IpAddr, HostState>,
+    /// The tasks that wait for a socket of a paused host, without being tasks of that host.
+    waiting_for_resume: Vec<Waker>,
 }
 
 struct Task {
@@ -53,6 +61,8 @@ struct Ready {
     ids: BTreeSet<u64>,
     /// Wakes the tokio task, if it waits.
     runner: Option<Waker>,
+    /// Chooses the next task. Without it, that is the oldest.
+    order: Option<Rng>,
 }
 
 struct TaskWaker {
@@ -71,6 +81,24 @@ impl Wake for TaskWaker {
 }
 
 impl Scheduler {
+    pub(super) fn new(order: Option<Rng>) -> Self {
+        let ready = Arc::new(Mutex::new(Ready { order, ..Ready::default() }));
+        Self { poll_watch: PollWatch::start(), tasks: Mutex::default(), ready }
+    }
+
+    /// Waits while a host is paused, and returns whether it runs.
+    pub(super) fn poll_running(&self, cx: &Context<'_>, host: IpAddr) -> Poll<bool> {
+        let mut tasks = lock(&self.tasks);
+        let state = tasks.hosts.get(&host).copied().unwrap_or_default();
+        if state != HostState::Paused {
+            return Poll::Ready(state == HostState::Running);
+        }
+        if !tasks.waiting_for_resume.iter().any(|waker| waker.will_wake(cx.waker())) {
+            tasks.waiting_for_resume.push(cx.waker().clone());
+        }
+        Poll::Pending
+    }
+
     /// A crashed host drops the task.
     pub(super) fn spawn(&self, host: IpAddr, future: BoxFuture<'static, ()>) {
         if self.state(host) == HostState::Crashed {
@@ -91,6 +119,7 @@ impl Scheduler {
     pub(super) fn set_state(&self, host: IpAddr, state: HostState) {
         let mut tasks = lock(&self.tasks);
         tasks.hosts.insert(host, state);
+        tasks.waiting_for_resume.drain(..).for_each(Waker::wake);
         match state {
             HostState::Paused => {}
             // Wake-ups during the pause were dropped.
@@ -115,7 +144,7 @@ impl Scheduler {
         }
     }
 
-    /// Polls tasks until none is ready.
+    /// Polls tasks until none is ready, or tokio's budget is used up.
     ///
     /// # Errors
     ///
@@ -124,14 +153,19 @@ impl Scheduler {
         let now = Instant::now();
         while let Some(id) = self.next_ready(cx) {
             let Some((host, future, waker)) = self.take(id) else { continue };
-            if self.count_poll(now) > POLLS_AT_ONCE_MAX {
-                return Err((host, "tasks run on and on while no time passes: add a sleep".into()));
+            let poll = AssertUnwindSafe(|| self.poll(id, future, &waker));
+            let polled = self.poll_watch.during(|| catch_unwind(poll));
+            polled.map_err(|panic| (host, text_of(&*panic).to_owned()))?;
+            let has_budget = coop::has_budget_remaining();
+            if self.count_polls(now, if has_budget { 1 } else { BUDGET }) > POLLS_AT_ONCE_MAX {
+                let message = "tasks run on and on while no time passes: add a sleep, or end the \
+                               loop when its channel is closed";
+                return Err((host, message.to_owned()));
             }
-            catch_unwind(AssertUnwindSafe(|| self.poll(id, future, &waker))).map_err(|panic| {
-                let text = panic.downcast_ref::<&str>().copied();
-                let text = text.or(panic.downcast_ref::<String>().map(String::as_str));
-                (host, text.unwrap_or("a task has panicked").to_owned())
-            })?;
+            if !has_budget {
+                cx.waker().wake_by_ref();
+                break;
+            }
         }
         Ok(())
     }
@@ -148,15 +182,22 @@ impl Scheduler {
     }
 
     /// Returns the number of polls at this moment.
-    fn count_poll(&self, now: Instant) -> u32 {
+    fn count_polls(&self, now: Instant, count: u32) -> u32 {
         let polls = &mut lock(&self.tasks).polls;
         let before = polls.filter(|(at, _)| *at == now).map_or(0, |(_, count)| count);
-        polls.insert((now, before + 1)).1
+        polls.insert((now, before.saturating_add(count))).1
     }
 
     fn next_ready(&self, cx: &Context<'_>) -> Option<u64> {
         let mut ready = lock(&self.ready);
-        let id = ready.ids.pop_first();
+        let Ready { ids, order, .. } = &mut *ready;
+        let id = match order {
+            Some(order) if ids.len() > 1 => {
+                let id = ids.iter().nth(order.below(ids.len())).copied();
+                id.and_then(|id| ids.take(&id))
+            }
+            _ => ids.pop_first(),
+        };
         ready.runner = id.is_none().then(|| cx.waker().clone());
         id
     }

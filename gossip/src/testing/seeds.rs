@@ -7,7 +7,8 @@ use super::network::Network;
 use super::timeline::{Failure, SEED_VARIABLE};
 
 /// Runs `test` on a new network for each seed, until it fails. If the environment variable
-/// `GOSSIP_SEED` is set, only that seed runs.
+/// `GOSSIP_SEED` is set, only that seed runs. [`search`](super::search()) finds more bugs, and
+/// shrinks a failure.
 ///
 /// ```
 /// use std::time::Duration;
@@ -37,16 +38,22 @@ pub async fn check_seeds(
     seeds: impl IntoIterator<Item = u64>,
     test: impl AsyncFn(&Network) -> Outcome,
 ) -> Result<(), Failure> {
-    if let Some(text) = env::var_os(SEED_VARIABLE).filter(|text| !text.is_empty()) {
-        let Ok(seed) = text.to_string_lossy().trim().parse() else {
-            panic!("{SEED_VARIABLE}={text:?} is not a seed: set it to a number, or unset it");
-        };
+    if let Some(seed) = chosen_seed() {
         return check_seed(seed, &test).await;
     }
     for seed in seeds {
         check_seed(seed, &test).await?;
     }
     Ok(())
+}
+
+/// The seed that the environment asks for.
+pub(super) fn chosen_seed() -> Option<u64> {
+    let text = env::var_os(SEED_VARIABLE).filter(|text| !text.is_empty())?;
+    let Ok(seed) = text.to_string_lossy().trim().parse() else {
+        panic!("{SEED_VARIABLE}={text:?} is not a seed: set it to a number, or unset it");
+    };
+    Some(seed)
 }
 
 async fn check_seed(seed: u64, test: &impl AsyncFn(&Network) -> Outcome) -> Result<(), Failure> {

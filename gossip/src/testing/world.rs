@@ -4,17 +4,20 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::future::poll_fn;
 use std::io::{self, Write as _};
-use std::net::{IpAddr, Ipv4Addr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
-use std::task::Poll;
+use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
+use tokio::task::coop;
 use tokio::time::{Instant, sleep};
 
-use super::links::Links;
 use super::lock;
+use super::mistakes::warn;
+use super::moments::{Moment, Moments};
+use super::net::{Conditions, Links, crashed};
 use super::scheduler::{HostState, Scheduler};
 use super::timeline::{Failure, Timeline};
 use crate::core::context::rng::Rng;
@@ -27,8 +30,17 @@ const SUBNET: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 0);
 /// Spawns a task on a host at each of its starts.
 pub(super) type Program = Arc<dyn Fn() + Send + Sync>;
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mode {
+    /// The oldest task runs first, and mistakes are warned of.
+    Plain,
+    /// The seed orders the tasks, and mistakes fail the test.
+    Search,
+}
+
 pub(super) struct World {
     seed: u64,
+    mode: Mode,
     started: Instant,
     time_limit: Mutex<Duration>,
     rng: Mutex<Rng>,
@@ -39,13 +51,16 @@ pub(super) struct World {
     failure: watch::Sender<Option<Failure>>,
     pub(super) scheduler: Scheduler,
     pub(super) links: Arc<Mutex<Links>>,
+    pub(super) moments: Mutex<Moments>,
+    pub(super) moment_has_come: Notify,
 }
 
 impl World {
-    pub(super) fn new(seed: u64) -> Self {
+    pub(super) fn new(seed: u64, mode: Mode) -> Self {
         let mut rng = Rng::new(seed);
         Self {
             seed,
+            mode,
             started: Instant::now(),
             time_limit: Mutex::new(TIME_LIMIT_DEFAULT),
             links: Arc::new(Mutex::new(Links::new(Rng::new(rng.word())))),
@@ -54,8 +69,14 @@ impl World {
             timeline: Mutex::default(),
             programs: Mutex::default(),
             failure: watch::Sender::new(None),
-            scheduler: Scheduler::default(),
+            scheduler: Scheduler::new((mode == Mode::Search).then(|| Rng::new(!seed))),
+            moments: Mutex::default(),
+            moment_has_come: Notify::new(),
         }
+    }
+
+    pub(super) fn seed(&self) -> u64 {
+        self.seed
     }
 
     pub(super) fn elapsed(&self) -> Duration {
@@ -82,9 +103,38 @@ impl World {
         addr_of(index)
     }
 
+    /// The address for `ip:port` or `name:port`, if that of a host.
+    pub(super) fn look_up(&self, addr: &str) -> io::Result<SocketAddr> {
+        let names = lock(&self.names);
+        let found = addr.rsplit_once(':').and_then(|(host, port)| {
+            let ip = host.parse().ok();
+            let index =
+                (0..names.len()).find(|&at| names[at] == host || Some(addr_of(at)) == ip)?;
+            Some(SocketAddr::new(addr_of(index), port.parse().ok()?))
+        });
+        found.ok_or_else(|| {
+            let message = format!("{addr:?} is not a host with a port, such as \"n1:80\"");
+            io::Error::new(io::ErrorKind::InvalidInput, message)
+        })
+    }
+
     pub(super) fn note(&self, what: impl fmt::Display) {
         let what = what.to_string();
-        lock(&self.timeline).push(self.elapsed(), &what);
+        lock(&self.timeline).push(self.elapsed(), &what, false);
+    }
+
+    pub(super) fn note_fault(&self, what: impl fmt::Display) {
+        let what = what.to_string();
+        lock(&self.timeline).push(self.elapsed(), &what, true);
+    }
+
+    /// Fails a search, and warns in any other test. The tasks go on, because the caller may be a
+    /// panic hook.
+    pub(super) fn report_mistake(&self, mistake: &str) {
+        match self.mode {
+            Mode::Plain => warn(mistake),
+            Mode::Search => self.record_failure(mistake),
+        }
     }
 
     /// A report with the timeline up to now.
@@ -95,9 +145,13 @@ impl World {
 
     /// Records the first failure, and ends all tasks, so that the test stops waiting for them.
     pub(super) fn fail(&self, reason: impl fmt::Display) {
+        self.record_failure(reason);
+        self.end_all();
+    }
+
+    fn record_failure(&self, reason: impl fmt::Display) {
         let failure = self.report(reason);
         self.failure.send_modify(|first| _ = first.get_or_insert(failure));
-        self.end_all();
     }
 
     pub(super) fn take_failure(&self) -> Option<Failure> {
@@ -115,7 +169,7 @@ impl World {
         drop(programs);
         let count = lock(&self.names).len();
         for index in 0..count {
-            self.scheduler.set_state(addr_of(index), HostState::Crashed);
+            self.set_state(addr_of(index), HostState::Crashed);
         }
     }
 
@@ -140,6 +194,10 @@ impl World {
                     self.fail(format_args!("{}: {message}", self.name_of(host)));
                     continue;
                 }
+                if !coop::has_budget_remaining() {
+                    cx.waker().wake_by_ref();
+                    return Poll::Pending;
+                }
                 let Some(next) = lock(&self.links).next_arrival() else { return Poll::Pending };
                 if next > Instant::now() {
                     arrival.as_mut().reset(next);
@@ -149,15 +207,19 @@ impl World {
                 }
             }
         });
-        // With tokio's budget, a task's result would depend on how much the others have done.
-        tokio::task::unconstrained(run).await;
+        match self.mode {
+            // With tokio's budget, a task's result would depend on how much the others have done.
+            Mode::Plain => coop::unconstrained(run).await,
+            // That is one more order, and only the budget interrupts a loop on a closed channel.
+            Mode::Search => run.await,
+        }
     }
 
     fn time_out(&self, limit: Duration) {
         let is_awaited = self.failure.receiver_count() > 0;
         self.fail(format_args!("the test still runs after {limit:?}: see `set_time_limit`"));
-        // Only `check_seeds` can end the test. Another one may never end, and the test harness would
-        // keep the output of `eprintln!` until then.
+        // Only `search` and `check_seeds` can end the test. Another one may never end, and the test
+        // harness would keep the output of `eprintln!` until then.
         if !is_awaited && let Some(failure) = &*self.failure.borrow() {
             _ = writeln!(io::stderr(), "{failure}");
         }
@@ -167,6 +229,66 @@ impl World {
         let names = lock(&self.names);
         let found = names.iter().enumerate().find(|(index, _)| addr_of(*index) == host);
         found.map_or_else(|| host.to_string(), |(_, name)| name.clone())
+    }
+}
+
+/// Hosts, links and sockets.
+impl World {
+    pub(super) fn set_state(&self, host: IpAddr, state: HostState) {
+        // The streams come first, so that the destructors of a crashed host's tasks send nothing.
+        if (self.scheduler.state(host) == HostState::Crashed) != (state == HostState::Crashed) {
+            self.with_links(|links| links.set_crashed(host, state == HostState::Crashed));
+        }
+        self.scheduler.set_state(host, state);
+    }
+
+    /// Uses the links, after which something may be on its way.
+    pub(super) fn with_links<T>(&self, action: impl FnOnce(&mut Links) -> T) -> T {
+        let result = action(&mut lock(&self.links));
+        self.scheduler.wake_runner();
+        result
+    }
+
+    pub(super) fn change_conditions(&self, change: impl FnOnce(&mut Conditions)) {
+        self.with_links(|links| links.change_conditions(change));
+    }
+
+    /// Polls an operation on a socket of `host`, once that runs.
+    pub(super) fn poll_socket<T>(
+        &self,
+        cx: &mut Context<'_>,
+        host: IpAddr,
+        operation: impl FnOnce(&mut Links, &Context<'_>) -> Poll<io::Result<T>>,
+    ) -> Poll<io::Result<T>> {
+        // As with tokio's sockets, so that a loop on a closed stream is interrupted.
+        let budget = ready!(coop::poll_proceed(cx));
+        let result = match ready!(self.scheduler.poll_running(cx, host)) {
+            true => ready!(self.with_links(|links| operation(links, cx))),
+            false => Err(crashed()),
+        };
+        budget.made_progress();
+        Poll::Ready(result)
+    }
+
+    /// Stops a host if a fault has waited for this moment. The fault begins before any time passes.
+    pub(super) fn note_moment(&self, host: IpAddr, moment: Moment) {
+        if self.scheduler.state(host) != HostState::Running {
+            return;
+        }
+        let Some(must_stop) = lock(&self.moments).note(host, moment) else { return };
+        if must_stop {
+            self.set_state(host, HostState::Paused);
+        }
+        self.moment_has_come.notify_waiters();
+    }
+
+    /// Ends a wait for a moment. If that has come, returns its host, which runs again.
+    pub(super) fn end_wait(&self, id: u64) -> Option<IpAddr> {
+        let (host, is_stopped) = lock(&self.moments).remove(id)?;
+        if is_stopped && self.scheduler.state(host) == HostState::Paused {
+            self.set_state(host, HostState::Running);
+        }
+        Some(host)
     }
 }
 

@@ -91,7 +91,12 @@ impl LeaseCell {
 
     /// Like [`remaining`](Self::remaining), but also resets the watchdog. For the lease's owner.
     pub(crate) fn check(&self) -> Option<Duration> {
-        self.read(true)
+        let remaining = self.read(true)?;
+        #[cfg(feature = "testing")]
+        if let Some(host) = &self.status.virtual_host {
+            host.on_lease_check();
+        }
+        Some(remaining)
     }
 
     fn read(&self, resets_watchdog: bool) -> Option<Duration> {

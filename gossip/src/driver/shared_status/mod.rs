@@ -32,6 +32,9 @@ pub(crate) struct SharedStatus {
     published: Mutex<Published>,
     /// The members' key/value state.
     pub(crate) state: StateFeed,
+    /// The host of a test network, which may aim a fault at the check of a lease.
+    #[cfg(feature = "testing")]
+    virtual_host: Option<std::sync::Arc<dyn super::platform::VirtualHost>>,
 }
 
 #[derive(Debug, Default)]
@@ -47,7 +50,19 @@ struct Published {
 
 impl SharedStatus {
     pub(crate) fn new(timers: Option<Handle>, clocks: Clocks) -> Self {
-        Self { clocks, timers, published: Mutex::default(), state: StateFeed::default() }
+        Self {
+            clocks,
+            timers,
+            published: Mutex::default(),
+            state: StateFeed::default(),
+            #[cfg(feature = "testing")]
+            virtual_host: None,
+        }
+    }
+
+    #[cfg(feature = "testing")]
+    pub(crate) fn on(self, platform: &super::platform::Platform) -> Self {
+        Self { virtual_host: platform.virtual_host.clone(), ..self }
     }
 
     pub(crate) fn clocks(&self) -> Clocks {

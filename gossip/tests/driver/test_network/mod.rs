@@ -1,6 +1,11 @@
 //! The test network itself: each fault has its effect, and each failure is reported.
 
+mod mistakes;
+mod planted_bugs;
 mod repeatability;
+mod schedules;
+mod service;
+mod sockets;
 mod under_turmoil;
 
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use gossip::testing::{FaultKind, Host, MemoryStore, Network, Outcome};
+use gossip::testing::{FaultKind, Host, MemoryStore, Network, Outcome, search};
 use tokio::time::{Instant, sleep};
 
 /// Set in the second process, which runs the seeds backwards and prints their hashes.
@@ -61,14 +61,27 @@ async fn program(host: Host, store: Option<MemoryStore>, recorder: Recorder) -> 
     }
 }
 
+/// Odd seeds play `random_faults` on a plain network, and even ones are those of a search.
 async fn hash_of(seed: u64) -> u64 {
-    let network = Network::new(seed);
     let recorder = Recorder { began: Instant::now(), hasher: Arc::default() };
-    for host in network.hosts(5) {
-        let (store, recorder) = ((seed % 3 == 2).then(|| network.store()), recorder.clone());
-        host.run(move |host| program(host, store.clone(), recorder.clone()));
+    let start = |network: &Network| {
+        for host in network.hosts(5) {
+            let (store, recorder) = ((seed % 3 == 2).then(|| network.store()), recorder.clone());
+            host.run(move |host| program(host, store.clone(), recorder.clone()));
+        }
+    };
+    if seed % 2 == 1 {
+        let network = Network::new(seed);
+        start(&network);
+        network.random_faults(FaultKind::ALL, Duration::from_secs(20)).await;
+    } else {
+        let outcome = search([seed], async |network| {
+            start(network);
+            network.explore(FaultKind::ALL, Duration::from_secs(20)).await;
+            Ok(())
+        });
+        outcome.await.expect("no task fails");
     }
-    network.random_faults(FaultKind::ALL, Duration::from_secs(20)).await;
     recorder.hasher.lock().expect("not poisoned").finish()
 }
 

@@ -1,0 +1,71 @@
+//! The faults of the links, and what they do to one packet.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use crate::core::context::rng::Rng;
+
+/// The shortest time that tokio's timers can wait.
+const DELAY_DEFAULT: Duration = Duration::from_millis(1);
+/// What each loss adds to the delay of a stream. It is the least retransmission timeout of Linux.
+const RETRANSMISSION: Duration = Duration::from_millis(200);
+
+pub(in crate::testing) struct Conditions {
+    rng: Rng,
+    /// From which host to which nothing passes.
+    cuts: BTreeSet<(IpAddr, IpAddr)>,
+    loss: f64,
+    delay: Option<RangeInclusive<Duration>>,
+}
+
+impl Conditions {
+    pub(super) fn new(rng: Rng) -> Self {
+        Self { rng, cuts: BTreeSet::new(), loss: 0.0, delay: None }
+    }
+
+    pub(in crate::testing) fn set_cut(&mut self, from: IpAddr, to: IpAddr, is_cut: bool) {
+        _ = if is_cut { self.cuts.insert((from, to)) } else { self.cuts.remove(&(from, to)) };
+    }
+
+    pub(in crate::testing) fn is_cut(&self, from: IpAddr, to: IpAddr) -> bool {
+        self.cuts.contains(&(from, to))
+    }
+
+    pub(in crate::testing) fn set_loss(&mut self, share: f64) {
+        self.loss = share;
+    }
+
+    pub(in crate::testing) fn set_delay(&mut self, delay: Option<RangeInclusive<Duration>>) {
+        self.delay = delay;
+    }
+
+    pub(in crate::testing) fn heal(&mut self) {
+        *self = Self::new(self.rng.clone());
+    }
+
+    /// How long a datagram takes. `None` if it is lost.
+    pub(super) fn datagram_delay(&mut self, from: IpAddr, to: IpAddr) -> Option<Duration> {
+        if self.is_cut(from, to) || self.rng.unit() < self.loss {
+            return None;
+        }
+        Some(self.delay.as_ref().map_or(DELAY_DEFAULT, |delay| between(&mut self.rng, delay)))
+    }
+
+    /// How long a part of a stream takes, with its retransmissions. `None` while nothing passes.
+    pub(super) fn stream_delay(&mut self, from: IpAddr, to: IpAddr) -> Option<Duration> {
+        if self.is_cut(from, to) || self.loss >= 1.0 {
+            return None;
+        }
+        // The number of losses before the first success has a geometric distribution.
+        let losses = libm::log(1.0 - self.rng.unit()) / libm::log(self.loss);
+        let delay = self.delay.as_ref().map_or(DELAY_DEFAULT, |it| between(&mut self.rng, it));
+        Some(delay.saturating_add(RETRANSMISSION * losses as u32))
+    }
+}
+
+/// A random length within a range.
+pub(in crate::testing) fn between(rng: &mut Rng, range: &RangeInclusive<Duration>) -> Duration {
+    *range.start() + range.end().saturating_sub(*range.start()).mul_f64(rng.unit())
+}

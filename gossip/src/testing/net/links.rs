@@ -1,0 +1,150 @@
+//! The links between the hosts, and the datagrams on them.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::io;
+use std::net::{IpAddr, SocketAddr};
+use std::sync::{Arc, Mutex};
+use std::task::{Context, Poll, Waker};
+
+use tokio::time::Instant;
+
+use super::conditions::Conditions;
+use super::streams::Streams;
+use crate::core::context::rng::Rng;
+use crate::testing::lock;
+use crate::transport::Transport;
+
+/// Further datagrams are lost while so many wait in a socket, as in a full buffer.
+const INBOX_MAX: usize = 4096;
+
+pub(in crate::testing) struct Links {
+    pub(super) conditions: Conditions,
+    pub(super) streams: Streams,
+    /// By the time of arrival, and then in the order of sending.
+    in_flight: BTreeMap<(Instant, u64), Datagram>,
+    sent: u64,
+    inboxes: BTreeMap<SocketAddr, Inbox>,
+}
+
+struct Datagram {
+    from: SocketAddr,
+    to: SocketAddr,
+    bytes: Vec<u8>,
+}
+
+#[derive(Default)]
+struct Inbox {
+    datagrams: VecDeque<Datagram>,
+    reader: Option<Waker>,
+}
+
+impl Links {
+    pub(in crate::testing) fn new(rng: Rng) -> Self {
+        let (streams, in_flight, inboxes) = Default::default();
+        Self { conditions: Conditions::new(rng), streams, in_flight, sent: 0, inboxes }
+    }
+
+    pub(in crate::testing) fn conditions(&self) -> &Conditions {
+        &self.conditions
+    }
+
+    pub(in crate::testing) fn change_conditions(&mut self, change: impl FnOnce(&mut Conditions)) {
+        change(&mut self.conditions);
+        self.streams.transmit_all(&mut self.conditions);
+    }
+
+    pub(in crate::testing) fn set_crashed(&mut self, host: IpAddr, is_crashed: bool) {
+        match is_crashed {
+            true => self.streams.crash(host),
+            false => self.streams.restart(&mut self.conditions, host),
+        }
+    }
+
+    pub(super) fn send(&mut self, from: SocketAddr, to: SocketAddr, bytes: &[u8]) {
+        let Some(delay) = self.conditions.datagram_delay(from.ip(), to.ip()) else { return };
+        self.sent += 1;
+        // A delay that no clock reaches is a loss.
+        if let Some(arrival) = Instant::now().checked_add(delay) {
+            self.in_flight
+                .insert((arrival, self.sent), Datagram { from, to, bytes: bytes.to_vec() });
+        }
+    }
+
+    pub(super) fn poll_receive(
+        &mut self,
+        cx: &Context<'_>,
+        addr: SocketAddr,
+        buffer: &mut [u8],
+    ) -> Poll<io::Result<(usize, SocketAddr)>> {
+        let inbox = self.inboxes.entry(addr).or_default();
+        let Some(Datagram { from, bytes, .. }) = inbox.datagrams.pop_front() else {
+            inbox.reader = Some(cx.waker().clone());
+            return Poll::Pending;
+        };
+        let len = bytes.len().min(buffer.len());
+        buffer[..len].copy_from_slice(&bytes[..len]);
+        Poll::Ready(Ok((len, from)))
+    }
+
+    /// Puts what has arrived into its socket.
+    pub(in crate::testing) fn deliver(&mut self, now: Instant) {
+        self.streams.deliver(&mut self.conditions, now);
+        while let Some(first) = self.in_flight.first_entry().filter(|first| first.key().0 <= now) {
+            let datagram = first.remove();
+            if let Some(inbox) = self.inboxes.get_mut(&datagram.to)
+                && inbox.datagrams.len() < INBOX_MAX
+            {
+                inbox.datagrams.push_back(datagram);
+                if let Some(reader) = inbox.reader.take() {
+                    reader.wake();
+                }
+            }
+        }
+    }
+
+    pub(in crate::testing) fn next_arrival(&self) -> Option<Instant> {
+        let datagram = self.in_flight.first_key_value().map(|((arrival, _), _)| *arrival);
+        datagram.into_iter().chain(self.streams.next_arrival()).min()
+    }
+}
+
+/// A bound address, which is free again when this is dropped.
+pub(in crate::testing) struct Socket {
+    links: Arc<Mutex<Links>>,
+    addr: SocketAddr,
+}
+
+impl Socket {
+    pub(in crate::testing) fn bind(links: Arc<Mutex<Links>>, addr: SocketAddr) -> io::Result<Self> {
+        if lock(&links).inboxes.contains_key(&addr) {
+            return Err(io::Error::new(io::ErrorKind::AddrInUse, format!("{addr} is in use")));
+        }
+        lock(&links).inboxes.insert(addr, Inbox::default());
+        Ok(Self { links, addr })
+    }
+}
+
+impl Transport for Socket {
+    fn local_addr(&self) -> SocketAddr {
+        self.addr
+    }
+
+    fn send(&mut self, to: SocketAddr, datagram: &[u8]) -> io::Result<()> {
+        lock(&self.links).send(self.addr, to, datagram);
+        Ok(())
+    }
+
+    fn poll_receive(
+        &mut self,
+        cx: &mut Context<'_>,
+        buffer: &mut [u8],
+    ) -> Poll<io::Result<(usize, SocketAddr)>> {
+        lock(&self.links).poll_receive(cx, self.addr, buffer)
+    }
+}
+
+impl Drop for Socket {
+    fn drop(&mut self) {
+        lock(&self.links).inboxes.remove(&self.addr);
+    }
+}
