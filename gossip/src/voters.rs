@@ -64,3 +64,5 @@ pub use crate::core::view::{
 };
 #[cfg(feature = "tokio")]
 pub use crate::driver::OnEviction;
+#[cfg(feature = "tokio")]
+pub use crate::handle::ViewWatch;

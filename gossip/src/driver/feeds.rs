@@ -1,9 +1,10 @@
-//! The task's side of pools and of watches on lease holders: it keeps their values current, so that
-//! handles read them without asking.
+//! The task's side of pools and of watches on views and lease holders: it keeps their values
+//! current, so that handles read them without asking.
 //!
 //! While there are none, a round of the task costs one comparison here. Otherwise the members are
 //! read when they have changed, with a pause between two readings that grows with their number.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::{oneshot, watch};
@@ -11,7 +12,7 @@ use tokio::sync::{oneshot, watch};
 use crate::core::Node as Core;
 use crate::core::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
-use crate::core::view::{ClusterId, Epoch, LeaseName};
+use crate::core::view::{ClusterId, Epoch, LeaseName, View};
 
 /// The pause after reading the members: this much for each member, within the bounds below. Shorter
 /// pauses spend more CPU time on scans while the cluster changes, and longer ones leave a failed
@@ -30,15 +31,19 @@ pub(crate) enum Request {
     Pool(Box<Tracker>, oneshot::Sender<watch::Receiver<Snapshot>>),
     /// Keep the holder of this lease current.
     Holder(LeaseName, oneshot::Sender<watch::Receiver<Option<Holder>>>),
+    /// Keep the view current.
+    View(oneshot::Sender<watch::Receiver<Option<Arc<View>>>>),
     /// Publish what has changed without waiting for the pause to end, and say when that is done.
     Flush(oneshot::Sender<()>),
 }
 
-/// All pools and holder watches of a node. Dropping this empties and closes them.
+/// All pools and watches of a node. Dropping this empties and closes them.
 #[derive(Debug, Default)]
 pub(super) struct Feeds {
     pools: Vec<(Tracker, watch::Sender<Snapshot>)>,
     holders: Vec<(LeaseName, watch::Sender<Option<Holder>>)>,
+    /// All watches of the view share one channel.
+    views: Option<watch::Sender<Option<Arc<View>>>>,
     /// The state of the core that was last published.
     published: Option<Stamp>,
     /// The newest view that holders were read from. A new incarnation without a disk starts with no
@@ -72,6 +77,11 @@ impl Feeds {
                 self.holders.push((lease, sender));
                 _ = answer.send(receiver);
             }
+            Request::View(answer) => {
+                let receiver = self.views.get_or_insert_default().subscribe();
+                self.refresh_view(core);
+                _ = answer.send(receiver);
+            }
             Request::Flush(done) => {
                 self.pause_until = now;
                 self.refresh(core, || now);
@@ -96,6 +106,7 @@ impl Feeds {
 
     /// Publishes what has changed, if that is due. The clock is read only if anything has.
     pub(super) fn refresh(&mut self, core: &Core, clock: impl FnOnce() -> Duration) {
+        self.refresh_view(core);
         let Some(due) = self.due(core) else { return };
         let now = clock();
         if now < due {
@@ -131,6 +142,17 @@ impl Feeds {
             }
         }
         core.listed_count()
+    }
+
+    /// This takes no scan, and so does not wait for the pause. A new incarnation without a disk
+    /// starts with no view, or with an older one.
+    fn refresh_view(&self, core: &Core) {
+        if let Some(views) = &self.views
+            && let Some(view) = core.quorum().view()
+            && views.borrow().as_ref().is_none_or(|known| known.epoch < view.epoch)
+        {
+            views.send_replace(Some(view.clone()));
+        }
     }
 
     fn refresh_holders(&mut self, core: &Core) {

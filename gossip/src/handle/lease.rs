@@ -248,6 +248,15 @@ impl Lease {
         }
     }
 
+    /// Like [`check`](Self::check), but does not count for the
+    /// [watchdog](Self::end_unless_checked). `None` once the lease has ended.
+    ///
+    /// Use it if many tasks work under a lease, and the watchdog is to watch only one of them.
+    pub fn peek(&self) -> Option<Permit<'_>> {
+        let cell = self.owned.cell();
+        Some(Permit { cell, good_for: cell.peek()? })
+    }
+
     /// From now on, releases the lease if [`check`](Self::check) is not called at least once every
     /// `within`.
     ///

@@ -25,6 +25,7 @@ pub(crate) mod state;
 
 mod lease;
 
+mod view;
 mod voters;
 
 mod handover;
@@ -67,6 +68,7 @@ pub use reconnect::{Endpoint, Reconnecting};
 #[cfg(feature = "stream")]
 pub use stream::{ChangeStream, EventStream, MemberStream};
 pub use suspicion::HeldOpinion;
+pub use view::ViewWatch;
 
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::{Node, NodeError};
+use super::{Node, NodeError, ViewWatch};
+use crate::driver::Command;
+use crate::driver::feeds::Request;
 use crate::error::{IdError, Stopped};
 use crate::lease::ClusterId;
 use crate::store::StoreStatus;
@@ -18,6 +20,12 @@ impl Node {
     /// the lease holders. `None` until this node has learned of the bootstrap.
     pub async fn view(&self) -> Result<Option<Arc<View>>, Stopped> {
         self.ask(|core, _| core.quorum().view().cloned()).await
+    }
+
+    /// Follows the [`view`](Self::view), without taking any [events](Self::events).
+    pub async fn watch_view(&self) -> Result<ViewWatch, Stopped> {
+        let views = self.request(|answer| Command::Feeds(Request::View(answer))).await?;
+        Ok(ViewWatch::new(self.clone(), views))
     }
 
     /// The verdict on a current or former member. The voters decide *dead*, *left* and *suspended*,

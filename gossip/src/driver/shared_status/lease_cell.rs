@@ -91,12 +91,20 @@ impl LeaseCell {
 
     /// Like [`remaining`](Self::remaining), but also resets the watchdog. For the lease's owner.
     pub(crate) fn check(&self) -> Option<Duration> {
-        let remaining = self.read(true)?;
+        self.read(true).inspect(|_| self.note_check())
+    }
+
+    /// Like [`check`](Self::check), but leaves the watchdog alone.
+    pub(crate) fn peek(&self) -> Option<Duration> {
+        self.read(false).inspect(|_| self.note_check())
+    }
+
+    /// Tells a test network, which may aim a fault at this moment.
+    fn note_check(&self) {
         #[cfg(feature = "testing")]
         if let Some(host) = &self.status.virtual_host {
             host.on_lease_check();
         }
-        Some(remaining)
     }
 
     fn read(&self, resets_watchdog: bool) -> Option<Duration> {
