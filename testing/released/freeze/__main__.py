@@ -18,7 +18,7 @@ import repeats
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 TARGET = ROOT / "target/freeze"
-LIBRARIES = ["phi-detector", "fencing-gate", "gossip", "gossip-store"]
+LIBRARIES = ["phi-detector", "fencing-gate", "gossip", "gossip-shards", "gossip-store"]
 SESSIONS = ["gossipd.txt", "gossipd-etcd.txt"]
 
 

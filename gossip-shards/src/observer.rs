@@ -1,0 +1,56 @@
+//! Keeps a roster current, from a node's views and key/value state.
+
+use std::sync::Arc;
+
+use gossip::Node;
+use gossip::error::Stopped;
+use gossip::state::{State, Subscription};
+use gossip::voters::ViewWatch;
+
+use crate::group::Group;
+use crate::roster::Roster;
+
+#[derive(Debug)]
+pub(crate) struct Observer {
+    views: ViewWatch,
+    state: State,
+    key: String,
+    changes: Subscription,
+    roster: Roster,
+}
+
+impl Observer {
+    pub(crate) async fn new(node: &Node, group: Arc<Group>) -> Result<Self, Stopped> {
+        let (state, key) = (node.state(), group.record_key());
+        let (views, changes) = (node.watch_view().await?, state.subscribe(key.clone()));
+        let mut observer = Self { views, state, key, changes, roster: Roster::new(group) };
+        observer.read();
+        Ok(observer)
+    }
+
+    /// It changes only in [`changed`](Self::changed), and its view never goes back.
+    pub(crate) fn roster(&self) -> &Roster {
+        &self.roster
+    }
+
+    /// Waits until the view or a record has changed. Cancel safe.
+    pub(crate) async fn changed(&mut self) -> Result<(), Stopped> {
+        tokio::select! {
+            biased;
+            view = self.views.next() => drop(view?),
+            Some(_) = self.changes.next() => {}
+        }
+        self.read();
+        Ok(())
+    }
+
+    fn read(&mut self) {
+        if let Some(view) = self.views.current()
+            && self.roster.view().is_none_or(|known| known.epoch < view.epoch)
+        {
+            self.roster.set_view(view);
+        }
+        let snapshot = self.state.snapshot();
+        self.roster.set_records(|member| snapshot.of(member)?.get(&self.key));
+    }
+}

@@ -1,0 +1,202 @@
+//! A *term*: the time for which a participant holds one lease.
+
+use std::future::pending;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use gossip::Lease;
+use tokio::time::{Instant, sleep_until, timeout};
+
+use super::Context;
+use super::assignment::Assignment;
+use super::slot::check_count;
+use crate::observer::Observer;
+use crate::record::Record;
+use crate::roster::Roster;
+use crate::safety::{Rule, applies};
+use crate::{Deadlines, Error, Handler};
+
+/// The task checks its lease so often within the stall deadline.
+const CHECKS_PER_STALL: u32 = 4;
+
+pub(super) enum End {
+    Drained,
+    /// The participant has lost its lease or has released it, for this reason.
+    GaveUp(&'static str),
+}
+
+pub(super) struct Term<'a, H: Handler> {
+    context: &'a Context,
+    lease: Arc<Lease>,
+    assignment: Assignment<'a, H>,
+    published: Option<Record>,
+    /// The wait for other nodes to have a record, and whether a newer one has been written since.
+    flush: Option<Flush>,
+    has_unflushed: bool,
+    /// When the shards are stopped even if their successors have not prepared them.
+    drain_ends: Option<Instant>,
+}
+
+/// Yields whether the flush has ended in time.
+type Flush = Pin<Box<dyn Future<Output = bool> + Send>>;
+
+impl<'a, H: Handler> Term<'a, H> {
+    pub(super) fn new(context: &'a Context, handler: &'a Arc<H>, lease: Lease) -> Self {
+        lease.end_unless_checked(context.deadlines.stall);
+        let lease = Arc::new(lease);
+        Self {
+            context,
+            assignment: Assignment::new(context, handler, lease.clone()),
+            lease,
+            published: None,
+            flush: None,
+            has_unflushed: false,
+            drain_ends: None,
+        }
+    }
+
+    pub(super) async fn run(mut self, observer: &mut Observer) -> Result<End, Error> {
+        let end = self.serve(observer).await;
+        self.stop_all().await;
+        // Handles may outlive the term, so dropping the lease would not release it. An error means
+        // that the node has stopped, and the lease with it.
+        _ = self.context.node.release(self.lease.name().as_str()).await;
+        if matches!(end, Ok(End::Drained)) {
+            // The process may be about to end, and the voters must have the release by then.
+            let token = self.lease.token();
+            let released = async {
+                while observer.roster().lists(token) && observer.changed().await.is_ok() {}
+            };
+            _ = timeout(self.context.deadlines.stall, released).await;
+        }
+        end
+    }
+
+    async fn serve(&mut self, observer: &mut Observer) -> Result<End, Error> {
+        loop {
+            if let Some(end) = self.step(observer.roster()).await? {
+                return Ok(end);
+            }
+            let (wake_at, flush) = (self.next_deadline(), &mut self.flush);
+            let flushed = async {
+                match flush {
+                    Some(flush) => flush.await,
+                    None => pending().await,
+                }
+            };
+            tokio::select! {
+                biased;
+                _ = self.lease.expired() => {}
+                () = self.context.drain_requested(), if self.drain_ends.is_none() => {
+                    self.drain_ends = Some(Instant::now() + self.context.deadlines.prepare);
+                }
+                changed = observer.changed() => changed?,
+                () = self.assignment.call_ended() => {}
+                is_flushed = flushed => {
+                    // The others would wait for its records for ever.
+                    if !is_flushed && observer.roster().members().len() > 1 {
+                        return Ok(End::GaveUp("its record does not get to other nodes"));
+                    }
+                    self.flush = None;
+                }
+                () = sleep_until(wake_at) => {}
+            }
+        }
+    }
+
+    /// Acts on the roster, and publishes the result. Returns how the term ends, if it does.
+    async fn step(&mut self, roster: &Roster) -> Result<Option<End>, Error> {
+        if self.lease.check().is_err() {
+            return Ok(Some(End::GaveUp("its lease has ended")));
+        }
+        let is_draining = self.drain_ends.is_some();
+        // The view with the grant may not have arrived. An older one lacks participants.
+        let Some(view) = roster.view().filter(|_| roster.lists(self.lease.token())) else {
+            return Ok(is_draining.then_some(End::Drained));
+        };
+        if applies(Rule::SameCount) {
+            check_count(&self.context.group, roster)?;
+        }
+        self.assignment.update(roster, view.epoch, is_draining);
+
+        let now = Instant::now();
+        if let Some(deadline) = self.drain_ends
+            && (now >= deadline || self.assignment.has_ready_successors(roster))
+        {
+            return Ok(Some(End::Drained));
+        }
+        // By then a sound participant has handed over, and any other has lost its lease. So the
+        // fault is that this node does not get their records.
+        let Deadlines { prepare, stop, stall } = self.context.deadlines;
+        let patience = prepare + stop + 2 * stall + 2 * view.vouch_for.get();
+        if self.assignment.blocked_since().is_some_and(|since| now >= since + patience) {
+            return Ok(Some(End::GaveUp("the records of other participants do not arrive")));
+        }
+        self.publish(self.assignment.record(roster, is_draining)).await?;
+        Ok(None)
+    }
+
+    async fn publish(&mut self, record: Record) -> Result<(), Error> {
+        let state = self.context.node.state();
+        if self.published.as_ref() != Some(&record) {
+            state.set(self.context.group.record_key(), record.encode()).await?;
+            (self.published, self.has_unflushed) = (Some(record), true);
+        }
+        if self.flush.is_none() && std::mem::take(&mut self.has_unflushed) {
+            let stall = self.context.deadlines.stall;
+            self.flush = Some(Box::pin(async move { timeout(stall, state.flush()).await.is_ok() }));
+        }
+        Ok(())
+    }
+
+    /// Stops all shards, and waits until their handlers have returned or have missed the deadline.
+    async fn stop_all(&mut self) {
+        self.assignment.close();
+        loop {
+            // A handler that stops in time must find its lease still valid.
+            _ = self.lease.check();
+            self.assignment.collect_results(Instant::now());
+            if self.assignment.is_closed() {
+                return;
+            }
+            self.drain_ends = None;
+            tokio::select! {
+                biased;
+                () = self.assignment.call_ended() => {}
+                () = sleep_until(self.next_deadline()) => {}
+            }
+        }
+    }
+
+    fn next_deadline(&self) -> Instant {
+        let check = Instant::now() + self.context.deadlines.stall / CHECKS_PER_STALL;
+        self.assignment.next_deadline().into_iter().chain(self.drain_ends).fold(check, Instant::min)
+    }
+}
+
+impl<H: Handler> Drop for Term<'_, H> {
+    /// Ends the lease if the participant's future is dropped while handlers still have handles.
+    fn drop(&mut self) {
+        if self.lease.peek().is_some() {
+            self.lease.end_unless_checked(Duration::ZERO);
+        }
+    }
+}
+
+/// Waits until other nodes get this node's state, or no other participant would wait for it.
+pub(super) async fn wait_until_state_flows(
+    context: &Context,
+    observer: &mut Observer,
+) -> Result<(), Error> {
+    let state = context.node.state();
+    let mut flush = std::pin::pin!(state.flush_with_outcome());
+    while observer.roster().members().iter().any(|member| member.owner.id() != context.node.id()) {
+        tokio::select! {
+            biased;
+            flushed = &mut flush => return Ok(flushed.map(drop)?),
+            changed = observer.changed() => changed?,
+        }
+    }
+    Ok(())
+}

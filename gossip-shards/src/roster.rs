@@ -1,0 +1,145 @@
+//! The participants of a group in one view, each with its last record.
+
+use std::sync::Arc;
+
+use gossip::lease::Epoch;
+use gossip::voters::View;
+use gossip::{Identity, NodeId};
+
+use crate::ShardId;
+use crate::group::Group;
+use crate::placement::{SLOTS, Slot};
+use crate::record::Record;
+use crate::safety::{Rule, applies};
+
+/// The participant to which requests for a shard should go. Cloning it is cheap.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Owner(Arc<Identity>);
+
+impl Owner {
+    /// The name of its node. A [pool](gossip::pool::Snapshot::get) has that node's metadata.
+    pub fn id(&self) -> &NodeId {
+        &self.0.id
+    }
+
+    /// The identity of its node, whose incarnation rises when that restarts.
+    pub fn identity(&self) -> &Identity {
+        &self.0
+    }
+}
+
+/// The holder of one of the group's leases.
+#[derive(Debug, Clone)]
+pub(crate) struct Member {
+    pub(crate) owner: Owner,
+    pub(crate) token: Epoch,
+    /// The shard count in the lease's name.
+    pub(crate) count: usize,
+    pub(crate) slot: Slot,
+    pub(crate) record: Option<Arc<Record>>,
+}
+
+impl Member {
+    pub(crate) fn runs(&self, shard: ShardId) -> bool {
+        self.record.as_ref().is_some_and(|record| record.running.contains(shard))
+    }
+
+    pub(crate) fn has_seen(&self, token: Epoch) -> bool {
+        self.record.as_ref().is_some_and(|record| record.seen >= token.get())
+    }
+
+    pub(crate) fn has_prepared(&self, shard: ShardId) -> bool {
+        self.record.as_ref().is_some_and(|record| record.prepared.contains(shard))
+    }
+
+    pub(crate) fn is_draining(&self) -> bool {
+        self.record.as_ref().is_some_and(|record| record.is_draining)
+    }
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Roster {
+    group: Arc<Group>,
+    view: Option<Arc<View>>,
+    /// Of any shard count, the oldest first.
+    members: Vec<Member>,
+    /// For each slot, the index of the member that has it with this node's shard count.
+    by_slot: [Option<u8>; SLOTS],
+}
+
+impl Roster {
+    pub(crate) fn new(group: Arc<Group>) -> Self {
+        Self { group, view: None, members: Vec::new(), by_slot: [None; SLOTS] }
+    }
+
+    /// Takes the members from a view. Those that stay keep their records, which the state of a
+    /// restarted node no longer has.
+    pub(crate) fn set_view(&mut self, view: Arc<View>) {
+        let before = std::mem::take(&mut self.members);
+        for (name, grant) in view.leases.iter() {
+            let Some((count, slot)) = self.group.parse_lease(name.as_str()) else { continue };
+            let known = before.iter().find(|member| member.token == grant.token);
+            self.members.push(known.cloned().unwrap_or_else(|| Member {
+                owner: Owner(Arc::new(grant.owner.clone())),
+                token: grant.token,
+                count,
+                slot,
+                record: None,
+            }));
+        }
+        self.members.sort_by_key(|member| member.token);
+        self.by_slot = [None; SLOTS];
+        for (index, member) in self.members.iter().enumerate() {
+            if member.count == self.group.count() {
+                self.by_slot[usize::from(member.slot)] = u8::try_from(index).ok();
+            }
+        }
+        self.view = Some(view);
+    }
+
+    /// Takes each member's record from the bytes that its node has published.
+    pub(crate) fn set_records<'a>(&mut self, published: impl Fn(&NodeId) -> Option<&'a [u8]>) {
+        for member in self.members.iter_mut().filter(|member| member.count == self.group.count()) {
+            let record =
+                published(member.owner.id()).and_then(|it| Record::decode(it, member.count));
+            if let Some(record) = record
+                && (record.lease == member.token.get() || !applies(Rule::RecordOfLease))
+            {
+                member.record = Some(Arc::new(record));
+            }
+        }
+    }
+
+    pub(crate) fn view(&self) -> Option<&View> {
+        self.view.as_deref()
+    }
+
+    /// The holders of the group's leases with any shard count, the oldest first.
+    pub(crate) fn members(&self) -> &[Member] {
+        &self.members
+    }
+
+    pub(crate) fn lists(&self, token: Epoch) -> bool {
+        self.members.iter().any(|member| member.token == token)
+    }
+
+    pub(crate) fn is_free(&self, slot: Slot) -> bool {
+        self.by_slot[usize::from(slot)].is_none()
+    }
+
+    /// The members with this node's shard count, the best for a shard first.
+    pub(crate) fn ranked(&self, shard: ShardId) -> impl Iterator<Item = &Member> {
+        let shard = match applies(Rule::FixedRanking) {
+            true => shard,
+            false => ShardId::new((shard.index() + self.members.len()) % self.group.count()),
+        };
+        let slots = self.group.ranking().of(shard).iter();
+        slots.filter_map(|&slot| self.members.get(usize::from(self.by_slot[usize::from(slot)]?)))
+    }
+
+    /// The best member that runs a shard, or else the one that is about to.
+    pub(crate) fn owner(&self, shard: ShardId) -> Option<&Owner> {
+        let running = self.ranked(shard).find(|member| member.runs(shard));
+        running.or_else(|| self.ranked(shard).next()).map(|member| &member.owner)
+    }
+}

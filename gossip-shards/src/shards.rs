@@ -1,0 +1,173 @@
+//! A node's handle to a group: routing, and taking part.
+
+use std::fmt;
+use std::pin::Pin;
+use std::sync::Arc;
+
+use gossip::Node;
+use tokio::sync::watch;
+
+use crate::group::Group;
+use crate::observer::Observer;
+use crate::participant::{self, Context};
+use crate::roster::{Owner, Roster};
+use crate::{Deadlines, Error, Handler, ShardId};
+
+/// A task of this crate, for [`Builder::spawn_with`].
+pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
+
+pub(crate) type Spawner = Arc<dyn Fn(Task) + Send + Sync>;
+
+/// Describes a group. Created by [`Shards::builder`].
+#[must_use]
+pub struct Builder {
+    name: String,
+    count: usize,
+    deadlines: Deadlines,
+    spawner: Spawner,
+}
+
+impl Builder {
+    /// Replaces the default deadlines.
+    pub fn deadlines(self, deadlines: Deadlines) -> Self {
+        Self { deadlines, ..self }
+    }
+
+    /// Starts tasks with this instead of `tokio::spawn`. On gossip's test network, they must be
+    /// those of the host:
+    ///
+    /// ```
+    /// # fn example(host: gossip::testing::Host) -> gossip_shards::Builder {
+    /// gossip_shards::Shards::builder("orders", 64).spawn_with(move |task| {
+    ///     host.spawn(async {
+    ///         task.await;
+    ///         Ok(())
+    ///     });
+    /// })
+    /// # }
+    /// ```
+    pub fn spawn_with(self, spawn: impl Fn(Task) + Send + Sync + 'static) -> Self {
+        Self { spawner: Arc::new(spawn), ..self }
+    }
+
+    /// Starts to follow the group on a node.
+    ///
+    /// # Errors
+    ///
+    /// If the name, the count or a deadline is invalid, or the node has stopped.
+    pub async fn start(self, node: &Node) -> Result<Shards, Error> {
+        let Self { name, count, deadlines, spawner } = self;
+        deadlines.check()?;
+        let group = Arc::new(Group::new(&name, count)?);
+        let observer = Observer::new(node, group.clone()).await?;
+        let (sender, roster) = watch::channel(observer.roster().clone());
+        spawner(Box::pin(follow(observer, sender, Roster::new(group.clone()))));
+        let context = Context::new(node.clone(), group, deadlines, spawner);
+        Ok(Shards { context: Arc::new(context), roster })
+    }
+}
+
+impl fmt::Debug for Builder {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Builder").field(&self.name).field(&self.count).finish_non_exhaustive()
+    }
+}
+
+/// Publishes the roster until the last handle is dropped. A stopped node knows of no owners.
+async fn follow(mut observer: Observer, sender: watch::Sender<Roster>, empty: Roster) {
+    loop {
+        tokio::select! {
+            biased;
+            () = sender.closed() => return,
+            changed = observer.changed() => match changed {
+                Ok(()) => sender.send_replace(observer.roster().clone()),
+                Err(_) => return drop(sender.send_replace(empty)),
+            },
+        };
+    }
+}
+
+/// A group of shards, as one node sees it. Clones are handles to the same. Like a [`Node`], each
+/// keeps the node running.
+#[derive(Clone)]
+pub struct Shards {
+    context: Arc<Context>,
+    roster: watch::Receiver<Roster>,
+}
+
+impl Shards {
+    /// Follows the group with this name, which has 1 to 40 bytes and no slash. It has `count`
+    /// shards, at most 4,096, on all nodes and for ever.
+    ///
+    /// The node owns no shards unless it [participates](Self::participate).
+    ///
+    /// # Errors
+    ///
+    /// If the name or the count is invalid, or the node has stopped.
+    pub async fn new(node: &Node, name: impl Into<String>, count: usize) -> Result<Self, Error> {
+        Self::builder(name, count).start(node).await
+    }
+
+    /// Like [`new`](Self::new), with further options.
+    pub fn builder(name: impl Into<String>, count: usize) -> Builder {
+        let spawner = Arc::new(|task| drop(tokio::spawn(task)));
+        Builder { name: name.into(), count, deadlines: Deadlines::default(), spawner }
+    }
+
+    /// All shards of the group.
+    pub fn ids(&self) -> impl ExactSizeIterator<Item = ShardId> + use<> {
+        (0..self.context.group.count()).map(ShardId::new)
+    }
+
+    /// The shard that a key is in.
+    pub fn shard_of(&self, key: impl AsRef<[u8]>) -> ShardId {
+        ShardId::of_key(key.as_ref(), self.context.group.count())
+    }
+
+    /// Who owns a key's shard, or is about to. `None` while this node knows of no participant with
+    /// its shard count. This neither waits nor allocates.
+    ///
+    /// The answer may be out of date, so the receiver of a request must [check](crate::Shard::check),
+    /// and the sender must be ready to retry.
+    pub fn owner(&self, key: impl AsRef<[u8]>) -> Option<Owner> {
+        self.owner_of(self.shard_of(key))
+    }
+
+    /// The same for a shard.
+    pub fn owner_of(&self, shard: ShardId) -> Option<Owner> {
+        self.roster.borrow().owner(shard).cloned()
+    }
+
+    /// Takes a share of the shards, and runs the handler on them, until the node is
+    /// [drained](Self::drain). Spawn this future, and look at its result.
+    ///
+    /// If the participant loses its lease, it stops its shards and joins again. Dropping the future
+    /// gives all shards up at once, without a handover.
+    ///
+    /// # Errors
+    ///
+    /// If the node stops, or cannot join: the group has [another shard count](Error::OtherCount),
+    /// the cluster has [no room](Error::Full) or [no voters](Error::NoVoters), or this node
+    /// [participates already](Error::AlreadyParticipating). Once it has joined, it only logs these
+    /// as `gossip_shards.cannot_rejoin`, and tries again.
+    pub fn participate<H: Handler>(
+        &self,
+        handler: H,
+    ) -> impl Future<Output = Result<(), Error>> + Send + use<H> {
+        participant::run(self.context.clone(), Arc::new(handler))
+    }
+
+    /// Hands this node's shards over, and waits until that is done. Call it before
+    /// [`Node::leave`]. It takes at most the sum of the [deadlines](Deadlines).
+    ///
+    /// A drain is final for this handle and its clones. To take part again, make a new one.
+    pub async fn drain(&self) {
+        self.context.drain().await;
+    }
+}
+
+impl fmt::Debug for Shards {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Shards").field(&self.context.group.label()).finish_non_exhaustive()
+    }
+}

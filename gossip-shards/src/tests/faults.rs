@@ -1,0 +1,179 @@
+//! The search finds no second owner and no falling token, unless a safety rule is removed.
+
+use std::ops::Range;
+
+use gossip::Node;
+use gossip::testing::{Failure, FaultKind, Host, MemoryStore, Network, Outcome, search};
+use tokio::time::sleep;
+
+use super::cluster::{Behaviour, Checker, Cluster, Worker, follow};
+use super::{MS, SECOND};
+use crate::record::Record;
+use crate::safety::{REMOVED, Rule};
+use crate::shard_set::ShardSet;
+use crate::{Deadlines, Error};
+
+const COUNT: usize = 8;
+/// The first three vote, unless there is a store.
+const HOSTS: [&str; 5] = ["n1", "n2", "n3", "n4", "n5"];
+/// This host has another shard count half of the time.
+const MISCONFIGURED: &str = "n5";
+
+#[derive(Clone)]
+struct Program {
+    store: Option<MemoryStore>,
+    checker: Checker,
+    /// Becomes true when the faults are over. All then participate with the same count, and stay.
+    is_calm: tokio::sync::watch::Receiver<bool>,
+}
+
+impl Program {
+    async fn run(self, host: Host) -> Outcome {
+        let builder = match self.store.clone() {
+            Some(store) => host.builder().store(store),
+            None => host.builder().voters(HOSTS[..3].to_vec()).data_dir("data"),
+        };
+        let node = builder.start().await?;
+        loop {
+            self.participate(&host, &node).await?;
+            sleep((host.random() % 2000) as u32 * MS).await;
+        }
+    }
+
+    /// Participates for a random time, with handlers that are slow or stuck at times.
+    async fn participate(&self, host: &Host, node: &Node) -> Outcome {
+        let is_calm = *self.is_calm.borrow();
+        let delay = || [0, 0, 20, 300, 60_000][host.random() as usize % 5] * MS;
+        let behaviour = Behaviour {
+            prepare_takes: delay(),
+            stop_takes: delay(),
+            work_gap: Some(100 * MS),
+            panics: false,
+        };
+        let is_wrong = !is_calm && host.name() == MISCONFIGURED && host.random().is_multiple_of(2);
+        let deadlines = Deadlines { prepare: SECOND, stop: SECOND / 2, stall: 2 * SECOND };
+        let shards = follow(host, node, COUNT + usize::from(is_wrong), deadlines).await;
+        let worker = Worker { host: host.clone(), checker: self.checker.clone(), behaviour };
+        let drain = async {
+            if !is_calm {
+                sleep((host.random() % 10_000) as u32 * MS).await;
+                shards.drain().await;
+            }
+            std::future::pending().await
+        };
+        tokio::select! {
+            biased;
+            result = shards.participate(worker) => match result {
+                Ok(()) | Err(Error::OtherCount { .. }) => Ok(()),
+                Err(error) => Err(error.into()),
+            },
+            never = drain => never,
+        }
+    }
+}
+
+async fn play(network: &Network, has_store: bool) -> Outcome {
+    let (calm, is_calm) = tokio::sync::watch::channel(false);
+    let checker = Checker::default();
+    let program =
+        Program { store: has_store.then(|| network.store()), checker: checker.clone(), is_calm };
+    for host in HOSTS.map(|name| network.host(name)) {
+        let program = program.clone();
+        host.run(move |host| program.clone().run(host));
+    }
+    network.explore(FaultKind::ALL, 30 * SECOND).await;
+    checker.result()?;
+    calm.send_replace(true);
+    // A search fails if this takes for ever.
+    checker.served_by(COUNT, &HOSTS).await;
+    checker.result()
+}
+
+/// Searches half of the seeds with named voters, and half with a store.
+async fn search_both(seeds: Range<u64>) -> Result<(), Failure> {
+    for seed in seeds {
+        search([seed], async |network| play(network, seed % 2 == 1).await).await?;
+    }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_promise_holds_under_random_faults() -> Result<(), Failure> {
+    search_both(0..2).await
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "needs an optimised build: .ci/long runs it"]
+async fn the_promise_holds_for_1000_seeds() -> Result<(), Failure> {
+    search_both(0..1000).await
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "needs an optimised build: .ci/long runs it"]
+async fn the_search_catches_the_removal_of_each_safety_rule() {
+    let mut missed = Vec::new();
+    for rule in [
+        Rule::HandleNeedsLease,
+        Rule::FixedRanking,
+        Rule::InvalidBeforeRecord,
+        Rule::RanksFirst,
+        Rule::SameCount,
+        Rule::HasSeen,
+        Rule::NotRunning,
+        Rule::TokenOfView,
+    ] {
+        REMOVED.set(Some(rule));
+        match search_both(0..200).await {
+            Err(Failure { seed, reason, .. }) => {
+                println!("{rule:?}: seed {seed}: {reason}");
+                assert!(reason.starts_with("two owners") || reason.starts_with("the token"));
+            }
+            Ok(()) => missed.push(rule),
+        }
+    }
+    assert_eq!(missed, []);
+}
+
+/// The search cannot catch the removal of this rule. It takes two running processes with one name,
+/// of which the newer has not seen the older one's lease. Here a voter plays both.
+#[tokio::test(start_paused = true)]
+async fn a_record_about_another_lease_lets_no_shard_start() -> Outcome {
+    for (removed, starts) in [(None, false), (Some(Rule::RecordOfLease), true)] {
+        REMOVED.set(removed);
+        let network = Network::new(1);
+        let cluster = Cluster::start(&network, COUNT).await;
+        let older = cluster.voters[0].acquire("shards/orders/8/0").await?;
+        let none = ShardSet::of(COUNT, []);
+        let record = Record {
+            lease: older.token().get() + 100,
+            seen: u64::MAX,
+            is_draining: false,
+            running: none.clone(),
+            prepared: none,
+        };
+        cluster.voters[0].state().set("shards/orders/record", record.encode()).await?;
+        let _younger = cluster.join("a", Behaviour::default()).await;
+        sleep(5 * SECOND).await;
+        assert_eq!(cluster.checker.servers().is_empty(), !starts);
+    }
+    Ok(())
+}
+
+/// All voters are lost together, and new processes take over through the store.
+#[tokio::test(start_paused = true)]
+async fn tokens_rise_through_a_takeover() -> Outcome {
+    let (network, checker) = (Network::new(1), Checker::default());
+    let (_calm, is_calm) = tokio::sync::watch::channel(true);
+    let program = Program { store: Some(network.store()), checker: checker.clone(), is_calm };
+    let hosts = network.hosts(3);
+    for host in &hosts {
+        let program = program.clone();
+        host.run(move |host| program.clone().run(host));
+    }
+    checker.served_by(COUNT, &HOSTS[..3]).await;
+    let before = checker.tokens();
+    hosts.iter().for_each(Host::restart);
+    checker.served_by(COUNT, &HOSTS[..3]).await;
+    assert!(checker.tokens().iter().min() > before.iter().max());
+    checker.result()
+}
