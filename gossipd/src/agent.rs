@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use gossip::error::Stopped;
+use gossip::error::{NodeError, Stopped};
 use gossip::pool::{Exclusion, HOLD_DEFAULT};
 use gossip::{Node, NodeId, Pool};
 use tokio::sync::{Mutex, OnceCell, watch};
