@@ -149,7 +149,10 @@ impl Feeds {
     fn refresh_view(&self, core: &Core) {
         if let Some(views) = &self.views
             && let Some(view) = core.quorum().view()
-            && views.borrow().as_ref().is_none_or(|known| known.epoch < view.epoch)
+            && views
+                .borrow()
+                .as_ref()
+                .is_none_or(|it| it.genesis != view.genesis || it.epoch < view.epoch)
         {
             views.send_replace(Some(view.clone()));
         }

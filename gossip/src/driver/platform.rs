@@ -30,9 +30,9 @@ pub(crate) trait VirtualHost: Debug + Send + Sync {
     /// A check of a lease has passed.
     #[cfg(feature = "testing")]
     fn on_lease_check(&self) {}
-    /// A node has been given this address as a seed.
+    /// A node has been given a seed on loopback.
     #[cfg(feature = "testing")]
-    fn on_seed(&self, _addr: SocketAddr) {}
+    fn on_loopback_seed(&self, _seed: &str) {}
 }
 
 /// The operating system, unless it has a virtual host.
@@ -75,8 +75,14 @@ impl Platform {
     pub(crate) fn resolve(&self, mut seeds: Vec<Seed>) -> Vec<Seed> {
         for seed in &mut seeds {
             #[cfg(feature = "testing")]
-            if let (Some(host), Seed::Addr(addr)) = (&self.virtual_host, &seed) {
-                host.on_seed(*addr);
+            match (&self.virtual_host, &seed) {
+                (Some(host), Seed::Addr(addr)) if addr.ip().is_loopback() => {
+                    host.on_loopback_seed(&addr.to_string());
+                }
+                (Some(host), Seed::Name(name)) if name.starts_with("localhost:") => {
+                    host.on_loopback_seed(name);
+                }
+                _ => {}
             }
             if let (Some(host), Some((name, port))) = (&self.virtual_host, seed.name_and_port()) {
                 *seed = Seed::Addr(SocketAddr::new(host.resolve(name), port));

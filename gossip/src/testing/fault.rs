@@ -136,7 +136,7 @@ impl Fault {
     }
 
     /// From its time on, it waits until its host has this moment. It does not happen if that takes
-    /// more than five seconds.
+    /// more than five seconds. But if no host has had such a moment yet, it does not wait.
     ///
     /// The host's task goes on to its next `await`, but sends nothing more before the fault.
     pub fn after(self, moment: Moment) -> Self {
@@ -153,7 +153,7 @@ impl Fault {
         Self { for_ms, ..self }
     }
 
-    /// It ends this long after the next grant of a lease to another host, if that is sooner.
+    /// It ends this long after another host is granted a lease that its host had, if that is sooner.
     pub fn until_grant_ms(self, ms: u64) -> Self {
         Self { until_grant_ms: Some(ms), ..self }
     }

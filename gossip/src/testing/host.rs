@@ -177,13 +177,22 @@ impl Host {
 /// # Faults
 impl Host {
     /// Keeps [`explore`](super::Network::explore) from choosing this host, for example because it
-    /// stands for a database that is taken to be reliable. Other hosts may still be cut off from it.
+    /// stands for a database that is taken to be reliable. No partition of a [`Fault`](super::Fault)
+    /// cuts its links unless that names it, so both sides reach it.
     pub fn spare(&self) {
         self.0.is_spared.store(true, Ordering::Relaxed);
     }
 
+    pub(super) fn is_spared(&self) -> bool {
+        self.0.is_spared.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        self.state() == HostState::Running
+    }
+
     pub(super) fn takes_faults(&self) -> bool {
-        self.0.is_used.load(Ordering::Relaxed) && !self.0.is_spared.load(Ordering::Relaxed)
+        self.0.is_used.load(Ordering::Relaxed) && !self.is_spared()
     }
 
     pub(super) fn has_program(&self) -> bool {
@@ -323,8 +332,8 @@ impl VirtualHost for Shared {
         {
             self.note(event);
         }
-        if matches!(event, Event::Lease { state: LeaseState::Granted, .. }) {
-            self.world.note_moment(self.ip, Moment::Grant);
+        if let Event::Lease { lease, state: LeaseState::Granted, .. } = event {
+            self.world.note_grant(self.ip, lease);
         }
     }
 
@@ -332,15 +341,12 @@ impl VirtualHost for Shared {
         self.world.note_moment(self.ip, Moment::Check);
     }
 
-    fn on_seed(&self, addr: SocketAddr) {
-        if addr.ip().is_loopback() {
-            self.world.report_mistake(&format!(
-                "the seed {addr} of a node on {} leads to no host: give the builder names, such as \
-                 \"n1:{}\"",
-                self.name,
-                addr.port()
-            ));
-        }
+    fn on_loopback_seed(&self, seed: &str) {
+        self.world.report_mistake(&format!(
+            "the seed {seed} of a node on {} leads to no host: give the builder the name of a host \
+             and its port, such as \"n1:7000\"",
+            self.name
+        ));
     }
 }
 

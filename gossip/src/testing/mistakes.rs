@@ -86,18 +86,19 @@ pub(super) fn watch_panics(handler: PanicHandler, runner: tokio::task::Id) {
 }
 
 /// Panics of this thread are not printed while this exists.
-pub(super) struct QuietPanics;
+pub(super) struct QuietPanics {
+    was_quiet: bool,
+}
 
 impl QuietPanics {
     pub(super) fn new() -> Self {
-        IS_QUIET.set(true);
-        Self
+        Self { was_quiet: IS_QUIET.replace(true) }
     }
 }
 
 impl Drop for QuietPanics {
     fn drop(&mut self) {
-        IS_QUIET.set(false);
+        IS_QUIET.set(self.was_quiet);
     }
 }
 

@@ -263,7 +263,7 @@ impl Drop for Network {
     fn drop(&mut self) {
         let failure = self.world.take_failure();
         self.runner.abort();
-        self.world.end_all();
+        self.world.close();
         if thread::panicking() {
             eprintln!("{}", failure.unwrap_or_else(|| self.world.report("the test has panicked")));
         } else if let Some(failure) = failure {

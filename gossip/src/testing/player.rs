@@ -20,6 +20,7 @@ const WAIT_MAX: Duration = Duration::from_secs(5);
 
 impl Network {
     /// Plays these faults for `length`. They may overlap. All end when this returns or is dropped.
+    /// So does a loss, delay or cut that the test has set itself, if one of them has replaced it.
     ///
     /// To repeat a failure of [`search`](super::search()), put this call in the place of
     /// [`explore`](Self::explore), and search only the failed seed.
@@ -40,7 +41,8 @@ impl Network {
     ) {
         let start = Instant::now();
         let entries = faults.into_iter().map(|fault| Entry::new(self, fault)).collect();
-        let mut player = Player { network: self, entries };
+        let stopped = self.all_hosts().iter().filter(|it| !it.is_running()).map(Host::ip).collect();
+        let mut player = Player { network: self, entries, stopped };
         loop {
             let mut moment = std::pin::pin!(self.world.moment_has_come.notified());
             moment.as_mut().enable();
@@ -64,6 +66,8 @@ impl Network {
 struct Player<'a> {
     network: &'a Network,
     entries: Vec<Entry>,
+    /// The hosts that the test had stopped itself, which the end of a fault would start.
+    stopped: Vec<IpAddr>,
 }
 
 struct Entry {
@@ -136,17 +140,17 @@ impl Player<'_> {
             world.end_wait(id);
         }
         let (phase, due, wait) = match (self.entries[at].phase.clone(), fault.after) {
-            (Phase::Scheduled, Some(moment)) => {
+            (Phase::Scheduled, Some(moment)) if lock(&world.moments).has_seen(moment) => {
                 let wait = Wait {
-                    id: 0,
                     moment,
                     hosts: self.candidates(&fault.effect).iter().map(Host::ip).collect(),
                     needs_holder: fault.effect.target() == Some(&Target::Holder),
+                    previous_holder: None,
                     stops_host: fault.delay_ms == 0,
                 };
                 (Phase::AwaitingMoment, now + WAIT_MAX, Some(wait))
             }
-            (Phase::Scheduled, None) => match self.choose_host(&fault.effect) {
+            (Phase::Scheduled, _) => match self.choose_host(&fault) {
                 Some(host) => (Phase::Delayed(host), now, None),
                 None => (Phase::Over, Duration::MAX, None),
             },
@@ -157,10 +161,10 @@ impl Player<'_> {
                     self.network.all_hosts().iter().map(Host::ip).collect();
                 hosts.retain(|&ip| fault.effect.target().is_none() || ip != host.ip());
                 let wait = Wait {
-                    id: 0,
                     moment: Moment::Grant,
                     hosts,
                     needs_holder: false,
+                    previous_holder: fault.effect.target().map(|_| host.ip()),
                     stops_host: false,
                 };
                 (Phase::Active(host), after(now, fault.for_ms), fault.until_grant_ms.map(|_| wait))
@@ -187,6 +191,7 @@ impl Player<'_> {
         let mut hosts = self.network.all_hosts();
         hosts.retain(|host| match (effect, effect.target()) {
             (_, Some(Target::Host(name))) => host.name() == name,
+            (_, Some(Target::Holder)) if self.stopped.contains(&host.ip()) => false,
             (Effect::Crash(_), _) => host.takes_faults() && host.has_program(),
             (_, Some(Target::Holder)) => host.takes_faults(),
             (_, None) => true,
@@ -194,10 +199,14 @@ impl Player<'_> {
         hosts
     }
 
-    fn choose_host(&self, effect: &Effect) -> Option<Host> {
+    fn choose_host(&self, fault: &Fault) -> Option<Host> {
         let holder = lock(&self.network.world.moments).holder();
-        let holder = holder.filter(|_| effect.target() == Some(&Target::Holder));
-        self.candidates(effect).into_iter().find(|host| holder.is_none_or(|ip| ip == host.ip()))
+        let holder = holder.filter(|_| fault.effect.target() == Some(&Target::Holder));
+        let mut hosts = self.candidates(&fault.effect);
+        hosts.retain(|host| holder.is_none_or(|ip| ip == host.ip()));
+        // If any will do, the time chooses, so that a fault alone says what happens.
+        let index = fault.at_ms.checked_rem(hosts.len() as u64)?;
+        hosts.into_iter().nth(index as usize)
     }
 }
 
@@ -208,11 +217,9 @@ impl Player<'_> {
         match effect {
             Effect::Pause(_) => host.pause(),
             Effect::Crash(_) => host.crash(),
-            Effect::Isolate(_) => network.partition(&[host.name()]),
-            Effect::Partition(side) => {
-                network.partition(&side.iter().map(String::as_str).collect::<Vec<_>>());
+            Effect::Isolate(_) | Effect::Partition(_) | Effect::Cut(..) => {
+                self.set_cut(effect, host, true);
             }
-            Effect::Cut(_, to) => network.cut(host.name(), to),
             Effect::Loss { percent } => network.set_loss(f64::from(*percent) / 100.0),
             Effect::Delay { max_ms } => {
                 network.set_delay(Duration::ZERO..=Duration::from_millis(*max_ms));
@@ -233,7 +240,7 @@ impl Player<'_> {
         };
         match (effect, self.active().filter(is_alike).last()) {
             (Effect::Isolate(_) | Effect::Partition(_) | Effect::Cut(..), _) => {
-                self.repair(effect, host);
+                self.set_cut(effect, host, false);
             }
             (Effect::ClockStep(_, ms), _) => {
                 step_clock(host, Duration::from_millis(ms.unsigned_abs()), *ms < 0);
@@ -250,20 +257,19 @@ impl Player<'_> {
         }
     }
 
-    fn repair(&self, effect: &Effect, host: &Host) {
-        let (world, hosts) = (&self.network.world, self.network.all_hosts());
-        world.note_fault(match effect {
-            Effect::Cut(_, to) => format!("link from {} to {to} repaired", host.name()),
-            Effect::Partition(side) => format!("partition of {} ends", side.join(", ")),
-            _ => format!("partition of {} ends", host.name()),
+    fn set_cut(&self, effect: &Effect, host: &Host, is_cut: bool) {
+        let (world, hosts, name) = (&self.network.world, self.network.all_hosts(), host.name());
+        let side = if let Effect::Partition(side) = effect { &side.join(", ") } else { name };
+        world.note_fault(match (effect, is_cut) {
+            (Effect::Cut(_, to), true) => format!("link from {name} to {to} cut"),
+            (Effect::Cut(_, to), false) => format!("link from {name} to {to} repaired"),
+            (_, true) => format!("{side} cut off from the others"),
+            (_, false) => format!("partition of {side} ends"),
         });
         for from in &hosts {
-            for to in &hosts {
-                if cuts(effect, host, from, to)
-                    && !self.active().any(|(other, its_host)| cuts(other, its_host, from, to))
-                {
-                    world.change_conditions(|it| it.set_cut(from.ip(), to.ip(), false));
-                }
+            for to in hosts.iter().filter(|to| cuts(effect, host, from, to)) {
+                let stays = self.active().any(|(other, its_host)| cuts(other, its_host, from, to));
+                world.change_conditions(|it| it.set_cut(from.ip(), to.ip(), is_cut || stays));
             }
         }
     }
@@ -287,14 +293,15 @@ impl Drop for Player<'_> {
 
 /// Whether an effect on `host` cuts a link.
 fn cuts(effect: &Effect, host: &Host, from: &Host, to: &Host) -> bool {
-    match effect {
-        Effect::Isolate(_) => (from.ip() == host.ip()) != (to.ip() == host.ip()),
-        Effect::Partition(side) => {
-            let is_inside = |host: &Host| side.iter().any(|name| name == host.name());
-            is_inside(from) != is_inside(to)
-        }
-        Effect::Cut(_, name) => from.ip() == host.ip() && to.name() == name,
+    let is_inside = |one: &Host| match effect {
+        Effect::Isolate(_) => one.ip() == host.ip(),
+        Effect::Partition(side) => side.iter().any(|name| name == one.name()),
         _ => false,
+    };
+    let parts = |inner, outer: &Host| is_inside(inner) && !is_inside(outer) && !outer.is_spared();
+    match effect {
+        Effect::Cut(_, name) => from.ip() == host.ip() && to.name() == name,
+        _ => parts(from, to) || parts(to, from),
     }
 }
 

@@ -39,7 +39,7 @@ impl Timeline {
         let mut lines: Vec<_> = self.faults.iter().chain(&self.notes).cloned().collect();
         lines.sort_unstable();
         let timeline = lines.into_iter().map(|(_, line)| line).collect();
-        Failure { seed, reason, timeline, faults: Vec::new(), replay: None }
+        Failure { seed, reason, timeline, faults: Vec::new(), replay: None, is_of_search: false }
     }
 }
 
@@ -58,6 +58,8 @@ pub struct Failure {
     pub faults: Vec<Fault>,
     /// The calls that play them, as Rust code. `None` unless a search has chosen faults.
     pub replay: Option<String>,
+    /// A search has its own order of tasks, which `Network::new` does not repeat.
+    pub(super) is_of_search: bool,
 }
 
 impl fmt::Display for Failure {
@@ -73,9 +75,10 @@ impl fmt::Display for Failure {
                 "to repeat it, use `search([{seed}], …)`, and in the place of `explore`:\n{}",
                 code.trim_end()
             ),
+            None if self.is_of_search => write!(f, "to repeat it, use `search([{seed}], …)`"),
             None => write!(
                 f,
-                "to repeat it, set {SEED_VARIABLE}={seed} for `search` or `check_seeds`, or use \
+                "to repeat it, set {SEED_VARIABLE}={seed} for `check_seeds`, or use \
                  `Network::new({seed})`"
             ),
         }

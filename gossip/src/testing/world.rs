@@ -6,6 +6,7 @@ use std::future::poll_fn;
 use std::io::{self, Write as _};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::pin::pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
@@ -21,6 +22,7 @@ use super::net::{Conditions, Links, crashed};
 use super::scheduler::{HostState, Scheduler};
 use super::timeline::{Failure, Timeline};
 use crate::core::context::rng::Rng;
+use crate::lease::LeaseName;
 
 /// Paused time advances for ever while a test waits for something that never happens.
 const TIME_LIMIT_DEFAULT: Duration = Duration::from_secs(600);
@@ -41,6 +43,8 @@ pub(super) enum Mode {
 pub(super) struct World {
     seed: u64,
     mode: Mode,
+    /// Whether the network has been dropped.
+    is_closed: AtomicBool,
     started: Instant,
     time_limit: Mutex<Duration>,
     rng: Mutex<Rng>,
@@ -61,6 +65,7 @@ impl World {
         Self {
             seed,
             mode,
+            is_closed: AtomicBool::new(false),
             started: Instant::now(),
             time_limit: Mutex::new(TIME_LIMIT_DEFAULT),
             links: Arc::new(Mutex::new(Links::new(Rng::new(rng.word())))),
@@ -163,8 +168,13 @@ impl World {
         _ = self.failure.subscribe().wait_for(Option::is_some).await;
     }
 
+    pub(super) fn close(&self) {
+        self.is_closed.store(true, Ordering::Relaxed);
+        self.end_all();
+    }
+
     /// Drops all programs and tasks, and with them all that they hold.
-    pub(super) fn end_all(&self) {
+    fn end_all(&self) {
         let programs = std::mem::take(&mut *lock(&self.programs));
         drop(programs);
         let count = lock(&self.names).len();
@@ -260,6 +270,10 @@ impl World {
         host: IpAddr,
         operation: impl FnOnce(&mut Links, &Context<'_>) -> Poll<io::Result<T>>,
     ) -> Poll<io::Result<T>> {
+        // A task that has outlived the network could spin on an error, and so stop tokio's time.
+        if self.is_closed.load(Ordering::Relaxed) {
+            return Poll::Pending;
+        }
         // As with tokio's sockets, so that a loop on a closed stream is interrupted.
         let budget = ready!(coop::poll_proceed(cx));
         let result = match ready!(self.scheduler.poll_running(cx, host)) {
@@ -272,10 +286,21 @@ impl World {
 
     /// Stops a host if a fault has waited for this moment. The fault begins before any time passes.
     pub(super) fn note_moment(&self, host: IpAddr, moment: Moment) {
+        self.note_moment_after(host, moment, None);
+    }
+
+    pub(super) fn note_grant(&self, host: IpAddr, lease: &LeaseName) {
+        let previous_holder = lock(&self.moments).replace_holder(lease, host);
+        self.note_moment_after(host, Moment::Grant, previous_holder);
+    }
+
+    fn note_moment_after(&self, host: IpAddr, moment: Moment, previous_holder: Option<IpAddr>) {
         if self.scheduler.state(host) != HostState::Running {
             return;
         }
-        let Some(must_stop) = lock(&self.moments).note(host, moment) else { return };
+        let Some(must_stop) = lock(&self.moments).note(host, moment, previous_holder) else {
+            return;
+        };
         if must_stop {
             self.set_state(host, HostState::Paused);
         }

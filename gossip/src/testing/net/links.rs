@@ -9,7 +9,7 @@ use std::task::{Context, Poll, Waker};
 use tokio::time::Instant;
 
 use super::conditions::Conditions;
-use super::streams::Streams;
+use super::streams::{Streams, crashed};
 use crate::core::context::rng::Rng;
 use crate::testing::lock;
 use crate::transport::Transport;
@@ -23,6 +23,7 @@ pub(in crate::testing) struct Links {
     /// By the time of arrival, and then in the order of sending.
     in_flight: BTreeMap<(Instant, u64), Datagram>,
     sent: u64,
+    bound: u64,
     inboxes: BTreeMap<SocketAddr, Inbox>,
 }
 
@@ -34,6 +35,8 @@ struct Datagram {
 
 #[derive(Default)]
 struct Inbox {
+    /// Tells its socket from an earlier one at this address, which a crash has closed.
+    number: u64,
     datagrams: VecDeque<Datagram>,
     reader: Option<Waker>,
 }
@@ -41,7 +44,7 @@ struct Inbox {
 impl Links {
     pub(in crate::testing) fn new(rng: Rng) -> Self {
         let (streams, in_flight, inboxes) = Default::default();
-        Self { conditions: Conditions::new(rng), streams, in_flight, sent: 0, inboxes }
+        Self { conditions: Conditions::new(rng), streams, in_flight, sent: 0, bound: 0, inboxes }
     }
 
     pub(in crate::testing) fn conditions(&self) -> &Conditions {
@@ -54,29 +57,42 @@ impl Links {
     }
 
     pub(in crate::testing) fn set_crashed(&mut self, host: IpAddr, is_crashed: bool) {
-        match is_crashed {
-            true => self.streams.crash(host),
-            false => self.streams.restart(&mut self.conditions, host),
+        if !is_crashed {
+            return self.streams.restart(&mut self.conditions, host);
+        }
+        self.streams.crash(host);
+        for (_, inbox) in self.inboxes.extract_if(.., |addr, _| addr.ip() == host) {
+            inbox.reader.into_iter().for_each(Waker::wake);
         }
     }
 
-    pub(super) fn send(&mut self, from: SocketAddr, to: SocketAddr, bytes: &[u8]) {
-        let Some(delay) = self.conditions.datagram_delay(from.ip(), to.ip()) else { return };
-        self.sent += 1;
+    fn inbox(&mut self, socket: &Socket) -> io::Result<&mut Inbox> {
+        self.inboxes
+            .get_mut(&socket.addr)
+            .filter(|it| it.number == socket.number)
+            .ok_or_else(crashed)
+    }
+
+    pub(super) fn send(&mut self, socket: &Socket, to: SocketAddr, bytes: &[u8]) -> io::Result<()> {
+        self.inbox(socket)?;
+        let from = socket.addr;
+        let delay = self.conditions.datagram_delay(from.ip(), to.ip());
         // A delay that no clock reaches is a loss.
-        if let Some(arrival) = Instant::now().checked_add(delay) {
+        if let Some(arrival) = delay.and_then(|delay| Instant::now().checked_add(delay)) {
+            self.sent += 1;
             self.in_flight
                 .insert((arrival, self.sent), Datagram { from, to, bytes: bytes.to_vec() });
         }
+        Ok(())
     }
 
     pub(super) fn poll_receive(
         &mut self,
         cx: &Context<'_>,
-        addr: SocketAddr,
+        socket: &Socket,
         buffer: &mut [u8],
     ) -> Poll<io::Result<(usize, SocketAddr)>> {
-        let inbox = self.inboxes.entry(addr).or_default();
+        let inbox = self.inbox(socket)?;
         let Some(Datagram { from, bytes, .. }) = inbox.datagrams.pop_front() else {
             inbox.reader = Some(cx.waker().clone());
             return Poll::Pending;
@@ -112,15 +128,20 @@ impl Links {
 pub(in crate::testing) struct Socket {
     links: Arc<Mutex<Links>>,
     addr: SocketAddr,
+    number: u64,
 }
 
 impl Socket {
     pub(in crate::testing) fn bind(links: Arc<Mutex<Links>>, addr: SocketAddr) -> io::Result<Self> {
-        if lock(&links).inboxes.contains_key(&addr) {
+        let mut open = lock(&links);
+        if open.inboxes.contains_key(&addr) {
             return Err(io::Error::new(io::ErrorKind::AddrInUse, format!("{addr} is in use")));
         }
-        lock(&links).inboxes.insert(addr, Inbox::default());
-        Ok(Self { links, addr })
+        open.bound += 1;
+        let number = open.bound;
+        open.inboxes.insert(addr, Inbox { number, ..Inbox::default() });
+        drop(open);
+        Ok(Self { links, addr, number })
     }
 }
 
@@ -130,8 +151,7 @@ impl Transport for Socket {
     }
 
     fn send(&mut self, to: SocketAddr, datagram: &[u8]) -> io::Result<()> {
-        lock(&self.links).send(self.addr, to, datagram);
-        Ok(())
+        lock(&self.links).send(self, to, datagram)
     }
 
     fn poll_receive(
@@ -139,12 +159,15 @@ impl Transport for Socket {
         cx: &mut Context<'_>,
         buffer: &mut [u8],
     ) -> Poll<io::Result<(usize, SocketAddr)>> {
-        lock(&self.links).poll_receive(cx, self.addr, buffer)
+        lock(&self.links).poll_receive(cx, self, buffer)
     }
 }
 
 impl Drop for Socket {
     fn drop(&mut self) {
-        lock(&self.links).inboxes.remove(&self.addr);
+        let mut links = lock(&self.links);
+        if links.inbox(self).is_ok() {
+            links.inboxes.remove(&self.addr);
+        }
     }
 }

@@ -49,8 +49,7 @@ impl UdpSocket {
         }
         poll_fn(|cx| {
             self.world.poll_socket(cx, from.ip(), |links, _| {
-                links.send(from, to, bytes);
-                Poll::Ready(Ok(()))
+                Poll::Ready(links.send(&self.socket, to, bytes))
             })
         })
         .await?;
@@ -67,7 +66,9 @@ impl UdpSocket {
     pub async fn recv_from(&self, buffer: &mut [u8]) -> io::Result<(usize, SocketAddr)> {
         let addr = self.local_addr();
         let received = poll_fn(|cx| {
-            self.world.poll_socket(cx, addr.ip(), |links, cx| links.poll_receive(cx, addr, buffer))
+            self.world.poll_socket(cx, addr.ip(), |links, cx| {
+                links.poll_receive(cx, &self.socket, buffer)
+            })
         })
         .await?;
         self.world.note_moment(addr.ip(), Moment::Receive);

@@ -10,6 +10,8 @@ use std::pin::pin;
 use std::task::Poll;
 use std::time::Duration;
 
+use tokio::time::sleep;
+
 use self::schedule::Numbered;
 pub(super) use self::schedule::Schedule;
 use self::shrink::{Failed, shrink};
@@ -108,8 +110,15 @@ async fn run(
             outcome = guarded => outcome.unwrap_or_else(|error| world.fail(error)),
         }
     }
-    let failure = world.take_failure()?;
-    Some(Failed { failure, schedule: lock(&network.schedule).clone() })
+    let failed = world.take_failure().map(|mut failure| {
+        failure.is_of_search = true;
+        Failed { failure, schedule: lock(&network.schedule).clone() }
+    });
+    // Tasks from `tokio::spawn` may end with the network, and their panics are not the next run's.
+    drop(network);
+    let _quiet = QuietPanics::new();
+    sleep(Duration::from_millis(1)).await;
+    failed
 }
 
 impl Network {
@@ -119,7 +128,8 @@ impl Network {
     /// Each seed chooses some of the `kinds`, and how often they come. Some faults last up to 30 s,
     /// and some hit several hosts at once. Many are aimed at the holder of a lease, just after a
     /// [`Moment`](super::Moment), and end just after the lease has passed on. Only hosts that have
-    /// a [program](super::Host::run) crash, and none that is [spared](super::Host::spare) is hit.
+    /// a [program](super::Host::run) crash, and none is hit that is
+    /// [spared](super::Host::spare), or that the test has stopped itself.
     ///
     /// A later release may choose other faults for a seed. To keep a failure as a test, use the call
     /// of [`play`](Self::play) that it prints.
@@ -132,7 +142,8 @@ impl Network {
     /// The number of this call of `explore`, and its faults.
     fn plan(&self, kinds: &[FaultKind], length: Duration) -> (usize, Vec<super::Fault>) {
         let mut hosts = Hosts { names: Vec::new(), with_programs: Vec::new() };
-        for host in self.all_hosts().iter().filter(|host| host.takes_faults()) {
+        for host in self.all_hosts().iter().filter(|host| host.takes_faults() && host.is_running())
+        {
             hosts.names.push(host.name().to_owned());
             hosts.with_programs.extend(host.has_program().then(|| host.name().to_owned()));
         }

@@ -10,8 +10,10 @@ const RUNS_MAX: usize = 200;
 /// So many of the last faults are tried alone, each in so many variants.
 const LAST_FAULTS: usize = 6;
 const VARIANTS: u64 = 16;
-/// The step between the times of two variants. It is a prime, so that it is no multiple of an application's
-/// period.
+/// The least length of a variant that is longer than its fault.
+const LONG_MS: u64 = 10_000;
+/// The step between the times of two variants. It is a prime, so that it is no multiple of an
+/// application's period.
 const VARIANT_STEP_MS: u64 = 37;
 
 /// A run that has failed.
@@ -97,8 +99,8 @@ impl<R: AsyncFn(Vec<Numbered>) -> Option<Failed>> Shrinker<R> {
 }
 
 /// Variant 0 is the fault itself. The other faults may only have moved a lease to its host, or have
-/// made it hit the right moment. So odd variants aim it at the holder, and later ones change its
-/// times.
+/// made it begin or end at the right moment, or have prolonged its effect. So odd variants aim it
+/// at the holder, and later ones change its times.
 fn vary(fault: &Fault, variant: u64) -> Fault {
     let mut fault = fault.clone();
     if variant % 2 == 1 {
@@ -115,7 +117,11 @@ fn vary(fault: &Fault, variant: u64) -> Fault {
         fault.at_ms += step * VARIANT_STEP_MS;
         fault.until_grant_ms = fault.until_grant_ms.map(|_| 1 << step);
     }
-    if variant % 4 == 3 && fault.effect.target() == Some(&Target::Holder) {
+    if step > 0 && fault.until_grant_ms.is_none() {
+        fault.for_ms = fault.for_ms.saturating_mul(2).max(LONG_MS);
+        fault.until_grant_ms = step.is_multiple_of(2).then_some(1 << step);
+    }
+    if variant > 1 && variant % 8 != 7 && fault.effect.target() == Some(&Target::Holder) {
         fault.after = Some(Moment::Check);
     }
     fault

@@ -80,6 +80,9 @@ struct Series<'a> {
     names: &'a [String],
     /// The longest time between two.
     gap_ms: u64,
+    /// For how long one waits at most for a lease to pass on. The application may have none that
+    /// does, or long ones.
+    failover_max_ms: u64,
     /// The shares of them that are aimed at a moment, are long, and come with another.
     aimed: f64,
     long: f64,
@@ -92,6 +95,7 @@ impl<'a> Series<'a> {
             kind,
             names: if kind == FaultKind::Crash { &hosts.with_programs } else { &hosts.names },
             gap_ms: log_uniform(rng, (2000, 12_000)),
+            failover_max_ms: *pick(rng, &[4000, 4000, 20_000]),
             aimed: *pick(rng, &[0.3, 0.8, 1.0]),
             long: *pick(rng, &[0.0, 0.2, 0.5]),
             simultaneous: *pick(rng, &[0.0, 0.0, 0.5]),
@@ -147,8 +151,9 @@ impl<'a> Series<'a> {
         }
         // The old holder returns while the new one is just starting.
         if fault.for_ms < LONG_MS.0 && self.kind != FaultKind::Crash && self.chance(0.7) {
-            fault =
-                fault.for_ms(LONG_MS.1).until_grant_ms(log_uniform(self.rng, AFTER_GRANT_MS) - 1);
+            fault = fault
+                .for_ms(self.failover_max_ms)
+                .until_grant_ms(log_uniform(self.rng, AFTER_GRANT_MS) - 1);
         }
         fault.after(moment)
     }

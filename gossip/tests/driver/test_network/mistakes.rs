@@ -46,6 +46,20 @@ async fn a_search_names_each_mistake() {
     assert_eq!(reason(async |_| panic!("in the test itself")).await, "in the test itself");
 }
 
+#[tokio::test(start_paused = true)]
+async fn tasks_that_outlive_their_network_do_not_fail_the_next_seed() -> Outcome {
+    search(0..3, async |network| {
+        let mut listener = network.host("n1").tcp_listen(80)?;
+        tokio::spawn(async move { listener.accept().await.expect("the host runs") });
+        let node = network.host("n1").builder().start().await?;
+        tokio::spawn(async move { node.cluster_id().await.expect("the node runs") });
+        sleep(SECOND).await;
+        Ok(())
+    })
+    .await?;
+    Ok(())
+}
+
 #[tokio::test]
 async fn a_search_needs_paused_time() {
     assert!(reason(async |_| Ok(())).await.contains("start_paused"));

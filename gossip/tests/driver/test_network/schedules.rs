@@ -132,11 +132,12 @@ fn a_fault_prints_as_the_calls_that_make_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_spared_host_is_never_hit_and_one_without_a_program_never_crashes() {
+async fn a_spared_or_stopped_host_is_never_hit_and_one_without_a_program_never_crashes() {
     let failure = check_seeds([1], async |network| {
         run_idle_programs(network);
         network.host("n1").spare();
         network.host("n4").spawn(std::future::pending());
+        network.host("n3").crash();
         for _ in 0..10 {
             network.explore(&[FaultKind::Pause, FaultKind::Crash], 30 * SECOND).await;
         }
@@ -145,6 +146,29 @@ async fn a_spared_host_is_never_hit_and_one_without_a_program_never_crashes() {
     let report = failure.await.expect_err("it fails").to_string();
     assert!(report.contains("n2: crashes") && report.contains("n4: is paused"), "{report}");
     assert!(!report.contains("n1:") && !report.contains("n4: crashes"), "{report}");
+    assert_eq!(report.matches("n3:").count(), 1, "{report}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn both_sides_of_a_partition_reach_a_spared_host() {
+    let network = Network::new(1);
+    run_idle_programs(&network);
+    network.host("n3").spare();
+    let look = async {
+        sleep(SECOND / 2).await;
+        assert!(network.is_cut("n1", "n2") && !network.is_cut("n1", "n3"));
+    };
+    tokio::join!(network.play(SECOND, [Fault::isolate("n1")]), look);
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_leases_and_sockets_an_aimed_fault_happens_all_the_same() {
+    let lines = timeline(async |network| {
+        run_idle_programs(network);
+        network.play(SECOND, [Fault::pause(Target::Holder).at_ms(1).after(Moment::Check)]).await;
+        Ok(())
+    });
+    assert_eq!(lines.await[0], "0.001 s  n2: is paused");
 }
 
 #[tokio::test(start_paused = true)]

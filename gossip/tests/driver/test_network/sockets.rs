@@ -127,6 +127,20 @@ async fn datagrams_are_lost_on_a_cut_link() -> Outcome {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_crash_closes_a_datagram_socket_whichever_task_has_it() -> Outcome {
+    let network = Network::new(1);
+    let host = network.host("n1");
+    let old = host.udp_bind(53)?;
+    host.restart();
+    let new = host.udp_bind(53)?;
+    assert!(old.recv_from(&mut [0]).await.is_err() && old.send_to(b"x", "n1:53").await.is_err());
+    drop(old);
+    new.send_to(b"x", "n1:53").await?;
+    assert_eq!(new.recv_from(&mut [0]).await?.0, 1);
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_wrong_address_or_a_used_port_is_an_error() -> Outcome {
     let network = Network::new(1);
     let host = network.host("n1");
