@@ -22,7 +22,7 @@ pub trait Handler: Send + Sync + 'static {
     /// date. It is `None` if there was no time to prepare, as after a crash.
     ///
     /// If this panics or returns early, it is called again after a delay, perhaps with the same
-    /// token. If it misses the [stop deadline](Deadlines::stop), its handle becomes invalid and the
+    /// token, so the fence does not stop the late writes of the earlier call. If it misses the [stop deadline](Deadlines::stop), its handle becomes invalid and the
     /// future is dropped.
     fn serve(
         &self,

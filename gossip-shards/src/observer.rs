@@ -45,12 +45,9 @@ impl Observer {
     }
 
     fn read(&mut self) {
-        if let Some(view) = self.views.current()
-            && self.roster.view().is_none_or(|known| known.epoch < view.epoch)
-        {
+        if let Some(view) = self.views.current() {
             self.roster.set_view(view);
         }
-        let snapshot = self.state.snapshot();
-        self.roster.set_records(|member| snapshot.of(member)?.get(&self.key));
+        self.roster.set_records(&self.state.snapshot(), &self.key);
     }
 }

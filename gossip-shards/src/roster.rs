@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use gossip::lease::Epoch;
+use gossip::state::{Snapshot, Status};
 use gossip::voters::View;
-use gossip::{Identity, NodeId};
+use gossip::{Identity, Lease, NodeId};
 
 use crate::ShardId;
 use crate::group::Group;
@@ -37,6 +38,10 @@ pub(crate) struct Member {
     pub(crate) count: usize,
     pub(crate) slot: Slot,
     pub(crate) record: Option<Arc<Record>>,
+    /// The version of its node's state that the record was read from.
+    version: Option<u64>,
+    /// Whether its node has a newer state, which does not arrive.
+    is_stale: bool,
 }
 
 impl Member {
@@ -50,6 +55,11 @@ impl Member {
 
     pub(crate) fn has_prepared(&self, shard: ShardId) -> bool {
         self.record.as_ref().is_some_and(|record| record.prepared.contains(shard))
+    }
+
+    /// Whether this node gets the member's records.
+    pub(crate) fn is_heard(&self) -> bool {
+        self.record.is_some() && !self.is_stale
     }
 
     pub(crate) fn is_draining(&self) -> bool {
@@ -75,7 +85,12 @@ impl Roster {
     /// Takes the members from a view. Those that stay keep their records, which the state of a
     /// restarted node no longer has.
     pub(crate) fn set_view(&mut self, view: Arc<View>) {
-        let before = std::mem::take(&mut self.members);
+        if self.view.as_ref().is_some_and(|known| Arc::ptr_eq(known, &view)) {
+            return;
+        }
+        let mut before = std::mem::take(&mut self.members);
+        // A node without a disk may rejoin a new cluster, whose tokens begin again.
+        before.retain(|_| self.view.as_ref().is_some_and(|known| known.genesis == view.genesis));
         for (name, grant) in view.leases.iter() {
             let Some((count, slot)) = self.group.parse_lease(name.as_str()) else { continue };
             let known = before.iter().find(|member| member.token == grant.token);
@@ -85,6 +100,8 @@ impl Roster {
                 count,
                 slot,
                 record: None,
+                version: None,
+                is_stale: false,
             }));
         }
         self.members.sort_by_key(|member| member.token);
@@ -97,15 +114,16 @@ impl Roster {
         self.view = Some(view);
     }
 
-    /// Takes each member's record from the bytes that its node has published.
-    pub(crate) fn set_records<'a>(&mut self, published: impl Fn(&NodeId) -> Option<&'a [u8]>) {
+    /// Takes each member's record from its node's state.
+    pub(crate) fn set_records(&mut self, states: &Snapshot, key: &str) {
         for member in self.members.iter_mut().filter(|member| member.count == self.group.count()) {
-            let record =
-                published(member.owner.id()).and_then(|it| Record::decode(it, member.count));
-            if let Some(record) = record
+            let Some(state) = states.of(member.owner.id()) else { continue };
+            member.is_stale = state.status() == Status::Stale;
+            if member.version != Some(state.version())
+                && let Some(record) = state.get(key).and_then(|it| Record::decode(it, member.count))
                 && (record.lease == member.token.get() || !applies(Rule::RecordOfLease))
             {
-                member.record = Some(Arc::new(record));
+                (member.record, member.version) = (Some(Arc::new(record)), Some(state.version()));
             }
         }
     }
@@ -119,8 +137,14 @@ impl Roster {
         &self.members
     }
 
-    pub(crate) fn lists(&self, token: Epoch) -> bool {
-        self.members.iter().any(|member| member.token == token)
+    pub(crate) fn lists(&self, lease: &Lease) -> bool {
+        self.view().is_some_and(|view| view.genesis == lease.cluster_id())
+            && self.members.iter().any(|member| member.token == lease.token())
+    }
+
+    /// Whether the view lists a member on another node.
+    pub(crate) fn has_others(&self, own: &NodeId) -> bool {
+        self.members.iter().any(|member| member.owner.id() != own)
     }
 
     pub(crate) fn is_free(&self, slot: Slot) -> bool {

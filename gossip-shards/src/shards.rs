@@ -148,8 +148,9 @@ impl Shards {
     ///
     /// If the node stops, or cannot join: the group has [another shard count](Error::OtherCount),
     /// the cluster has [no room](Error::Full) or [no voters](Error::NoVoters), or this node
-    /// [participates already](Error::AlreadyParticipating). Once it has joined, it only logs these
-    /// as `gossip_shards.cannot_rejoin`, and tries again.
+    /// [participates already](Error::AlreadyParticipating). When it rejoins, it only logs these
+    /// as `gossip_shards.cannot_rejoin`, and tries again. It also fails if the node's key/value state
+    /// has no room for its record.
     pub fn participate<H: Handler>(
         &self,
         handler: H,

@@ -18,7 +18,7 @@ use crate::record::Record;
 use crate::roster::{Member, Roster};
 use crate::safety::{Rule, applies, may_start};
 use crate::shard_set::ShardSet;
-use crate::{Handler, Shard, ShardId};
+use crate::{Deadlines, Handler, Shard, ShardId};
 
 /// A shard whose handler has ended by itself starts again after this long. With less, a handler
 /// that always fails would flood the log.
@@ -36,6 +36,8 @@ pub(super) struct Assignment<'a, H: Handler> {
     restarts: BTreeMap<ShardId, Instant>,
     /// Since when each shard for which this participant ranks first has waited for another.
     blocked: BTreeMap<ShardId, Instant>,
+    /// Since when no record has come from each of these members, by their tokens.
+    unheard: BTreeMap<Epoch, Instant>,
     /// Whether all shards are being stopped, and none is started.
     is_closing: bool,
 }
@@ -95,6 +97,7 @@ impl<'a, H: Handler> Assignment<'a, H> {
             preparing: BTreeMap::new(),
             restarts: BTreeMap::new(),
             blocked: BTreeMap::new(),
+            unheard: BTreeMap::new(),
             is_closing: false,
         }
     }
@@ -171,13 +174,23 @@ impl<'a, H: Handler> Assignment<'a, H> {
         }
     }
 
-    /// Stops the shards for which another member ranks first, once it has prepared them.
+    /// Stops the shards for which another member ranks first, once it has prepared them. If its
+    /// records do not arrive, it has had the time for that, or else has given up its lease.
     fn hand_over(&mut self, roster: &Roster, now: Instant) {
+        let Deadlines { prepare, stop, stall } = self.context.deadlines;
+        let unheard = roster.members().iter().filter(|member| !member.is_heard());
+        let since = |token| self.unheard.get(&token).copied().unwrap_or(now);
+        self.unheard = unheard.map(|member| (member.token, since(member.token))).collect();
         for (&id, running) in &mut self.running {
             if !self.ranks.first.contains(&id)
-                && roster.ranked(id).next().is_some_and(|first| first.has_prepared(id))
+                && let Some(first) = roster.ranked(id).next()
+                && (first.has_prepared(id)
+                    || self
+                        .unheard
+                        .get(&first.token)
+                        .is_some_and(|&at| now >= at + prepare + stall))
             {
-                running.stop(now + self.context.deadlines.stop);
+                running.stop(now + stop);
             }
         }
     }

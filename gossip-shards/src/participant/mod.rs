@@ -17,7 +17,7 @@ use std::time::Duration;
 
 use gossip::Node;
 use tokio::sync::{Mutex, watch};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use self::term::{End, Term};
 use crate::group::Group;
@@ -74,11 +74,11 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
     let _participation =
         context.participation.try_lock().map_err(|_| Error::AlreadyParticipating)?;
     let mut observer = Observer::new(&context.node, context.group.clone()).await?;
-    let (group, mut delay) = (context.group.label(), None);
+    let (group, mut delay, mut has_joined) = (context.group.label(), None, false);
     loop {
         let joining = async {
             if let Some(delay) = delay {
-                sleep(delay).await;
+                back_off(&context, &mut observer, delay).await?;
                 term::wait_until_state_flows(&context, &mut observer).await?;
             }
             slot::acquire(&context, &mut observer).await
@@ -95,8 +95,13 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
         };
         match end {
             Ok(End::Drained) => return Ok(()),
-            Ok(End::GaveUp(reason)) => tracing::warn!(group, reason, "gossip_shards.gave_up"),
-            Err(error) if delay.is_none() || matches!(error, Error::Node(_)) => return Err(error),
+            // The next attempt finds out whose count is wrong.
+            Ok(End::OtherCount) => {}
+            Ok(End::GaveUp(reason)) => {
+                has_joined = true;
+                tracing::warn!(group, reason, "gossip_shards.gave_up");
+            }
+            Err(error) if !has_joined || matches!(error, Error::Node(_)) => return Err(error),
             Err(error) => tracing::warn!(group, %error, "gossip_shards.cannot_rejoin"),
         }
         delay = Some(match delay {
@@ -104,4 +109,20 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
             _ => REJOIN_DELAY_MIN,
         });
     }
+}
+
+/// Waits for the delay, or only until no other participant is left whose shards could move.
+async fn back_off(
+    context: &Context,
+    observer: &mut Observer,
+    delay: Duration,
+) -> Result<(), Error> {
+    let deadline = Instant::now() + delay;
+    sleep(REJOIN_DELAY_MIN).await;
+    while observer.roster().has_others(context.node.id())
+        && let Ok(changed) = timeout_at(deadline, observer.changed()).await
+    {
+        changed?;
+    }
+    Ok(())
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use gossip::Lease;
 use gossip::error::NodeError;
 use gossip::lease::{Denial, LeaseWait};
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout_at};
 
 use super::Context;
 use crate::Error;
@@ -24,6 +24,7 @@ const LOOK_GAP: Duration = Duration::from_millis(500);
 pub(super) async fn acquire(context: &Context, observer: &mut Observer) -> Result<Lease, Error> {
     wait_for_view(context, observer).await?;
     loop {
+        wait_for_own_count(context, observer).await?;
         let slot = choose(context, observer.roster())?;
         let mut request = pin!(context.node.acquire(context.group.lease_name(slot)));
         // Dropping the request withdraws it.
@@ -63,18 +64,28 @@ async fn wait_for_view(context: &Context, observer: &mut Observer) -> Result<(),
     Ok(())
 }
 
+/// A lease with another count may be about to end: its holder may have crashed, or this node's view
+/// may be the old one from its disk.
+async fn wait_for_own_count(context: &Context, observer: &mut Observer) -> Result<(), Error> {
+    let lease_length =
+        observer.roster().view().map(|view| view.vouch_for.get()).unwrap_or_default();
+    let deadline = Instant::now() + 2 * lease_length + context.deadlines.stall;
+    while let Err(error) = check_count(&context.group, observer.roster()) {
+        timeout_at(deadline, observer.changed()).await.map_err(|_| error)??;
+    }
+    Ok(())
+}
+
 /// The slot of this node's previous lease, so that it gets the same shards back, or else the lowest
 /// free one, which balances the shards best.
 fn choose(context: &Context, roster: &Roster) -> Result<Slot, Error> {
-    check_count(&context.group, roster)?;
     let mut members = roster.members().iter().filter(|it| it.count == context.group.count());
     let own = members.find(|member| member.owner.id() == context.node.id());
     let lowest_free = || (0..SLOTS as Slot).find(|&slot| roster.is_free(slot));
     own.map(|member| member.slot).or_else(lowest_free).ok_or(Error::Full)
 }
 
-/// The oldest participant sets the count. A younger one with another count finds this error, and
-/// leaves.
+/// The oldest participant sets the count.
 pub(super) fn check_count(group: &Group, roster: &Roster) -> Result<(), Error> {
     match roster.members().first() {
         Some(oldest) if oldest.count != group.count() => Err(Error::OtherCount {

@@ -22,6 +22,8 @@ const CHECKS_PER_STALL: u32 = 4;
 
 pub(super) enum End {
     Drained,
+    /// The oldest participant has another shard count.
+    OtherCount,
     /// The participant has lost its lease or has released it, for this reason.
     GaveUp(&'static str),
 }
@@ -59,14 +61,17 @@ impl<'a, H: Handler> Term<'a, H> {
     pub(super) async fn run(mut self, observer: &mut Observer) -> Result<End, Error> {
         let end = self.serve(observer).await;
         self.stop_all().await;
-        // Handles may outlive the term, so dropping the lease would not release it. An error means
-        // that the node has stopped, and the lease with it.
-        _ = self.context.node.release(self.lease.name().as_str()).await;
+        // Handles may outlive the term, so dropping the lease would not release it. Once it has
+        // ended, its name may be that of another.
+        if self.lease.peek().is_some() {
+            // An error means that the node has stopped, and the lease with it.
+            _ = self.context.node.release(self.lease.name().as_str()).await;
+        }
         if matches!(end, Ok(End::Drained)) {
             // The process may be about to end, and the voters must have the release by then.
-            let token = self.lease.token();
+            let lease = &self.lease;
             let released = async {
-                while observer.roster().lists(token) && observer.changed().await.is_ok() {}
+                while observer.roster().lists(lease) && observer.changed().await.is_ok() {}
             };
             _ = timeout(self.context.deadlines.stall, released).await;
         }
@@ -112,11 +117,11 @@ impl<'a, H: Handler> Term<'a, H> {
         }
         let is_draining = self.drain_ends.is_some();
         // The view with the grant may not have arrived. An older one lacks participants.
-        let Some(view) = roster.view().filter(|_| roster.lists(self.lease.token())) else {
+        let Some(view) = roster.view().filter(|_| roster.lists(&self.lease)) else {
             return Ok(is_draining.then_some(End::Drained));
         };
-        if applies(Rule::SameCount) {
-            check_count(&self.context.group, roster)?;
+        if check_count(&self.context.group, roster).is_err() && applies(Rule::SameCount) {
+            return Ok(Some(End::OtherCount));
         }
         self.assignment.update(roster, view.epoch, is_draining);
 
@@ -191,7 +196,7 @@ pub(super) async fn wait_until_state_flows(
 ) -> Result<(), Error> {
     let state = context.node.state();
     let mut flush = std::pin::pin!(state.flush_with_outcome());
-    while observer.roster().members().iter().any(|member| member.owner.id() != context.node.id()) {
+    while observer.roster().has_others(context.node.id()) {
         tokio::select! {
             biased;
             flushed = &mut flush => return Ok(flushed.map(drop)?),

@@ -135,3 +135,31 @@ async fn a_participant_that_gets_no_records_takes_no_shards_and_steps_aside() ->
     assert!(cluster.checker.pauses(began).is_empty());
     cluster.checker.result()
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_owner_that_gets_no_records_hands_over_all_the_same() -> Outcome {
+    let network = Network::new(1);
+    let cluster = Cluster::start(&network, 16).await;
+    let host = network.host("a");
+    let node = host.builder().configure(|it| it.state_member_max(10_000)).start().await?;
+    let shards = follow(&host, &node, 16, Deadlines::default()).await;
+    let participation = shards.participate(cluster.worker("a", Behaviour::default()));
+    host.spawn(async { Ok(participation.await?) });
+    cluster.served_by(&["a"]).await;
+    let joiner = cluster.join("b", Behaviour::default()).await;
+    joiner.node.state().set("ballast", vec![0; 100_000]).await?;
+    timeout(12 * SECOND, cluster.served_by(&["a", "b"])).await?;
+    cluster.checker.result()
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_lease_of_a_crashed_process_with_another_count_is_no_error() -> Outcome {
+    let network = Network::new(1);
+    let mut cluster = Cluster::start(&network, 32).await;
+    let _wrong = cluster.join_all(&["a"], Behaviour::default()).await;
+    network.host("a").restart();
+    cluster.count = 16;
+    let _corrected = cluster.join("a", Behaviour::default()).await;
+    timeout(3 * SECOND, cluster.served_by(&["a"])).await?;
+    cluster.checker.result()
+}

@@ -10,7 +10,7 @@ use crate::voters::View;
 
 /// A node's newest [`View`], kept current by the node. Created by [`Node::watch_view`].
 ///
-/// Its views never go back, also when the node rejoins. Like a [`Node`], it keeps the node running.
+/// Its views of one cluster never go back, also when the node rejoins. Like a [`Node`], it keeps the node running.
 /// A clone continues from what the original has seen.
 #[derive(Debug, Clone)]
 pub struct ViewWatch {
