@@ -63,12 +63,15 @@ pub(crate) async fn run(arguments: &[String]) -> Result<()> {
     std::process::exit(0)
 }
 
+/// It gets a key, and returns whether it has succeeded.
+type Call<'a> = &'a dyn Fn(&str) -> bool;
+
 /// Prints the median time of each call in nanoseconds, over alternating rounds.
 fn time_calls(lease: &Lease, shards: &Shards, reporter: &Reporter) -> Result<()> {
     let started = reporter.0.lock().unwrap_or_else(PoisonError::into_inner).clone();
     let shard = started.iter().find(|shard| shard.check().is_ok()).context("no shard")?;
     let keys: Vec<String> = (0..100_000).map(|number| format!("user/{number}")).collect();
-    let calls: [(&str, &dyn Fn(&str) -> bool); 3] = [
+    let calls: [(&str, Call); 3] = [
         ("Lease::check", &|_| lease.check().is_ok()),
         ("Shard::check", &|_| shard.check().is_ok()),
         ("Shards::owner", &|key| shards.owner(key).is_some()),

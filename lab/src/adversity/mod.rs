@@ -12,6 +12,7 @@
 mod claim;
 mod failover;
 mod fleet;
+mod load_gate;
 mod network;
 mod observe;
 mod program;

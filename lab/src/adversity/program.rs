@@ -10,6 +10,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use rayon::prelude::*;
 
 use super::fleet::{self, Helper, Peer, System, interrupt};
+use super::load_gate::LoadGate;
 use super::network::Backend;
 use super::report;
 use super::run::{End, NODES, Outcome, Run};
@@ -69,6 +70,11 @@ pub struct Arguments {
     )]
     #[arg(conflicts_with = "soak")]
     at_once: u8,
+
+    /// Start each scenario only when the machine's load average is below this, and two seconds
+    /// after the previous one
+    #[arg(long, value_name = "LOAD")]
+    load_max: Option<f64>,
 
     /// Play only six scenarios, shortened and with five nodes, all of them voters. Takes two and a
     /// half minutes, or half a minute with --at-once 6
@@ -227,7 +233,11 @@ fn play_all(
         }
     }
     let progress = progress_bar(parts.len() as u64);
+    let gate = arguments.load_max.map(LoadGate::new);
     let play = |(repeat, scenario, system): &(usize, &Scenario, System)| -> anyhow::Result<Option<Outcome>> {
+        if let Some(gate) = &gate {
+            gate.pass()?;
+        }
         if interrupt::happened() {
             return Ok(None);
         }

@@ -3,7 +3,6 @@
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
 
 use anyhow::Context;
 
@@ -27,19 +26,14 @@ enum Kind {
     Economy,
     /// Our node in its profile for the fastest detection.
     Fast,
-    /// Our node with a heartbeat every so many milliseconds.
-    Every(u16),
     /// A peer's agent with one of its profiles.
     Peer(&'static Peer, &'static str),
     /// The same, with all its times so many quarters as long.
     Stretched(&'static Peer, &'static str, u8),
 }
 
-/// The settings of our node, between its fast and its economy profile, that are compared by what
-/// they cost.
-const INTERVALS_MS: [u16; 3] = [100, 200, 400];
-/// The same for peers that can be tuned, as quarters of their tuned times.
-const QUARTERS: [u8; 5] = [2, 3, 4, 8, 16];
+/// The settings of a peer that can be tuned, as quarters of its tuned times.
+const QUARTERS: [u8; 3] = [2, 4, 16];
 
 impl System {
     /// Our own node.
@@ -57,28 +51,22 @@ impl System {
         Self { label: "gossip, economy".into(), kind: Kind::Economy, ..self.clone() }
     }
 
-    /// The same system with five settings, from fast to cheap. A peer that cannot be tuned, or is
+    /// The same system with three settings, from fast to cheap. A peer that cannot be tuned, or is
     /// played as it comes, has one.
     pub(crate) fn settings(&self) -> Vec<Self> {
         match self.kind {
             Kind::Ours => {
-                let every = |ms| Self {
-                    label: format!("gossip, {ms} ms"),
-                    kind: Kind::Every(ms),
-                    ..self.clone()
-                };
                 let fast = Self { label: "gossip, fast".into(), kind: Kind::Fast, ..self.clone() };
-                [fast]
-                    .into_iter()
-                    .chain(INTERVALS_MS.map(every))
-                    .chain([self.in_economy()])
-                    .collect()
+                vec![fast, self.clone(), self.in_economy()]
             }
             Kind::Peer(peer, "tuned") if peer.can_be_tuned() => {
-                let stretched = |quarters: u8| Self {
-                    label: format!("{} × {}", self.label, f64::from(quarters) / 4.0),
-                    kind: Kind::Stretched(peer, "tuned", quarters),
-                    ..self.clone()
+                let stretched = |quarters: u8| match quarters {
+                    4 => self.clone(),
+                    _ => Self {
+                        label: format!("{} × {}", self.label, f64::from(quarters) / 4.0),
+                        kind: Kind::Stretched(peer, "tuned", quarters),
+                        ..self.clone()
+                    },
                 };
                 QUARTERS.into_iter().map(stretched).collect()
             }
@@ -101,7 +89,6 @@ impl System {
         let config = match self.kind {
             Kind::Economy => builder.economy(),
             Kind::Fast => builder.fast(),
-            Kind::Every(ms) => builder.interval(Duration::from_millis(ms.into())),
             Kind::Ours | Kind::Peer(..) | Kind::Stretched(..) => builder,
         };
         config.build().ok()
@@ -121,7 +108,7 @@ impl System {
     pub(crate) fn peer(&self) -> Option<&'static Peer> {
         match self.kind {
             Kind::Peer(peer, _) | Kind::Stretched(peer, ..) => Some(peer),
-            Kind::Ours | Kind::Economy | Kind::Fast | Kind::Every(_) => None,
+            Kind::Ours | Kind::Economy | Kind::Fast => None,
         }
     }
 
@@ -180,7 +167,6 @@ impl System {
                 match kind {
                     Kind::Economy => push(&["--economy"]),
                     Kind::Fast => push(&["--fast"]),
-                    Kind::Every(ms) => push(&["--interval", &format!("{ms}ms")]),
                     _ => push(&["--interval", "100ms"]),
                 }
                 // Only these nodes are on the network.
@@ -204,7 +190,7 @@ mod tests {
     use crate::adversity::fleet::PEERS;
 
     #[test]
-    fn each_system_that_can_be_tuned_has_five_settings() {
+    fn each_system_that_can_be_tuned_has_three_settings() {
         let ours = System {
             label: "gossip".into(),
             program: "node".into(),
@@ -220,8 +206,8 @@ mod tests {
             .collect();
         let of = |name: &str| all.iter().filter(|label| label.starts_with(name)).count();
         assert_eq!(
-            (of("gossip, "), of("foca, tuned × "), of("foca, default"), of("serf, local")),
-            (5, 5, 1, 1),
+            (of("gossip"), of("foca, tuned"), of("foca, default"), of("serf, local")),
+            (3, 3, 1, 1),
             "{all:?}"
         );
     }

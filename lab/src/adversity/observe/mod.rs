@@ -14,6 +14,7 @@ mod pools;
 mod presence;
 mod quorum;
 mod recovery;
+mod removals;
 mod sick_member;
 #[cfg(test)]
 pub(crate) mod synthetic;
@@ -28,11 +29,12 @@ pub(crate) use log::{
 };
 pub(crate) use lossy_join::LossyJoin;
 pub(crate) use metrics::{
-    Cost, Detection, accusations, costs, death_reports, detections, mistakes, notices,
+    Cost, DeathReports, accusations, costs, death_reports, detections, mistakes, notices,
 };
 pub(crate) use pools::{COUNTING_BEGINS, COUNTING_ENDS, POOLS_WATCHED, Pools};
 pub(crate) use presence::Presence;
 pub(crate) use quorum::{Quorum, deaths, survivors_declared_dead};
 pub(crate) use recovery::{known_by_all, recoveries};
+pub(crate) use removals::Removals;
 pub(crate) use sick_member::SickMember;
 pub(crate) use traffic::Traffic;

@@ -42,6 +42,10 @@ impl Presence {
         self.last(node, at).1 == State::Running
     }
 
+    pub(crate) fn is_stopped(&self, node: usize, at: f64) -> bool {
+        self.last(node, at).1 == State::Stopped
+    }
+
     /// How long the node has been running without a break, if it is running.
     pub(crate) fn running_for(&self, node: usize, at: f64) -> Option<f64> {
         let (since, state) = self.last(node, at);

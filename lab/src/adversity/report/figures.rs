@@ -2,8 +2,9 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, Detection, Log, LossyJoin, Pools, SickMember, Traffic, accusations, costs, death_reports,
-    detections, known_by_all, mistakes, notices, recoveries, survivors_declared_dead,
+    Cost, DeathReports, Log, LossyJoin, Pools, Removals, SickMember, Traffic, accusations, costs,
+    death_reports, detections, known_by_all, mistakes, notices, recoveries,
+    survivors_declared_dead,
 };
 
 /// One figure.
@@ -30,10 +31,7 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     let blind =
         detections.iter().flat_map(|d| &d.after).filter(|(_, after)| after.is_none()).count();
     // How long it took until the last survivor knew, for each kill of which all have learnt.
-    let last = |d: &Detection| {
-        d.after.iter().try_fold(0.0, |last: f64, (_, after)| after.map(|at| last.max(at)))
-    };
-    let mut known: Vec<f64> = detections.iter().filter_map(last).collect();
+    let mut known: Vec<f64> = detections.iter().filter_map(|d| last_of(&d.after)).collect();
     push("known by all median", median(&mut known), "s");
     push("known by all worst", known.last().copied(), "s");
     push("not detected", (!detections.is_empty()).then_some(blind as f64), "observers");
@@ -44,6 +42,9 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
             .iter()
             .flat_map(|b| b.after.iter().filter_map(|(_, after)| *after))
             .collect();
+        let last = |reports: &DeathReports| last_of(&reports.after);
+        let mut by_all: Vec<f64> = death_reports.iter().filter_map(last).collect();
+        push("dead for all median", median(&mut by_all), "s");
         push("dead median", median(&mut after), "s");
         push("dead p99", (!after.is_empty()).then(|| quantile(&after, 0.99)), "s");
         push("dead last", after.last().copied(), "s");
@@ -99,6 +100,10 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("mistake longest", mistakes.iter().map(|m| m.seconds).reduce(f64::max), "s");
     push("mistakes together", mistakes.iter().map(|m| m.seconds).reduce(|a, b| a + b), "s");
 
+    let removals = Removals::of(log);
+    push("removals of impaired nodes", Some(removals.impaired as f64), "");
+    push("removals of healthy nodes", Some(removals.healthy as f64), "");
+
     let recoveries = recoveries(log);
     let mut after: Vec<f64> = recoveries.iter().filter_map(|r| r.seconds).collect();
     push("recovery median", median(&mut after), "s");
@@ -133,6 +138,11 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("memory growth", growth(|c| c.resident_growth_kb), "kB");
     push("descriptors growth", growth(|c| c.descriptors_growth), "");
     figures
+}
+
+/// The latest of the survivors' times, if each has one.
+fn last_of(after: &[(usize, Option<f64>)]) -> Option<f64> {
+    after.iter().try_fold(0.0, |last: f64, (_, after)| after.map(|at| last.max(at)))
 }
 
 /// The mean over all nodes of one part of their costs.

@@ -37,10 +37,13 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
     {
         let area = SVGBackend::with_string(&mut svg, (SIZE.0, SIZE.1 + frame::TITLE_HEIGHT))
             .into_drawing_area();
-        let reading = "A mark at the median of the kills, a line up to the worst. Further down \
-                       and further left is better.";
-        let sheet =
-            frame::sheet(&area, "How soon all know of a death, and what that costs", reading)?;
+        let reading = "A mark at the median of the kills, a line up to a typical run's worst. \
+                       Lower and further left is better.";
+        let sheet = frame::sheet(
+            &area,
+            "How soon all suspect a silent host, and what that costs",
+            reading,
+        )?;
         let (left, right) = sheet.split_horizontally(SIZE.0 - LEGEND);
         let mut chart = ChartBuilder::on(&left)
             .margin(12)
@@ -49,7 +52,7 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
             .build_cartesian_2d(costs, times)?;
         frame::mesh(&mut chart, 13)
             .x_desc("sent by a node, kB/s")
-            .y_desc("seconds until all know")
+            .y_desc("seconds until all suspect it")
             .draw()?;
         for (system, line) in &lines {
             let style = style(system, &lines);
@@ -121,7 +124,7 @@ mod tests {
         );
         assert_eq!(lines.keys().collect::<Vec<_>>(), ["foca", "gossip"], "serf noticed nothing");
         let svg = draw(&systems).unwrap().expect("a picture");
-        assert!(svg.contains("foca") && svg.contains("seconds until all know"));
+        assert!(svg.contains("foca") && svg.contains("seconds until all suspect it"));
         assert_eq!(draw(&[]).unwrap(), None);
     }
 }

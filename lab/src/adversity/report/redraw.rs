@@ -1,5 +1,6 @@
 //! Draws the comparison charts from a figures.csv on disk.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -8,6 +9,7 @@ use csv::{Position, ReaderBuilder, Terminator};
 
 use super::beside::{self, Figures};
 use super::frontier;
+use crate::adversity::claim::median;
 use crate::out::write;
 
 /// Draws the comparison charts of a report again, from its figures.csv. To combine several reports,
@@ -24,7 +26,8 @@ pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
     charts(&text, report).with_context(|| path.display().to_string())
 }
 
-/// Draws a chart for each scenario that several systems have played, from the first repetition.
+/// Draws a chart for each scenario that several systems have played, with the median of each figure
+/// over the repetitions.
 pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
     for (scenario, systems) in by_scenario(figures_csv)? {
         if scenario == "frontier" {
@@ -47,8 +50,11 @@ pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
 /// Scenarios and systems, in the order of the file.
 type Scenarios = Vec<(String, Vec<(String, Figures)>)>;
 
+/// The values of each figure in all repetitions.
+type Values = BTreeMap<String, Vec<f64>>;
+
 fn by_scenario(text: &[u8]) -> anyhow::Result<Scenarios> {
-    let mut scenarios = Scenarios::new();
+    let mut scenarios = Vec::<(String, Vec<(String, Values)>)>::new();
     // With any other terminator the reader does not count lines that end as on Windows.
     let mut reader =
         ReaderBuilder::new().flexible(true).terminator(Terminator::Any(b'\n')).from_reader(text);
@@ -59,7 +65,7 @@ fn by_scenario(text: &[u8]) -> anyhow::Result<Scenarios> {
         let [scenario, system, repeat, _, _, figure, value, _] = cells[..] else {
             bail!("line {line} has {} cells, not 8", cells.len());
         };
-        if repeat != "1" {
+        if scenario == "scenario" && repeat == "repeat" {
             continue;
         }
         ensure!(
@@ -69,9 +75,15 @@ fn by_scenario(text: &[u8]) -> anyhow::Result<Scenarios> {
         let value: f64 =
             value.parse().with_context(|| format!("line {line}: {value} is no number"))?;
         let systems = entry(&mut scenarios, scenario);
-        entry(systems, system).insert(figure.to_owned(), value);
+        entry(systems, system).entry(figure.to_owned()).or_default().push(value);
     }
-    Ok(scenarios)
+    let of_systems = |systems: Vec<_>| systems.into_iter().map(medians).collect();
+    Ok(scenarios.into_iter().map(|(name, systems)| (name, of_systems(systems))).collect())
+}
+
+fn medians((system, values): (String, Values)) -> (String, Figures) {
+    let middle = |(name, mut values): (String, Vec<f64>)| Some((name, median(&mut values)?));
+    (system, values.into_iter().filter_map(middle).collect())
 }
 
 fn entry<'a, T: Default>(among: &'a mut Vec<(String, T)>, name: &str) -> &'a mut T {
@@ -93,7 +105,7 @@ mod tests {
         let text = format!(
             "{HEAD}loss-30,gossip,1,20,0.1 0.2 0.3,mistakes,3.0000,\nloss-30,\"foca, \
              \"\"tuned\"\"\",1,20,1 1 1,mistakes,9,\nloss-30,gossip,2,20,0.1 0.2 \
-             0.3,mistakes,7,\ncrash,gossip,1,20,1 1 1,detection last,0.5,s\n"
+             0.3,mistakes,7,\nloss-30,gossip,3,20,0 0 0,mistakes,4,\ncrash,gossip,1,20,1 1 1,detection last,0.5,s\n"
         );
         let scenarios = by_scenario(text.as_bytes()).unwrap();
         assert_eq!(
@@ -101,7 +113,7 @@ mod tests {
             ["loss-30", "crash"]
         );
         let systems = &scenarios[0].1;
-        assert_eq!((systems[0].1["mistakes"], systems[1].0.as_str()), (3.0, "foca, \"tuned\""));
+        assert_eq!((systems[0].1["mistakes"], systems[1].0.as_str()), (4.0, "foca, \"tuned\""));
         assert!(by_scenario(b"").unwrap().is_empty());
     }
 

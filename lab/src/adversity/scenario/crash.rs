@@ -15,7 +15,7 @@ const NOTICED_MAX_S: f64 = 10.0;
 const TIMED_KILLS: usize = 30;
 /// How long after a restart, beyond what `settle` waits, the node's links still run at the full
 /// heartbeat rate, which shortens detection.
-const FULL_RATE_S: f64 = 1.5;
+pub(super) const FULL_RATE_S: f64 = 1.5;
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
@@ -49,7 +49,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         timed(
             "kill",
             "SIGKILL for each node in turn, thirty times, in an idle cluster; its host stays up",
-            Claim::all_know_within_ms(50.0, 120.0),
+            // Up to an interval passes until a neighbour sends the process a datagram, and up to
+            // another while it waits for the reports of its relays.
+            Claim::all_know_within_ms(50.0, 200.0),
             |stage| timed_kills(stage, FULL_RATE_S, Stage::kill),
         ),
         timed(

@@ -3,14 +3,13 @@
 //! After new measurements, `BLESS=1 cargo test --manifest-path lab/Cargo.toml --test programs published::` rewrites
 //! them.
 
-mod churn;
 mod compare;
-mod cost;
-mod crashes;
+mod failover;
 mod faults;
 mod manual;
-mod pools;
 mod raw;
+mod readme;
+mod scale;
 mod state;
 mod thresholds;
 mod zone;

@@ -59,10 +59,6 @@ impl Figures {
         self.0.get(name).map_or(&[], Vec::as_slice)
     }
 
-    pub(crate) fn least(&self, name: &str) -> Option<f64> {
-        self.all(name).iter().copied().reduce(f64::min)
-    }
-
     pub(crate) fn most(&self, name: &str) -> Option<f64> {
         self.all(name).iter().copied().reduce(f64::max)
     }
@@ -75,16 +71,5 @@ impl Figures {
     /// The largest value in seconds, or an empty cell.
     pub(crate) fn seconds(&self, name: &str) -> String {
         self.most(name).map_or(String::new(), |time| format!("{time:.2} s"))
-    }
-
-    /// The median and the worst time until all knew of a kill. Kills that some node never noticed
-    /// have no such time.
-    pub(crate) fn known_by_all(&self) -> String {
-        let missed = self.sum("not detected");
-        let missed = if missed > 0.0 { format!(" ({missed})") } else { String::new() };
-        match self.most("known by all median").zip(self.most("known by all worst")) {
-            Some((median, worst)) => format!("{median:.2} / {worst:.2} s{missed}"),
-            None => "never".into(),
-        }
     }
 }

@@ -1,31 +1,9 @@
-//! The tables on what a node costs: against its speed, and in large clusters.
+//! The table on large clusters.
 
 use std::collections::BTreeMap;
 
 use crate::published::manual::{line, publish, table};
-use crate::published::raw::{Figures, figures, rows, version_note};
-
-#[test]
-fn cost_against_speed() {
-    let runs = figures("compare/frontier.csv");
-    let row = |system: &str| {
-        let settings = runs.iter().filter(|((_, label), _)| label.starts_with(system));
-        let mut settings: Vec<_> =
-            settings.map(|(_, run)| (run.sum("wire mean") / 1e3, run)).collect();
-        settings.sort_by(|a, b| b.0.total_cmp(&a.0));
-        let cell = |(rate, run): (f64, &Figures)| {
-            let digits = usize::from(rate < 9.95);
-            format!("{rate:.digits$} kB/s: {}", run.known_by_all())
-        };
-        let mut cells: Vec<_> =
-            [system.to_owned()].into_iter().chain(settings.into_iter().map(cell)).collect();
-        cells.resize(6, String::new());
-        line(cells)
-    };
-    let systems = ["gossip", "chitchat", "foca", "memberlist", "serf"];
-    let names = ["system", "fastest setting", "second", "third", "fourth", "cheapest setting"];
-    publish("compare.md", "frontier", &table(&names, systems.map(row)));
-}
+use crate::published::raw::{Figures, rows, version_note};
 
 #[test]
 fn large_clusters() {
@@ -49,17 +27,11 @@ fn large_clusters() {
                 run.most("bytes")? / 1e3,
                 run.most("datagrams")?
             ),
-            run.seconds("crash_known_to_all"),
             run.seconds("death_known_to_all"),
             run.seconds("join_known_to_all"),
         ]))
     };
-    let names = [
-        "nodes",
-        "sent by a node",
-        "a crash is known to all after",
-        "and decided after",
-        "a new node is known to all after",
-    ];
+    let names =
+        ["nodes", "sent by a node", "a crash is decided after", "a new node is known to all after"];
     publish("measured.md", "scale", &table(&names, sizes.into_iter().filter_map(row)));
 }

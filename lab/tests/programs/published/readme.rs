@@ -1,0 +1,30 @@
+//! The README repeats figures of the other pages, from the same raw output.
+
+use crate::published::compare::Runs;
+use crate::published::manual::{line, publish, table};
+use crate::published::raw::printed_table;
+
+/// The median of a row in the table on failover, in seconds.
+fn failover(killed: &str) -> f64 {
+    let printed = printed_table("crashes/failover.txt");
+    let row = printed.lines().find(|row| row.contains(killed) && row.contains("the next holder"));
+    row.unwrap().split('|').nth(4).unwrap().trim().parse::<f64>().unwrap() / 1e3
+}
+
+fn seconds(time: f64) -> String {
+    if time < 0.0995 { format!("{time:.3} s") } else { format!("{time:.2} s") }
+}
+
+#[test]
+fn headline_figures() {
+    let (killed, silent) = (Runs::of("kill", "gossip"), Runs::of("frontier", "gossip"));
+    let rows = [
+        ("all suspect a killed process", seconds(killed.median("known by all median"))),
+        ("all suspect a silent host", seconds(silent.median("known by all median"))),
+        ("a killed process's lease passes on", seconds(failover("without an exit notice"))),
+        ("… with an exit notice", seconds(failover("with an exit notice, lease of 1 s"))),
+        ("an idle node sends", format!("{:.1} kB/s", silent.median("wire mean") / 1e3)),
+    ];
+    let rows = rows.map(|(what, figure)| line([what.to_owned(), figure]));
+    publish("../README.md", "headline", &table(&["what", "median"], rows));
+}
