@@ -29,7 +29,9 @@ pub(crate) fn scenario() -> Scenario {
             Claim::declared_dead_within_s(3.0),
             Claim::wakes_without_accusing(),
             Claim::mistakes_end_within_s(6.0),
-            Claim::recovers_within_s(3.0),
+            // A node that is evicted twice in a row waits for 40 intervals if a quarter of the
+            // members that it knows have new incarnations, because the old ones do not answer.
+            Claim::recovers_within_s(5.0),
             Claim::memory_growth_kb(2_000),
             // The connection of a lease holder to the storage is one more descriptor.
             Claim::descriptor_growth(1),

@@ -86,6 +86,10 @@ const VOTES: &str = "gossip.votes";
 const REJOINS_LATER: &str = "gossip.comes_back_later";
 /// The event that a node logs when a wall clock is wrong. Whether it is, another claim judges.
 const CLOCK_OFF: &str = "gossip.clock_off";
+/// What an evicted node logs while it cannot reach the voters.
+const CUT_OFF: &str = "gossip.cut_off";
+/// What a node logs when its pool keeps a member out.
+const EXCLUDED: &str = "gossip.member_excluded";
 
 fn of_bare_loop(log: &Log, most: f64) -> Judgement {
     let Some(BareLoops { loop_percent, node_percent, .. }) = log.bare_loops() else {
@@ -201,6 +205,12 @@ fn no_surprise(log: &Log) -> Judgement {
                 return None;
             }
             Line::Complaint(text) if text.contains(REJOINS_LATER) && was_made_sick(log, by, at) => {
+                return None;
+            }
+            Line::Complaint(text) if text.contains(CUT_OFF) && was_made_sick(log, by, at) => {
+                return None;
+            }
+            Line::Complaint(text) if text.contains(EXCLUDED) && any_node_was_harmed(log, at) => {
                 return None;
             }
             Line::Complaint(text) if text.contains(CLOCK_OFF) => return None,
