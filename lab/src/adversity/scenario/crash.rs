@@ -57,7 +57,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         timed(
             "kill-economy",
             "as kill, with nodes in the economy profile",
-            Claim::all_know_within_ms(200.0, 450.0),
+            // Two intervals at worst, as in `kill`.
+            Claim::all_know_within_ms(200.0, 1600.0),
             |stage| timed_kills(stage, 0.0, Stage::kill),
         )
         .in_economy()

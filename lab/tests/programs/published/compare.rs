@@ -91,17 +91,8 @@ fn the_machine_was_quiet() {
 
 #[test]
 fn killed_process() {
-    let cells = |runs: &Runs| {
-        let has_verdicts = runs.median("dead reports missing").is_finite();
-        let removed = if has_verdicts {
-            runs.seconds("dead for all median", "")
-        } else {
-            "the same".to_owned()
-        };
-        [runs.known_by_all(), removed]
-    };
-    let names = ["all have noticed, s", "all have removed it, s"];
-    publish("compare.md", "kill", &by_system("kill", names, cells));
+    let cells = |runs: &Runs| [runs.known_by_all()];
+    publish("compare.md", "kill", &by_system("kill", ["all have noticed, s"], cells));
 }
 
 #[test]
