@@ -116,7 +116,8 @@ impl Flaps {
         let is_unheard =
             now >= began + UNACKNOWLEDGED_INTERVALS * peer_interval && !known.detection.is_lossy();
         if is_silent || is_unheard {
-            self.current = Some((began, self.penalty_for(cx, began, interval)));
+            let is_starved = known.detection.local_health.is_starved();
+            self.current = Some((began, self.penalty_for(cx, began, interval, is_starved)));
         }
     }
 
@@ -130,14 +131,27 @@ impl Flaps {
         (now < penalty.ends).then_some(penalty.published)
     }
 
-    fn penalty_for(&self, cx: &Context, began: Duration, interval: Duration) -> Option<Penalty> {
+    fn penalty_for(
+        &self,
+        cx: &Context,
+        began: Duration,
+        interval: Duration,
+        is_starved: bool,
+    ) -> Option<Penalty> {
         let previous = self.previous?;
         if began >= previous.began + REMEMBERED_INTERVALS * interval {
             return None;
         }
         let ends = began + KEPT_OUT_INTERVALS * interval;
+        let present = self.flapping(began).map(|flapping| flapping.outage);
+        if is_starved {
+            // The entry then stays as it is. On an overloaded machine, spreading each node's
+            // changes would cause the next outages.
+            let published = Flapping::new(present.unwrap_or(previous.length), None);
+            return Some(Penalty { ends, published });
+        }
         // A pool that heeds the present penalty must heed the next one too.
-        let longest = self.flapping(began).map(|flapping| flapping.outage).unwrap_or_default();
+        let longest = present.unwrap_or_default();
         let until = cx.now.wall.map(|wall| wall.saturating_add(ends.saturating_sub(cx.now.boot)));
         Some(Penalty { ends, published: Flapping::new(previous.length.max(longest), until) })
     }

@@ -27,7 +27,8 @@ impl Costs {
 /// The CPUs of all hosts. Consecutive hosts share a machine.
 #[derive(Debug, Clone)]
 pub struct Cpu {
-    pub(crate) costs: Costs,
+    /// Raising them slows the machines down, as another program on them would.
+    pub costs: Costs,
     pub(crate) cores: Nanos,
     pub(crate) hosts_per_machine: usize,
     pub(crate) machines: Vec<Machine>,

@@ -21,6 +21,8 @@ pub(crate) struct LocalHealth {
     /// From 0 while this process is punctual to [`LocalHealth::SCORE_MAX`] while it is almost
     /// always late.
     score: u32,
+    /// For how many more intervals this process counts as starved.
+    starved_for: u32,
 }
 
 impl LocalHealth {
@@ -30,6 +32,12 @@ impl LocalHealth {
     /// What a pause adds to the score. Each tick takes one off, so the score rises only if more
     /// than half of the intervals have a pause.
     const SCORE_PER_PAUSE: u32 = 2;
+    /// The score at which a process is starved. It takes a pause in each of three intervals in a
+    /// row, or two in one.
+    const SCORE_STARVED: u32 = 4;
+    /// For how long it then counts as starved. An overloaded machine has calm moments, in which all
+    /// its nodes would otherwise add load at once.
+    const STARVED_INTERVALS: u32 = 50;
     /// The least time between two quiet periods, so that a slow process still judges most of the
     /// time.
     const QUIET_GAP_INTERVALS: u32 = 4;
@@ -54,6 +62,9 @@ impl LocalHealth {
             self.quiet_until = now + interval;
         }
         self.score = (self.score + Self::SCORE_PER_PAUSE).min(Self::SCORE_MAX);
+        if self.score >= Self::SCORE_STARVED {
+            self.starved_for = Self::STARVED_INTERVALS;
+        }
     }
 
     pub(crate) fn quiet_until(&self) -> Duration {
@@ -70,8 +81,15 @@ impl LocalHealth {
         1.0 + f64::from(self.score) / f64::from(2 * Self::SCORE_MAX)
     }
 
+    /// Whether this process has recently been woken late again and again. A single pause, however
+    /// long, is not enough.
+    pub(crate) fn is_starved(&self) -> bool {
+        self.starved_for > 0
+    }
+
     /// Improves the score. Called at every tick.
     pub(super) fn recover(&mut self) {
         self.score = self.score.saturating_sub(1);
+        self.starved_for = self.starved_for.saturating_sub(1);
     }
 }

@@ -97,8 +97,12 @@ impl LinkTest {
             || is_excluded
             || is_evicted
             || known.detection.has_indirect_neighbours();
-        if !has_cause {
+        // A lack of CPU time looks like bad links, and the test would add to it. An evicted node
+        // needs the test to rejoin, and tells no other node to run one.
+        let is_starved = known.detection.local_health.is_starved() && !is_evicted;
+        if !has_cause || is_starved {
             self.links.clear();
+            self.lacks_many = false;
             return self.set_decides_pools(cx, false);
         }
         self.follow_members(known);

@@ -148,6 +148,10 @@ impl Node {
     /// Dissemination would be too slow, and the members that this node reaches need not be its
     /// neighbours.
     fn send_own_record_to_members(&mut self) {
+        // On an overloaded machine, these bursts would cause the next outages of all its nodes.
+        if self.detection.local_health.is_starved() {
+            return;
+        }
         let items = [Item::Record(self.record().clone())];
         for (key, slot) in self.membership.members.iter_listed().take(DIRECT_RECIPIENTS_MAX) {
             if key != self.cx.key {

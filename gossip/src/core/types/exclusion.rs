@@ -15,7 +15,8 @@ pub enum Exclusion {
     /// It [was paused or cut off twice](crate::pool#members-that-flap) in a short time.
     #[non_exhaustive]
     Flapping {
-        /// When it returns unless it fails again, by its own wall clock, if it has one.
+        /// When it returns unless it fails again, by its own wall clock. `None` if it has none, or
+        /// lacks CPU time.
         until: Option<SystemTime>,
     },
 }

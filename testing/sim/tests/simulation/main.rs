@@ -35,6 +35,7 @@ mod mass;
 mod membership;
 mod minimum_silence;
 mod names;
+mod overload;
 mod partition_recovery;
 mod pools;
 mod random_schedules;

@@ -1,0 +1,79 @@
+//! Nodes lack CPU time: what they do about it must not keep their machine overloaded.
+
+use std::time::Duration;
+
+use gossip_sim::Nanos;
+use gossip_sim::cpu::{Costs, Cpu};
+use gossip_sim::invariants::membership::converged;
+use gossip_sim::network::Rule;
+use gossip_sim::scale::zone::Zone;
+use gossip_sim::world::World;
+
+fn slower(times: Nanos) -> Costs {
+    let Costs { wakeup, datagram, byte } = Costs::MEASURED;
+    Costs { wakeup: times * wakeup, datagram: times * datagram, byte: times * byte }
+}
+
+fn cpu(world: &mut World) -> &mut Cpu {
+    world.cpu.as_mut().expect("the nodes share a machine")
+}
+
+/// Runs for two seconds, and returns the share of the machine that the nodes have used.
+fn busy(world: &mut World) -> f64 {
+    let (length, before) = (Duration::from_secs(2), cpu(world).used);
+    world.run_for(length);
+    let cpu = cpu(world);
+    (cpu.used - before) as f64 / cpu.capacity(length.as_nanos() as Nanos) as f64
+}
+
+fn assert_idle_again(world: &mut World, idle: f64) {
+    let busy = busy(world);
+    assert!(busy <= 1.1 * idle, "the nodes use {busy:.2} of the machine, and {idle:.2} if idle");
+    assert_eq!(converged(world), Ok(()));
+}
+
+/// The probes overflow the sockets, which looks like a further partial partition.
+#[test]
+fn link_tests_that_overload_the_machine_end() {
+    let mut world = Zone { cores: 2, costs: slower(16), ..Zone::new(60, 0) }.cluster();
+    cpu(&mut world).socket_buffer = 24;
+    let idle = busy(&mut world);
+    world.network.rules.push((0, Rule::OneWay((10..13).collect(), (30..60).collect())));
+    world.run_for(Duration::from_secs(6));
+    assert!(cpu(&mut world).dropped > 0, "the sockets overflow");
+    world.network.rules.clear();
+    world.run_for(Duration::from_secs(15));
+    assert_idle_again(&mut world, idle);
+}
+
+/// All nodes have outages, and say that they are flapping. They take that back after 30 s.
+#[test]
+fn the_nodes_recover_after_their_machine_was_ten_times_slower() {
+    let mut world = Zone { cores: 2, costs: slower(10), ..Zone::new(100, 0) }.cluster();
+    let idle = busy(&mut world);
+    cpu(&mut world).costs = slower(100);
+    world.run_for(Duration::from_secs(6));
+    cpu(&mut world).costs = slower(10);
+    world.run_for(Duration::from_secs(50));
+    assert_idle_again(&mut world, idle);
+}
+
+#[test]
+fn a_node_that_hardly_runs_stays_excluded_without_changing_its_record() {
+    let (starved, observer) = (5, 1);
+    let mut world = Zone { voters: 0, ..Zone::new(8, 0) }.cluster();
+    let id = world.hosts[starved].id.clone();
+    let mut versions = Vec::new();
+    for round in 0..40 {
+        world.pause(starved);
+        world.run_for(Duration::from_millis(1_200 + 10 * round));
+        world.unpause(starved);
+        world.run_for(Duration::from_millis(50));
+        if round >= 5 {
+            let node = |host: usize| world.hosts[host].node.as_ref().expect("it runs");
+            assert!(node(observer).exclusions().contains_key(&id), "round {round}");
+            versions.push(node(starved).record().version);
+        }
+    }
+    assert_eq!(versions.first(), versions.last());
+}
