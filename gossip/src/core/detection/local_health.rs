@@ -32,8 +32,8 @@ impl LocalHealth {
     /// What a pause adds to the score. Each tick takes one off, so the score rises only if more
     /// than half of the intervals have a pause.
     const SCORE_PER_PAUSE: u32 = 2;
-    /// The score at which a process is starved. It takes a pause in each of three intervals in a
-    /// row, or two in one.
+    /// The score at which a process is starved. A pause in each of three intervals in a row is
+    /// enough, and so are two in one.
     const SCORE_STARVED: u32 = 4;
     /// For how long it then counts as starved. An overloaded machine has calm moments, in which all
     /// its nodes would otherwise add load at once.

@@ -97,10 +97,11 @@ impl LinkTest {
             || is_excluded
             || is_evicted
             || known.detection.has_indirect_neighbours();
-        // A lack of CPU time looks like bad links, and the test would add to it. An evicted node
-        // needs the test to rejoin, and tells no other node to run one.
-        let is_starved = known.detection.local_health.is_starved() && !is_evicted;
-        if !has_cause || is_starved {
+        // A lack of CPU time looks like bad links, and the test would add to it. An evicted or
+        // excluded node needs the test to return.
+        let is_too_costly =
+            known.detection.local_health.is_starved() && !is_evicted && !is_excluded;
+        if !has_cause || is_too_costly {
             self.links.clear();
             self.lacks_many = false;
             return self.set_decides_pools(cx, false);

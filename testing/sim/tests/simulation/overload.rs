@@ -82,3 +82,29 @@ fn a_node_that_hardly_runs_stays_excluded_without_changing_its_record() {
     }
     assert_eq!(versions.first(), versions.last());
 }
+
+#[test]
+fn a_partially_connected_node_returns_after_the_repair_although_it_is_starved() {
+    let (starved, lacked) = (7, Vec::from_iter(1..7));
+    let mut world = Zone { voters: 0, ..Zone::new(8, 0) }.cluster();
+    let says_partial = |world: &World| {
+        let node = world.hosts[starved].node.as_ref().expect("it runs");
+        node.record().metadata.value(Metadata::CONNECTED).is_some()
+    };
+    let starve = |world: &mut World, rounds| {
+        for _ in 0..rounds {
+            world.pause(starved);
+            world.run_for(Duration::from_millis(190));
+            world.unpause(starved);
+            world.run_for(Duration::from_millis(10));
+        }
+    };
+    world.network.rules.push((0, Rule::OneWay(vec![starved], lacked.clone())));
+    world.network.rules.push((0, Rule::OneWay(lacked, vec![starved])));
+    world.run_for(Duration::from_secs(5));
+    starve(&mut world, 10);
+    assert!(says_partial(&world));
+    world.network.rules.clear();
+    starve(&mut world, 50);
+    assert!(!says_partial(&world));
+}
