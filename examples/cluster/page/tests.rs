@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use browser::{Browser, ENTER, TAB};
 use gossip::Node;
+use serde_json::json;
 
 use super::server::Server;
 use crate::nodes::{Nodes, Plan};
@@ -16,6 +17,7 @@ use crate::nodes::{Nodes, Plan};
 const HOSTILE: &str = "<b>db</b>\u{202e}<img src=x onerror=alert(1)>";
 
 const HEADLINE: &str = "document.getElementById('headline').textContent";
+const READING: &str = "document.getElementById('reading')?.textContent";
 const FOCUS: &str = "document.activeElement.getAttribute('aria-label')";
 
 /// Shows a cluster until this test ends, and returns the address of the page.
@@ -50,10 +52,19 @@ fn push(browser: &Browser, text: &str) {
     _ = browser.run(&format!("{button}.click()"));
 }
 
+/// The heights of the close-up's dots, in units of the threshold and to two decimals.
+fn close_up_heights(browser: &Browser) -> Vec<f64> {
+    let heights = browser.run(
+        "const foot = document.querySelector('#closeup .rule').getBBox().y
+         const threshold = document.querySelector('#closeup path.threshold').getBBox().y
+         return [...document.querySelectorAll('#closeup circle')]
+           .map(dot => +((foot - dot.cy.baseVal.value) / (foot - threshold)).toFixed(2))",
+    );
+    serde_json::from_value(heights).unwrap()
+}
+
 #[test]
 fn the_charts_show_the_level_of_a_silent_node_rise() {
-    const READING: &str = "document.getElementById('reading')?.textContent";
-    const CLOSE_UP: &str = "document.querySelector('#closeup figcaption').textContent";
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
     browser.open(&show());
@@ -65,19 +76,10 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     browser.wait_until(&format!("{READING}.startsWith('n5 trusts n1')"));
     push(&browser, "silence n1");
     browser.wait_until(&format!("{HEADLINE}.startsWith('n1 died')"));
-    // The rise stays on the page when the observer has dropped its detector.
     browser.wait_until(&format!("{READING}.startsWith('n5 does not observe n1')"));
-    let caption = browser.run(&format!("return {CLOSE_UP}"));
-    assert!(caption.as_str().unwrap().contains("suspected after"), "{caption}");
-    let heights = browser.run(
-        "const foot = document.querySelector('#closeup .rule').getBBox().y
-         const threshold = document.querySelector('#closeup path.threshold').getBBox().y
-         return [...document.querySelectorAll('#closeup circle')]
-           .map(dot => (foot - dot.cy.baseVal.value) / (foot - threshold))",
-    );
-    let heights: Vec<f64> = serde_json::from_value(heights).unwrap();
-    // The heights are in units of the threshold. After an ICMP error, the level would be near 0.
-    assert!(heights[0] < 1.0 && *heights.last().unwrap() >= 0.99, "{heights:?}");
+    // How far the level rises depends on the scheduler: a node subtracts its own pauses.
+    let heights = close_up_heights(&browser);
+    assert!(heights.iter().any(|height| *height > 0.0), "{heights:?}");
 
     push(&browser, "repair");
     browser.wait_until(&format!("{READING}.startsWith('n5 trusts n1')"));
@@ -85,7 +87,41 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     browser.wait_until("document.querySelector('#jitter + .amount').textContent === '100 ms'");
     push(&browser, "repair");
     browser.wait_until("document.getElementById('jitter').value === '0'");
+
+    the_close_up_keeps_the_silence_in_which_trust_ended(&browser);
     assert_eq!(browser.complaints(), [""; 0]);
+}
+
+/// Gives the page fixed samples in place of the cluster's.
+fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
+    let sample = |at: f64, silence: f64, phi: f64, opinion: &str| {
+        json!({
+            "at": at, "silence": silence, "phi": phi, "opinion": opinion,
+            "threshold": 5.0, "timeout": 0.25,
+        })
+    };
+    let samples = [
+        // An earlier silence.
+        sample(0.95, 0.05, 0.5, "trust"),
+        sample(1.05, 0.0, 0.0, "trust"),
+        sample(1.15, 0.1, 1.0, "trust"),
+        sample(1.25, 0.2, 4.0, "trust"),
+        sample(1.30, 0.25, 6.0, "suspect"),
+        // Too long after the end of trust for the close-up.
+        sample(1.45, 0.4, 7.0, "suspect"),
+    ];
+    // A minute later, the samples have left the charts over time.
+    let message = json!({ "link": ["n2", "n3"], "now": 61.3, "samples": samples });
+    _ = browser.run(&format!(
+        "let stream
+         window.EventSource = class {{ constructor() {{ stream = this }} close() {{}} }}
+         document.dispatchEvent(new Event('visibilitychange'))
+         stream.onmessage({{ data: JSON.stringify({message}) }})"
+    ));
+    browser.wait_until(&format!("{READING}.startsWith('n2 does not observe n3')"));
+    let story = browser.run("return document.querySelector('#closeup span').textContent");
+    assert_eq!(story, "suspected after 250 ms, with probes unanswered");
+    assert_eq!(close_up_heights(browser), [0.0, 0.2, 0.8, 1.2]);
 }
 
 #[tokio::test]
