@@ -25,19 +25,20 @@ impl Claim {
 
     /// The mean share of one CPU that a node takes.
     pub(crate) fn cpu_percent_within(percent: f64) -> Self {
-        let text = format!("a node takes at most {percent} % of a CPU core");
+        let text = format!("a node takes at most {percent} % of a CPU core on average");
         Self::new(text, move |log| cpu_within(log, percent)).about_cpu()
     }
 
     /// The mean traffic that a node sends, with all headers, as the kernel counts it.
     pub(crate) fn wire_bytes_s(bytes_s: f64) -> Self {
-        let text = format!("a node sends at most {} kB/s with all headers", bytes_s / 1e3);
+        let text =
+            format!("a node sends at most {} kB/s on average, with all headers", bytes_s / 1e3);
         Self::new(text, move |log| wire(log, bytes_s))
     }
 
     /// The mean payload that a node sends.
     pub(crate) fn payload_bytes_s(bytes_s: f64) -> Self {
-        let text = format!("a node sends at most {} kB/s", bytes_s / 1e3);
+        let text = format!("a node sends at most {} kB/s on average", bytes_s / 1e3);
         Self::new(text, move |log| payload(log, bytes_s))
     }
 
