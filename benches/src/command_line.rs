@@ -27,12 +27,21 @@ pub fn command_line(program: &str, arguments: impl Iterator<Item = String>) -> S
         let path = Path::new(&argument);
         match path.file_name() {
             Some(name) if path.is_absolute() => {
-                text.push_str(&format!("…/{}", name.to_string_lossy()));
+                text.push_str(&format!("…/{}", shell_word(&name.to_string_lossy())));
             }
-            _ => text.push_str(&argument),
+            _ => text.push_str(&shell_word(&argument)),
         }
     }
-    text.replace(|character: char| character.is_control() || character == '`', "\u{fffd}")
+    text
+}
+
+/// Quotes an argument for a POSIX shell. Characters that would end a code span in Markdown, or
+/// control a terminal, are replaced.
+fn shell_word(argument: &str) -> String {
+    let printable =
+        argument.replace(|character: char| character.is_control() || character == '`', "\u{fffd}");
+    // Only a NUL cannot be quoted, and none is left.
+    shlex::try_quote(&printable).unwrap_or_default().into_owned()
 }
 
 #[cfg(test)]
@@ -47,5 +56,18 @@ mod tests {
             shown,
             "cargo run --release -p benches --bin accuracy -- --trace …/a.csv --seed 2"
         );
+    }
+
+    #[test]
+    fn a_shell_reads_each_argument_as_one_word() {
+        for (argument, expected) in [
+            ("foca, tuned", "'foca, tuned'"),
+            ("/home/me/ping (1).log", "…/'ping (1).log'"),
+            ("", "''"),
+            ("a`\n\0", "'a\u{fffd}\u{fffd}\u{fffd}'"),
+        ] {
+            let shown = command_line("--bin x", [argument.to_owned()].into_iter());
+            assert_eq!(shown, format!("cargo run --release --bin x -- {expected}"));
+        }
     }
 }
