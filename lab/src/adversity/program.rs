@@ -76,6 +76,11 @@ pub struct Arguments {
     #[arg(long, value_name = "LOAD")]
     load_max: Option<f64>,
 
+    /// Start and end the nodes of a cluster one after the other. Nodes that start at the same time
+    /// have timers that fire together, and so compete for the CPU even on an idle machine
+    #[arg(long)]
+    stagger: bool,
+
     /// Play only six scenarios, shortened and with five nodes, all of them voters. Takes two and a
     /// half minutes, or half a minute with --at-once 6
     #[arg(long)]
@@ -186,6 +191,7 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     let run = Run {
         nodes: arguments.nodes.map(usize::from),
         quick: arguments.quick,
+        stagger: arguments.stagger,
         backends: backends(arguments),
         seed: arguments.seed,
         longest: match arguments.soak {

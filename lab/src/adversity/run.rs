@@ -98,6 +98,7 @@ pub(crate) struct Run {
     /// The number of nodes, if the user has chosen one.
     pub(crate) nodes: Option<usize>,
     pub(crate) quick: bool,
+    pub(crate) stagger: bool,
     /// The kinds of network. Each scenario takes the first that can cause its faults.
     pub(crate) backends: Vec<Backend>,
     pub(crate) seed: u64,
@@ -230,7 +231,13 @@ impl Run {
         let network = Network::new(self.backend(scenario), nodes, seed)?;
         let fleet = Fleet::new(system.clone(), network, launch)?;
         let contested = leases && scenario.contested;
-        let setting = Setting { nodes, quick: self.quick, contested, longest: self.longest };
+        let setting = Setting {
+            nodes,
+            quick: self.quick,
+            stagger: self.stagger,
+            contested,
+            longest: self.longest,
+        };
         let rng = SmallRng::seed_from_u64(seed);
         let mut stage = Stage::new(setting, fleet, rng, progress.clone());
         (scenario.play)(&mut stage)?;
@@ -285,6 +292,7 @@ mod tests {
         let run = |backends: &[Backend]| Run {
             nodes: None,
             quick: false,
+            stagger: false,
             backends: backends.to_vec(),
             seed: 1,
             longest: Duration::ZERO,
@@ -316,8 +324,15 @@ mod tests {
         let peer = peers.next().unwrap();
         let obstacle = |backends: &[Backend]| {
             let backends = backends.to_vec();
-            Run { nodes: None, quick: false, backends, seed: 1, longest: Duration::ZERO }
-                .obstacle(jump, &peer)
+            Run {
+                nodes: None,
+                quick: false,
+                stagger: false,
+                backends,
+                seed: 1,
+                longest: Duration::ZERO,
+            }
+            .obstacle(jump, &peer)
         };
         assert_eq!(obstacle(&[Backend::Namespaces, Backend::Relay]), None);
         assert!(obstacle(&[Backend::Emulator]).is_some_and(|why| why.contains("/dev/net/tun")));

@@ -11,6 +11,8 @@ use crate::adversity::network::{Impairment, Links};
 const AWAY_S: f64 = 2.0;
 /// How long to wait until all have noticed it.
 const NOTICED_MAX_S: f64 = 10.0;
+/// The same where the time is compared between systems, of which some need much longer.
+pub(super) const TIMED_NOTICED_MAX_S: f64 = 60.0;
 /// The default for `ADVERSITY_KILLS`.
 const TIMED_KILLS: usize = 30;
 /// How long after a restart, beyond what `settle` waits, the node's links still run at the full
@@ -115,7 +117,7 @@ pub(super) fn timed_kills(
         let pause = rest_s + stage.rng.random_range(0.0..0.8);
         stage.wait(pause);
         kill(stage, victim)?;
-        stage.wait_until(NOTICED_MAX_S, |stage| stage.all_suspect(victim));
+        stage.wait_until(TIMED_NOTICED_MAX_S, |stage| stage.all_suspect(victim));
         // Nodes that do not observe the victim are told.
         stage.wait(0.2);
         stage.start(victim)?;

@@ -3,14 +3,12 @@
 
 use rand::RngExt as _;
 
-use super::crash::{FULL_RATE_S, kill_count};
+use super::crash::{FULL_RATE_S, TIMED_NOTICED_MAX_S, kill_count};
 use super::{Claim, Need, Scenario, Stage};
 
 /// How many nodes are killed in a round. Those that have just started are not among them, and
 /// neither are most of their neighbours.
 const ROUND: usize = 10;
-/// How long to wait until all have noticed.
-const NOTICED_MAX_S: f64 = 60.0;
 
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
@@ -47,7 +45,7 @@ fn frontier(stage: &mut Stage) -> anyhow::Result<()> {
         let pause = FULL_RATE_S + stage.rng.random_range(0.0..0.8);
         stage.wait(pause);
         stage.kill(victim)?;
-        stage.wait_until(NOTICED_MAX_S, |stage| stage.all_suspect(victim));
+        stage.wait_until(TIMED_NOTICED_MAX_S, |stage| stage.all_suspect(victim));
         // Long enough for a verdict in the default profile.
         stage.wait(1.5);
         stage.start(victim)?;

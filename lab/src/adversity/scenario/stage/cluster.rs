@@ -3,8 +3,12 @@
 use std::time::{Duration, Instant};
 
 use super::{Stage, TURN_MAX_S};
+use crate::adversity::fleet::State;
 use crate::adversity::observe::{Action, Log, What, parse};
 
+/// The time between two staggered starts. It is no round number, so that the nodes' timers spread
+/// over their periods.
+const STAGGER_S: f64 = 0.057;
 /// How long a scenario waits until all nodes of its new cluster trust each other.
 const READY_MAX_S: f64 = 60.0;
 /// How long a scenario waits for recovery. The claims are stricter.
@@ -21,6 +25,9 @@ impl Stage {
         self.progress.set_message("gathering");
         for node in 0..self.nodes() {
             self.start(node)?;
+            if self.setting.stagger {
+                self.wait(STAGGER_S);
+            }
         }
         let begun = self.fleet.elapsed();
         let ready = self.wait_until(READY_MAX_S, Self::all_well);
@@ -94,6 +101,11 @@ impl Stage {
         }
         for write in self.fleet.slow_writes() {
             self.log.push(write.at, What::DiskTook { seconds: write.seconds });
+        }
+        if self.setting.stagger {
+            for node in self.fleet.in_state(State::Running) {
+                self.fleet.kill(node)?;
+            }
         }
         Ok(self.log)
     }

@@ -29,6 +29,8 @@ pub(crate) struct Setting {
     pub(crate) nodes: usize,
     /// Whether scenarios are shortened, for checks of every change.
     pub(crate) quick: bool,
+    /// Whether the nodes of the cluster start and end one after the other.
+    pub(crate) stagger: bool,
     /// Whether three nodes compete for the lease all the time.
     pub(crate) contested: bool,
     /// The time limit of the scenario.
