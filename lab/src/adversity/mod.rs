@@ -12,7 +12,7 @@
 mod claim;
 mod failover;
 mod fleet;
-mod load_gate;
+mod load;
 mod network;
 mod observe;
 mod program;

@@ -10,7 +10,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use rayon::prelude::*;
 
 use super::fleet::{self, Helper, Peer, System, interrupt};
-use super::load_gate::LoadGate;
+use super::load::LoadGate;
 use super::network::Backend;
 use super::report;
 use super::run::{End, NODES, Outcome, Run};
@@ -21,6 +21,8 @@ use benches::command_line::command_line;
 /// The time limits of an ordinary and of a long scenario.
 const LONGEST: Duration = Duration::from_secs(700);
 const LONGEST_LONG: Duration = Duration::from_secs(1200);
+/// How often in a row `--discard-at-load` discards an outcome. The next one is kept.
+const DISCARDS_MAX: usize = 4;
 
 /// Tests real processes under faults: starts a cluster, breaks its nodes and its network, and
 /// checks what the nodes report
@@ -75,6 +77,11 @@ pub struct Arguments {
     /// after the previous one
     #[arg(long, value_name = "LOAD")]
     load_max: Option<f64>,
+
+    /// If the load average reaches this during a scenario, discard the outcome and play it again,
+    /// up to four times. An outcome in which our nodes failed is always kept
+    #[arg(long, value_name = "LOAD", requires = "load_max")]
+    discard_at_load: Option<f64>,
 
     /// Start and end the nodes of a cluster one after the other. Nodes that start at the same time
     /// have timers that fire together, and so compete for the CPU even on an idle machine
@@ -217,6 +224,9 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<bool> {
     Ok(failures == 0 && !interrupt::happened())
 }
 
+/// The number of a repetition, a scenario and the system that plays it.
+type Part<'a> = (usize, &'a Scenario, System);
+
 /// Plays every scenario with every system. Returns the outcomes of those that were played to the
 /// end.
 fn play_all(
@@ -240,19 +250,29 @@ fn play_all(
     }
     let progress = progress_bar(parts.len() as u64);
     let gate = arguments.load_max.map(LoadGate::new);
-    let play = |(repeat, scenario, system): &(usize, &Scenario, System)| -> anyhow::Result<Option<Outcome>> {
-        if let Some(gate) = &gate {
-            gate.pass()?;
-        }
-        if interrupt::happened() {
-            return Ok(None);
-        }
-        progress.set_prefix(format!("{} ({})", scenario.name, system.label));
-        let outcome = run.play(scenario, system, *repeat, &progress);
-        // An interrupted scenario has no result, but those before it do.
-        if interrupt::happened() {
-            return Ok(None);
-        }
+    let play = |&(repeat, scenario, ref system): &Part<'_>| -> anyhow::Result<Option<Outcome>> {
+        let mut discards = 0;
+        let outcome = loop {
+            if let Some(gate) = &gate {
+                gate.pass()?;
+            }
+            if interrupt::happened() {
+                return Ok(None);
+            }
+            progress.set_prefix(format!("{} ({})", scenario.name, system.label));
+            let outcome = run.play(scenario, system, repeat, &progress);
+            // An interrupted scenario has no result, but those before it do.
+            if interrupt::happened() {
+                return Ok(None);
+            }
+            let discard =
+                arguments.discard_at_load.is_some_and(|load| outcome.is_discarded_at(load));
+            if !discard || discards == DISCARDS_MAX {
+                break outcome;
+            }
+            discards += 1;
+            progress.suspend(|| print!("discarded for high load: {}", line(&outcome)));
+        };
         progress.suspend(|| print!("{}", line(&outcome)));
         // Write the details at once, so that an interrupted run keeps its results.
         report::details(&outcome, &arguments.out)?;

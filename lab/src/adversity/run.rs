@@ -9,6 +9,7 @@ use rand::rngs::SmallRng;
 
 use super::claim::{Claim, Judgement};
 use super::fleet::{self, Fleet, Launch, Peer, System};
+use super::load;
 use super::network::{Backend, Network};
 use super::observe::Log;
 use super::scenario::{Need, Scenario, Setting, Stage};
@@ -38,6 +39,8 @@ pub(crate) struct Outcome {
     pub(crate) backend: Backend,
     /// The load averages of the machine at the beginning.
     pub(crate) load: String,
+    /// The highest load average from the beginning to the end.
+    pub(crate) load_highest: Option<f64>,
     pub(crate) seconds: f64,
     pub(crate) end: End,
 }
@@ -82,6 +85,12 @@ impl Outcome {
                 End::Failed(_) => true,
                 End::Skipped(_) => false,
             }
+    }
+
+    /// Whether to discard the outcome because the load average reached this limit. A failure is
+    /// always kept, so that playing again cannot hide it.
+    pub(crate) fn is_discarded_at(&self, load_limit: f64) -> bool {
+        !self.is_failure() && self.load_highest.is_some_and(|load| load >= load_limit)
     }
 
     /// The base name of this outcome's files.
@@ -142,7 +151,7 @@ impl Run {
         let system = economy.as_ref().unwrap_or(system);
         let load = fleet::load();
         let begun = Instant::now();
-        let end = match obstacle {
+        let (end, load_highest) = load::highest_during(|| match obstacle {
             Some(why) => End::Skipped(why),
             None => match self.perform(scenario, system, nodes, repeat, progress) {
                 Ok(log) => {
@@ -151,7 +160,7 @@ impl Run {
                 }
                 Err(error) => End::Failed(format!("{error:#}")),
             },
-        };
+        });
         Outcome {
             scenario: scenario.clone(),
             system: system.label.clone(),
@@ -161,6 +170,7 @@ impl Run {
             repeat,
             nodes,
             load,
+            load_highest,
             seconds: begun.elapsed().as_secs_f64(),
             end,
         }
@@ -273,8 +283,7 @@ fn insist(scenario: &Scenario, claim: &Claim, judgement: Judgement) -> Judgement
 
 /// Does not hold high CPU time against a node if other programs kept the machine busy.
 fn excuse_busy_machine(claim: &Claim, judgement: Judgement, load: &str) -> Judgement {
-    let busy =
-        load.split(' ').next().and_then(|l| l.parse::<f64>().ok()).is_none_or(|l| l > QUIET_LOAD);
+    let busy = load::last_minute(load).is_none_or(|load| load > QUIET_LOAD);
     match judgement {
         Judgement::Broken(measured) if busy && claim.needs_quiet_machine() => Judgement::Open(
             format!("{measured}, on a machine that was busy otherwise (load {load})"),
@@ -356,11 +365,10 @@ mod tests {
         );
     }
 
-    #[test]
-    fn a_profile_of_ours_must_keep_what_always_holds_and_a_peer_promised_nothing() {
-        let all = super::super::scenario::all();
-        let outcome = |ours, always, claim| Outcome {
-            scenario: all[0].clone(),
+    /// An outcome in which this claim did not hold.
+    fn outcome(ours: bool, always: bool, claim: Claim) -> Outcome {
+        Outcome {
+            scenario: super::super::scenario::all().remove(0),
             system: String::new(),
             ours,
             always,
@@ -368,12 +376,25 @@ mod tests {
             nodes: 3,
             backend: Backend::Emulator,
             load: String::new(),
+            load_highest: Some(2.0),
             seconds: 0.0,
             end: End::Played {
                 log: Log::new(3, 16),
                 judgements: vec![(claim, Judgement::Broken(String::new()))],
             },
-        };
+        }
+    }
+
+    #[test]
+    fn an_outcome_under_high_load_is_discarded_unless_it_is_a_failure() {
+        let of_peer = outcome(false, false, Claim::no_healthy_dead());
+        assert!(of_peer.is_discarded_at(2.0));
+        assert!(!of_peer.is_discarded_at(2.1));
+        assert!(!outcome(true, true, Claim::no_healthy_dead()).is_discarded_at(2.0));
+    }
+
+    #[test]
+    fn a_profile_of_ours_must_keep_what_always_holds_and_a_peer_promised_nothing() {
         let (always, slow) = (Claim::no_healthy_dead(), Claim::recovers_within_s(1.0));
         assert!(outcome(true, true, slow.clone()).is_failure());
         assert!(

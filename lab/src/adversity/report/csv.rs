@@ -1,6 +1,6 @@
 //! CSV tables for other programs.
 
-use super::figures;
+use super::figures::{self, Figure};
 use crate::adversity::observe::{death_reports, name};
 use crate::adversity::run::{End, Outcome};
 use benches::table::table;
@@ -42,7 +42,9 @@ pub(super) fn figures(outcomes: &[Outcome]) -> Vec<u8> {
     let mut rows = Vec::new();
     for outcome in outcomes {
         let End::Played { log, .. } = &outcome.end else { continue };
-        for figure in figures::of(log) {
+        let load =
+            outcome.load_highest.map(|value| Figure { name: "highest load", value, unit: "" });
+        for figure in figures::of(log).into_iter().chain(load) {
             let [scenario, system, repeat, nodes] = head(outcome);
             let (load, value) = (outcome.load.clone(), format!("{:.4}", figure.value));
             rows.push([

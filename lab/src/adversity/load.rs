@@ -1,7 +1,8 @@
-//! Delays the start of a scenario until the machine is quiet.
+//! The machine's load average: waits until it is low, and watches it during a scenario.
 
+use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::sync::{Mutex, PoisonError};
-use std::thread::sleep;
+use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
@@ -11,8 +12,31 @@ use super::fleet::{self, interrupt};
 /// The time between two starts. A start is the busiest part of a scenario.
 const SPACING: Duration = Duration::from_secs(2);
 const PATIENCE: Duration = Duration::from_secs(300);
+/// Linux updates the load average every five seconds, so this period misses no value.
+const WATCH_PERIOD: Duration = Duration::from_secs(1);
 
-/// Scenarios pass it one at a time.
+/// The average of the last minute, from the text of [`fleet::load`].
+pub(super) fn last_minute(averages: &str) -> Option<f64> {
+    averages.split(' ').next()?.parse().ok()
+}
+
+/// Does some work. Returns its result, and the highest load average during it.
+pub(super) fn highest_during<T>(work: impl FnOnce() -> T) -> (T, Option<f64>) {
+    let (working, ended) = channel::<()>();
+    let watcher = thread::spawn(move || {
+        let read = || last_minute(&fleet::load());
+        let mut highest = read()?;
+        while ended.recv_timeout(WATCH_PERIOD) == Err(RecvTimeoutError::Timeout) {
+            highest = highest.max(read()?);
+        }
+        Some(highest.max(read()?))
+    });
+    let result = work();
+    drop(working);
+    (result, watcher.join().ok().flatten())
+}
+
+/// Delays the start of a scenario until the machine is quiet. Scenarios pass it one at a time.
 #[derive(Debug)]
 pub(super) struct LoadGate {
     load_max: f64,
@@ -31,7 +55,7 @@ impl LoadGate {
         loop {
             sleep(SPACING);
             let averages = fleet::load();
-            let load = averages.split(' ').next().and_then(|load| load.parse::<f64>().ok());
+            let load = last_minute(&averages);
             if load.is_some_and(|load| load < self.load_max) || interrupt::happened() {
                 return Ok(());
             }
