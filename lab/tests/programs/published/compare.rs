@@ -1,12 +1,18 @@
 //! `docs/compare.md`, from the repeated runs beside other systems.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::published::manual::{line, publish, table};
 use crate::published::raw::{Figures, rows};
 
-const FILES: [&str; 3] =
-    ["compare/kill/figures.csv", "compare/frontier/figures.csv", "compare/faults/figures.csv"];
+const FILES: [&str; 6] = [
+    "compare/kill/figures.csv",
+    "compare/frontier/figures.csv",
+    "compare/frontier-chitchat/figures.csv",
+    "compare/partition/figures.csv",
+    "compare/pauses/figures.csv",
+    "compare/loss/figures.csv",
+];
 const REPEATS: usize = 5;
 const LOAD_MAX: f64 = 2.0;
 const SYSTEMS: [&str; 5] =
@@ -82,10 +88,18 @@ fn by_system<const N: usize>(
 }
 
 #[test]
-fn the_machine_was_quiet() {
-    for row in FILES.into_iter().flat_map(rows) {
-        let load: f64 = row["load"].split(' ').next().unwrap().parse().unwrap();
-        assert!(load < LOAD_MAX, "{row:?}");
+fn the_machine_was_as_quiet_as_the_page_says() {
+    let played: BTreeSet<(String, String)> = FILES
+        .into_iter()
+        .flat_map(rows)
+        .map(|row| (row["scenario"].clone(), row["system"].clone()))
+        .collect();
+    for (scenario, system) in played {
+        let loads = Runs::of(&scenario, &system).sorted("highest load", "");
+        let busy = loads.iter().filter(|load| **load >= LOAD_MAX).count();
+        // The one exception that "Method and limits" states.
+        let stated = usize::from(scenario == "kill" && system == "gossip");
+        assert_eq!(busy, stated, "{scenario} with {system}: {loads:?}");
     }
 }
 
