@@ -1,5 +1,6 @@
 //! Reading the observers' opinions, and announcing a pause to this node's observers.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::{Core, Node, NodeError, Now};
@@ -21,6 +22,12 @@ impl Node {
     pub async fn detector(&self, target: &NodeId) -> Result<Option<DetectorReading>, Stopped> {
         let target = target.clone();
         self.ask(move |core, now| core.detector(&target, now.boot)).await
+    }
+
+    /// The [`detector`](Self::detector) of each member that this node observes and has heard, all
+    /// read at the same moment. The cost grows with the neighbours, not with the cluster.
+    pub async fn detectors(&self) -> Result<BTreeMap<NodeId, DetectorReading>, Stopped> {
+        self.ask(|core, now| core.detectors(now.boot)).await
     }
 
     /// The opinions that `observer` holds of the nodes that it observes. The call scans all members

@@ -73,6 +73,9 @@ const EXCLUDED_UNTIL: (&str, &str) = (
 /// The most members that get a sample of their own, so that a fault cannot flood the monitoring.
 const EXCLUSIONS_MAX: usize = 32;
 const RTT: (&str, &str) = ("gossip_rtt_seconds", "Round-trip time to neighbours");
+const MEMBER_PHI: (&str, &str) = ("gossip_member_phi", "Suspicion level of a neighbour");
+const MEMBER_TIMEOUT: (&str, &str) =
+    ("gossip_member_timeout_seconds", "The silence after which this node would doubt a neighbour");
 
 /// The `reason` labels of rejected datagrams. All kinds of corruption share one label.
 const REASONS: [(&str, &[Reject]); 5] = [
@@ -111,6 +114,7 @@ impl Node {
             1.0,
         );
         self.collect_members(&mut all, now);
+        self.collect_detectors(&mut all, now);
         self.collect_quorum(&mut all, now);
         if let Some(status) = self.store_status(now) {
             super::store::collect(&mut all, &status);
@@ -169,6 +173,19 @@ impl Node {
         }
     }
 
+    /// Only present neighbours have samples, so their number does not grow with the cluster.
+    fn collect_detectors(&self, all: &mut Collector, now: Now) {
+        let readings = self.detectors(now.boot);
+        // Two loops, because samples of the same name must be adjacent.
+        for (member, reading) in &readings {
+            all.add(Kind::Gauge, MEMBER_PHI, &[("member", member.as_str())], reading.phi);
+        }
+        for (member, reading) in &readings {
+            let timeout = reading.timeout.as_secs_f64();
+            all.add(Kind::Gauge, MEMBER_TIMEOUT, &[("member", member.as_str())], timeout);
+        }
+    }
+
     /// A node that knows of no key/value state has none of these metrics.
     fn collect_state(&self, all: &mut Collector) {
         let Some(snapshot) = self.state() else { return };
@@ -183,21 +200,22 @@ impl Node {
         let longest = snapshot.iter().map(|(_, state)| state.behind_for()).max();
         let help = "The longest that a copy of key/value state has waited for a newer version";
         all.gauge("gossip_state_behind_seconds", help, longest.unwrap_or_default().as_secs_f64());
-        let own = snapshot.of(&self.identity().id).map_or((0, 0), |own| (own.len(), own.size()));
-        let total = snapshot
+        let (own_keys, own_size) =
+            snapshot.of(&self.identity().id).map_or((0, 0), |own| (own.len(), own.size()));
+        let (total_keys, total_size) = snapshot
             .iter()
             .fold((0, 0), |(keys, size), (_, of)| (keys + of.len(), size + of.size()));
         let limits = self.config();
-        for (of, (keys, size), max) in
-            [("own", own, limits.state_member_max), ("all", total, limits.state_total_max)]
-        {
-            for (metric, value) in [
-                (("gossip_state_keys", "Keys in key/value state"), keys),
-                (("gossip_state_bytes", "Size of key/value state, as its limits count it"), size),
-                (("gossip_state_limit_bytes", "Limit on the size of key/value state"), max),
-            ] {
-                all.add(Kind::Gauge, metric, &[("of", of)], value as f64);
-            }
+        let keys = ("gossip_state_keys", "Keys in key/value state");
+        let size = ("gossip_state_bytes", "Size of key/value state, as its limits count it");
+        let limit = ("gossip_state_limit_bytes", "Limit on the size of key/value state");
+        for (metric, of_own, of_all) in [
+            (keys, own_keys, total_keys),
+            (size, own_size, total_size),
+            (limit, limits.state_member_max, limits.state_total_max),
+        ] {
+            all.add(Kind::Gauge, metric, &[("of", "own")], of_own as f64);
+            all.add(Kind::Gauge, metric, &[("of", "all")], of_all as f64);
         }
         let stats = self.state_stats();
         for (direction, bytes) in [("received", stats.received_bytes), ("sent", stats.sent_bytes)] {

@@ -14,7 +14,8 @@
 //!
 //! Push-based exporters retain the last value, so `gossip_lease_token` outlives a lease there. Use
 //! fixed lease names, and look up the current holders in the text above or in the
-//! [view](crate::Node::view).
+//! [view](crate::Node::view). Likewise, a sample with the label `member` outlives that member
+//! there. If members keep getting new names, skip those samples, or let idle series expire.
 //!
 //! For the `metrics` facade, call this every few seconds:
 //!
@@ -70,8 +71,7 @@ pub use crate::core::events::counters::Counters;
 
 /// All metrics of a node at one moment. Created by [`Node::metrics`](crate::Node::metrics).
 ///
-/// Their number depends on the node's own leases, not on the size of the cluster: no label names
-/// another node.
+/// Their number depends on the node's own leases and neighbours, not on the size of the cluster.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Metrics(Vec<Metric>);
 

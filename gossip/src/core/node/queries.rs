@@ -208,6 +208,20 @@ impl Node {
         self.detection.reading(&self.cx, id.key(), now)
     }
 
+    /// The [`detector`](Self::detector) of each neighbour that this node has heard. The cost grows
+    /// with the neighbours, not with the cluster.
+    pub fn detectors(&self, now: Duration) -> BTreeMap<NodeId, DetectorReading> {
+        let mut readings = BTreeMap::new();
+        for peer in self.detection.peers().neighbours() {
+            if let Some(slot) = self.membership.members.listed(peer.key)
+                && let Some(reading) = self.detection.reading(&self.cx, peer.key, now)
+            {
+                readings.insert(slot.record.identity.id.clone(), reading);
+            }
+        }
+        readings
+    }
+
     /// An observer's opinion of each node that it observes, with that node's name. Empty if the
     /// observer is not a member.
     pub fn opinions(&self, observer: &NodeId, now: Duration) -> Vec<(NodeId, Suspicion)> {
