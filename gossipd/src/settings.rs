@@ -118,6 +118,7 @@ impl Settings {
             setting.value = match &*setting.name {
                 "interval" => config["interval"].as_str().map(str::to_owned),
                 "watch-interval" => config["watch_interval"].as_str().map(str::to_owned),
+                "silence-max" => config["silence_max"].as_str().map(str::to_owned),
                 "forget-after" => config["forget_after"].as_str().map(str::to_owned),
                 "state-kept" => config["state_kept"].as_str().map(str::to_owned),
                 "state-member-max" | "state-total-max" | "state-rate" => {

@@ -103,6 +103,10 @@ pub struct NodeOptions {
     /// ten times rarer, and detection slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
+    /// Suspect a member that is silent for longer, whatever its suspicion level, 5 intervals to 24h
+    /// [default: 50 intervals, at least 5s]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    silence_max: Option<Duration>,
     /// How many members probe a silent member indirectly before this one suspects it. 0 turns
     /// indirect probes off
     #[arg(long, visible_alias = "indirect-probes", value_name = "COUNT", default_value_t = 3)]
@@ -190,6 +194,9 @@ impl NodeOptions {
         }
         if let Some(interval) = self.interval {
             config = config.interval(interval);
+        }
+        if let Some(longest) = self.silence_max {
+            config = config.silence_max(longest);
         }
         if let Some(length) = self.lease_length {
             config = config.lease(length);
