@@ -20,6 +20,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use gossip::NodeId;
 use gossip::error::{NodeError, Stopped};
+use gossip::member::DetectorReading;
 use gossip::pool::Filter;
 use gossip::report::{self, Line};
 use gossip::state::WriteError;
@@ -190,12 +191,19 @@ pub(crate) struct Member {
     pub(crate) unreachable: bool,
     #[serde(default)]
     pub(crate) exclusion: Option<Exclusion>,
+    /// The agent's suspicion level for it. Null unless the agent observes it and has heard it.
+    #[serde(default)]
+    pub(crate) phi: Option<f64>,
+    /// After how many seconds of silence the agent would doubt it. Null if `phi` is.
+    #[serde(default)]
+    pub(crate) timeout: Option<f64>,
 }
 
 impl Member {
     pub(crate) fn new(
         member: &gossip::Member,
         exclusions: &BTreeMap<NodeId, gossip::pool::Exclusion>,
+        reading: Option<&DetectorReading>,
     ) -> Self {
         // A partially connected member is suspected without a link too, although it answers.
         let unreachable = member.opinion == Some(gossip::Opinion::Suspect)
@@ -203,8 +211,15 @@ impl Member {
             && !member.record.metadata.is_partially_connected();
         let exclusion = exclusions.get(&member.record.identity.id).copied().map(Exclusion::from);
         let usable = Filter::default().admits(member) && exclusion.is_none();
-        Self { member: member.into(), usable, unreachable, exclusion }
+        let phi = reading.map(|reading| finite_phi(reading.phi));
+        let timeout = reading.map(|reading| reading.timeout.as_secs_f64());
+        Self { member: member.into(), usable, unreachable, exclusion, phi, timeout }
     }
+}
+
+/// JSON has only finite numbers. Any other would be written as null, which means "not observed".
+pub(crate) fn finite_phi(phi: f64) -> f64 {
+    if phi.is_finite() { phi } else { f64::MAX }
 }
 
 /// All members, or some, sorted by name.

@@ -30,6 +30,10 @@ pub(crate) struct About {
     pub(crate) unreachable: bool,
     #[serde(default)]
     pub(crate) exclusion: Option<Exclusion>,
+    #[serde(default)]
+    pub(crate) phi: Option<f64>,
+    #[serde(default)]
+    pub(crate) timeout: Option<f64>,
     /// For how many seconds it has announced to be silent.
     pub(crate) pause: Option<f64>,
     /// Round trip to it in seconds, if the agent observes it.

@@ -19,6 +19,9 @@ pub(crate) struct Members {
     /// Only those with this metadata
     #[arg(long, value_name = "KEY=VALUE", value_parser = pair)]
     meta: Vec<(String, String)>,
+    /// Also show the suspicion level φ and the timeout of each member that this agent observes
+    #[arg(long)]
+    levels: bool,
 }
 
 impl Members {
@@ -32,7 +35,7 @@ impl Members {
             _ = write!(path, "meta.{}={}&", in_path(key), in_path(value));
         }
         let answer = shell.agent().await?.get(&path).await?;
-        shell.print(&answer, |Answer { members }| describe(&members))
+        shell.print(&answer, |Answer { members }| describe(&members, self.levels))
     }
 }
 
@@ -50,8 +53,8 @@ impl Forget {
 }
 
 /// The table, and below it a line for each member that the default pool keeps out.
-fn describe(members: &[Member]) -> String {
-    let mut text = table(members).to_string();
+fn describe(members: &[Member], with_levels: bool) -> String {
+    let mut text = table(members, with_levels).to_string();
     for Member { member, exclusion, .. } in members {
         if let Some(exclusion) = exclusion {
             let name = plain(member.node.as_str());
@@ -61,21 +64,27 @@ fn describe(members: &[Member]) -> String {
     text
 }
 
-fn table(members: &[Member]) -> Table {
-    let mut table = Table::new(&["name", "verdict", "suspected by", "address", "metadata"]);
-    for Member { member, unreachable, .. } in members {
+fn table(members: &[Member], with_levels: bool) -> Table {
+    let mut headings = vec!["name", "verdict", "suspected by"];
+    if with_levels {
+        headings.extend(["φ", "timeout"]);
+    }
+    headings.extend(["address", "metadata"]);
+    let mut table = Table::new(&headings);
+    for Member { member, unreachable, phi, timeout, .. } in members {
         let accusers = match member.accusers {
             _ if *unreachable => "unreachable".to_owned(),
             0 => "nobody".to_owned(),
             count => count.to_string(),
         };
-        table.row([
-            member.node.to_string(),
-            member.verdict.to_string(),
-            accusers,
-            member.addr.to_string(),
-            pairs(&member.metadata),
-        ]);
+        let mut cells = vec![member.node.to_string(), member.verdict.to_string(), accusers];
+        if with_levels {
+            let absent = || "-".to_owned();
+            cells.push(phi.map_or_else(absent, |phi| format!("{phi:.1}")));
+            cells.push(timeout.map_or_else(absent, |seconds| format!("{seconds:.3}s")));
+        }
+        cells.extend([member.addr.to_string(), pairs(&member.metadata)]);
+        table.row(cells);
     }
     table
 }

@@ -151,6 +151,8 @@ mod tests {
             usable: false,
             unreachable: false,
             exclusion: None,
+            phi: None,
+            timeout: None,
             pause: None,
             rtt: None,
             clock: None,

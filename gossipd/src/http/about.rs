@@ -11,7 +11,7 @@ use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict};
 
 use super::request::Named;
 use crate::access::ToRead;
-use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem};
+use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem, finite_phi};
 use crate::event_log::Entry;
 
 /// The largest number of events in an answer.
@@ -37,10 +37,12 @@ pub(super) async fn about(
     let votes = node.voter_health().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
     let exclusions = agent.exclusions().await?;
-    let described_member = member.as_ref().map(|member| Member::new(member, &exclusions));
-    let (usable, unreachable) = described_member
+    let reading = node.detector(&id).await?;
+    let described_member =
+        member.as_ref().map(|member| Member::new(member, &exclusions, reading.as_ref()));
+    let (usable, unreachable, phi, timeout) = described_member
         .as_ref()
-        .map(|member| (member.usable, member.unreachable))
+        .map(|member| (member.usable, member.unreachable, member.phi, member.timeout))
         .unwrap_or_default();
     let listed = described_member.map(|member| member.member);
     let record = member.as_ref().map(|member| &member.record);
@@ -51,7 +53,7 @@ pub(super) async fn about(
             since,
             observer: said.observer,
             opinion: said.opinion.into(),
-            phi: if said.phi.is_finite() { said.phi } else { f64::MAX },
+            phi: finite_phi(said.phi),
         }
     };
     Ok(Json(About {
@@ -72,6 +74,8 @@ pub(super) async fn about(
         usable,
         unreachable,
         exclusion: exclusions.get(&id).copied().map(Into::into),
+        phi,
+        timeout,
         pause: record.and_then(|record| match record.status {
             Status::Pausing { max } => Some(max.get().as_secs_f64()),
             _ => None,

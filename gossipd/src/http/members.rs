@@ -20,8 +20,11 @@ pub(super) async fn members(
     Params(params): Params<Vec<(String, String)>>,
 ) -> Result<Json<Members>, Problem> {
     let (members, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
-    let mut members: Vec<Member> =
-        members.iter().map(|member| Member::new(member, &exclusions)).collect();
+    let readings = agent.node().detectors().await?;
+    let mut members: Vec<Member> = members
+        .iter()
+        .map(|member| Member::new(member, &exclusions, readings.get(&member.record.identity.id)))
+        .collect();
     for (name, value) in &params {
         match (metadata_filter(name, value)?, &**name, &**value) {
             (Some((key, value)), ..) => {

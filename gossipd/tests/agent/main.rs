@@ -13,6 +13,7 @@ mod forget;
 mod hostile;
 mod idle;
 mod leases;
+mod levels;
 mod limits;
 mod links;
 mod metadata;
