@@ -7,7 +7,9 @@ use std::time::{Duration, Instant};
 use crossterm::event::{self, Event as Input, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 use fleet::State;
 use fleet::interrupt::Interrupted;
+use gossip::report::QuorumStatus;
 
+use crate::event_log::EventLog;
 use crate::model::Model;
 use crate::nodes::{LEASE, Nodes};
 use crate::screen::Screen;
@@ -42,6 +44,7 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
     for index in 0..nodes.len() {
         nodes.start(index)?;
     }
+    let mut log = EventLog::new(nodes.len())?;
     let mut screen = Screen::open()?;
     let keys = read_keys();
     let mut live = Live { nodes, model, shown: Shown::default(), loss: 0 };
@@ -50,6 +53,7 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
         look = look.wrapping_add(1);
         let until = Instant::now() + POLL_INTERVAL;
         while let Some(heard) = live.nodes.hear(until)? {
+            log.record(&heard);
             live.model.hear(heard);
         }
         live.model.keep_latest_facts();
@@ -77,6 +81,8 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
             }
         }
         if key.is_some() || look.is_multiple_of(REDRAW_EVERY) {
+            live.shown.seen_by = live.seen_by();
+            live.shown.events = log.entries(live.shown.seen_by, live.nodes.elapsed());
             let states = (0..live.nodes.len()).map(|index| live.nodes.state(index)).collect();
             let table =
                 Table { plan: live.nodes.plan(), states, model: live.model, shown: &live.shown };
@@ -108,6 +114,19 @@ struct Live<'a> {
 }
 
 impl Live<'_> {
+    /// The node whose events are shown. It changes only when that node fails or loses the
+    /// majority, since a node that comes back has not seen its own failure.
+    fn seen_by(&self) -> usize {
+        let current = self.shown.seen_by;
+        let mut working = self.nodes.in_state(State::Running);
+        working.retain(|&index| !self.shown.broken.is_silent(index));
+        let rank = |&index: &usize| {
+            let in_quorum = self.model.quorum[index].standing == Some(QuorumStatus::InQuorum);
+            (!in_quorum, index != current)
+        };
+        working.into_iter().min_by_key(rank).unwrap_or(current)
+    }
+
     /// Executes the command for a key, and returns a message for the user.
     fn on_key(&mut self, key: KeyCode) -> anyhow::Result<String> {
         let count = self.nodes.len();
@@ -151,6 +170,7 @@ impl Live<'_> {
                 self.nodes.command(chosen, "leave");
                 format!("{name} was asked to leave")
             }
+            KeyCode::Char('x') => self.toggle_silence(chosen),
             KeyCode::Char('a') => self.toggle_lease(chosen),
             KeyCode::Char('w') => self.toggle_clock(chosen),
             KeyCode::Char('c') => self.toggle_link(chosen, (chosen + 1) % count),
@@ -168,6 +188,20 @@ impl Live<'_> {
     fn choose(&mut self, index: usize) -> String {
         self.shown.chosen = index;
         String::new()
+    }
+
+    fn toggle_silence(&mut self, index: usize) -> String {
+        let name = Nodes::name(index);
+        let silent = !self.shown.broken.is_silent(index);
+        if self.nodes.state(index) == State::Down {
+            return format!("{name} is down; press r to start it");
+        }
+        self.shown.broken.set_silent(self.nodes, index, silent);
+        if silent {
+            format!("{name} is silent, as if its host had lost power; press x again to end that")
+        } else {
+            format!("{name} sends and receives again")
+        }
     }
 
     fn toggle_link(&mut self, a: usize, b: usize) -> String {

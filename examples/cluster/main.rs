@@ -10,6 +10,7 @@
 //! emulates link faults, so no privileges are needed.
 
 mod broken;
+mod event_log;
 mod live;
 mod model;
 mod nodes;
@@ -30,7 +31,7 @@ use model::Model;
 use nodes::{Nodes, Plan, TimeIsOver};
 
 /// Starts a cluster of node processes on this machine, shows which node suspects which, and lets
-/// you kill, pause and disconnect nodes
+/// you kill, silence, pause and disconnect nodes
 ///
 /// Without a terminal, prints events line by line until interrupted. All node processes exit with
 /// this one, however it exits.
@@ -113,11 +114,13 @@ fn show(args: &Args) -> anyhow::Result<bool> {
         );
     }
     interrupt::listen()?;
+    let is_terminal = std::io::stdout().is_terminal() && std::io::stdin().is_terminal();
+    let shows_table = is_terminal && !args.plain && !args.tour;
     let plan = Plan {
         count: usize::from(args.nodes),
         interval: Duration::from_millis(args.interval_ms),
         threshold: args.threshold,
-        opinions: args.page.is_some(),
+        opinions: shows_table || args.page.is_some(),
     };
     let mut nodes = Nodes::new(plan, args.seconds.map(Duration::from_secs))?;
     if let Some(port) = args.page {
@@ -128,7 +131,7 @@ fn show(args: &Args) -> anyhow::Result<bool> {
     if args.tour {
         return tour::play(&mut nodes, &mut model);
     }
-    if !args.plain && std::io::stdout().is_terminal() && std::io::stdin().is_terminal() {
+    if shows_table {
         live::show(&mut nodes, &mut model)?;
     } else {
         live::print(&mut nodes, &mut model)?;

@@ -7,10 +7,11 @@ use std::ops::Range;
 
 use crossterm::style::{Attribute, Color};
 use fleet::State;
-use gossip::report::{Opinion, QuorumStatus, Report, Verdict};
+use gossip::report::{Opinion, QuorumStatus, Verdict};
 
 use crate::broken::Broken;
-use crate::model::{Held, Model, What};
+use crate::event_log::Entry;
+use crate::model::{Held, Model};
 use crate::nodes::{Nodes, Plan};
 
 /// A piece of a line.
@@ -23,6 +24,10 @@ pub(crate) struct Shown {
     pub(crate) chosen: usize,
     pub(crate) broken: Broken,
     pub(crate) message: String,
+    /// The node whose events are shown.
+    pub(crate) seen_by: usize,
+    /// Oldest first.
+    pub(crate) events: Vec<Entry>,
 }
 
 /// Everything that there is to show.
@@ -34,11 +39,12 @@ pub(crate) struct Table<'a> {
     pub(crate) shown: &'a Shown,
 }
 
-const HELP: [&str; 12] = [
+const HELP: [&str; 13] = [
     "1-9 ↑↓ select",
     "k kill",
+    "x silence",
     "r restart",
-    "p pause/resume",
+    "p pause",
     "v leave",
     "a lease",
     "c cut link to next",
@@ -48,16 +54,27 @@ const HELP: [&str; 12] = [
     "h heal all",
     "q quit",
 ];
-/// From this width on, each node's incarnation, view and quorum status have their own columns.
-const WIDE: usize = 110;
+/// The headings left of the cells in the wide layout.
+const WIDE_HEADINGS: &str =
+    "  node process  incarnation  verdict   quorum    view  clock      suspected by";
+/// The heading right of the cells in the wide layout.
+const LEASE_HEADING: &str = "  lease (token)";
+/// The wide layout is used if it has room for the cells of all nodes, or of this many.
+const WIDE_CELLS_MIN: usize = 9;
+const CELL_WIDTH: usize = 5;
+/// The width of the columns `node` and `suspected by` in the compact layout.
+const COMPACT_WIDTH: usize = 19;
+/// The bounds on the width of its column `state`. The lower lets nine nodes fit in 80 columns.
+const STATE_WIDTH_MIN: usize = 16;
+const STATE_WIDTH_MAX: usize = 32;
 /// How many events are always visible.
-const FACTS_MIN: usize = 3;
+const EVENTS_MIN: usize = 3;
 
 /// The visible part of the table.
 struct Viewport {
     wide: bool,
-    /// The width of a cell.
-    cell: usize,
+    /// The width of the column `state` in the compact layout.
+    state_width: usize,
     rows: Range<usize>,
     columns: Range<usize>,
 }
@@ -67,13 +84,13 @@ impl Table<'_> {
     pub(crate) fn lines(&self, width: usize, height: usize) -> Vec<Vec<Piece>> {
         let help = help(width);
         // Besides the rows: four lines above them, and the legend with what belongs to it.
-        let rows = height.saturating_sub(4 + 3 + FACTS_MIN + help.len());
+        let rows = height.saturating_sub(4 + 3 + EVENTS_MIN + help.len());
         let viewport = self.viewport(width, rows);
         let mut lines = self.head(&viewport, width);
         lines.extend(viewport.rows.clone().map(|index| self.row(&viewport, index)));
         lines.extend(self.legend(&viewport));
-        let facts = self.facts(height.saturating_sub(lines.len() + help.len()));
-        lines.extend(facts);
+        let events = self.events(width, height.saturating_sub(lines.len() + help.len()));
+        lines.extend(events);
         lines.extend(help.into_iter().map(|text| vec![(Color::Reset, Attribute::Reverse, text)]));
         lines.truncate(height);
         lines
@@ -81,12 +98,15 @@ impl Table<'_> {
 
     fn viewport(&self, width: usize, rows: usize) -> Viewport {
         let (count, chosen) = (self.states.len(), self.shown.chosen);
-        let wide = width >= WIDE;
-        let (before, cell) = if wide { (84, 7) } else { (33, 5) };
-        let columns = width.saturating_sub(before) / cell;
+        let wide_width = WIDE_HEADINGS.len() + LEASE_HEADING.len();
+        let wide = width >= wide_width + CELL_WIDTH * count.min(WIDE_CELLS_MIN);
+        let spare = width.saturating_sub(COMPACT_WIDTH + CELL_WIDTH * count);
+        let state_width = spare.clamp(STATE_WIDTH_MIN, STATE_WIDTH_MAX);
+        let used = if wide { wide_width } else { COMPACT_WIDTH + state_width };
+        let columns = width.saturating_sub(used) / CELL_WIDTH;
         Viewport {
             wide,
-            cell,
+            state_width,
             rows: around(chosen, count, rows),
             columns: around(chosen, count, columns),
         }
@@ -101,27 +121,16 @@ impl Table<'_> {
         );
         let long = " A majority of the voters (*) decides verdicts, in numbered views. Cells: how \
                     strongly the row suspects the column (φ).";
-        let short = " Cells: how strongly the row suspects the column (φ). * votes.";
+        let short = " Cells: how strongly the row suspects the column (φ). * marks a voter.";
         let meaning = if long.chars().count() <= width { long } else { short };
-        let names: String = viewport
-            .columns
-            .clone()
-            .map(|i| format!("{:>width$}", Nodes::name(i), width = viewport.cell))
-            .collect();
-        let (heads, last) = match viewport.wide {
-            true => (
-                "   node    process   inc.  verdict     quorum      view  clock       suspected \
-                 by   ",
-                "   lease (token)",
-            ),
-            false => ("  node is                accusers", ""),
+        let names: String =
+            viewport.columns.clone().map(|i| format!("{:>CELL_WIDTH$}", Nodes::name(i))).collect();
+        let headings = if viewport.wide {
+            format!("{WIDE_HEADINGS}{names}{LEASE_HEADING}")
+        } else {
+            format!("  node {:<width$}suspected by{names}", "state", width = viewport.state_width)
         };
-        vec![
-            vec![(Color::Reset, Attribute::Bold, title)],
-            dim(meaning),
-            Vec::new(),
-            dim(&format!("{heads}{names}{last}")),
-        ]
+        vec![vec![(Color::Reset, Attribute::Bold, title)], dim(meaning), Vec::new(), dim(&headings)]
     }
 
     fn row(&self, viewport: &Viewport, index: usize) -> Vec<Piece> {
@@ -131,13 +140,13 @@ impl Table<'_> {
         let mut pieces = if viewport.wide {
             self.in_columns(index, &name, chosen)
         } else {
-            self.in_words(index, &name, chosen)
+            self.in_words(index, &name, chosen, viewport.state_width)
         };
-        pieces.extend(viewport.columns.clone().map(|target| self.cell(viewport, index, target)));
+        pieces.extend(viewport.columns.clone().map(|target| self.cell(index, target)));
         if viewport.wide && self.states[index] != State::Down {
             let held = self.model.quorum[index].held.iter();
             pieces.extend(held.map(|(lease, token)| {
-                (Color::Cyan, Attribute::Bold, format!("   {lease} ({token})"))
+                (Color::Cyan, Attribute::Bold, format!("  {lease} ({token})"))
             }));
         }
         pieces
@@ -150,24 +159,24 @@ impl Table<'_> {
         let incarnation =
             self.model.incarnations[index].map_or(String::new(), |number| number.to_string());
         let (process, verdict) = (self.process(index), self.verdict(index));
-        let (standing, clock, accused) =
-            (self.standing(index), self.clock(index), self.accused(index));
+        let (standing, clock, suspected_by) =
+            (self.standing(index), self.clock(index), self.suspected_by(index));
         let plain = Attribute::Reset;
         vec![
-            (Color::Cyan, Attribute::Bold, if chosen { " ▸ " } else { "   " }.to_owned()),
-            (Color::Reset, Attribute::Bold, format!("{name:<8}")),
-            (process.0, plain, format!("{:<10}", process.1)),
-            (Color::Reset, plain, format!("{incarnation:>4}  ")),
-            (verdict.0, plain, format!("{:<12}", verdict.1)),
+            (Color::Cyan, Attribute::Bold, if chosen { "▸ " } else { "  " }.to_owned()),
+            (Color::Reset, Attribute::Bold, format!("{name:<5}")),
+            (process.0, plain, format!("{:<9}", process.1)),
+            (Color::Reset, plain, format!("{incarnation:>11}  ")),
+            (verdict.0, plain, format!("{:<10}", verdict.1)),
             (standing.0, plain, format!("{:<10}", standing.1)),
-            (Color::Reset, plain, format!("{epoch:>6}  ")),
-            (clock.0, plain, format!("{:<12}", clock.1)),
-            (accused.0, plain, format!("{:<15}", accused.1)),
+            (Color::Reset, plain, format!("{epoch:>4}  ")),
+            (clock.0, plain, format!("{:<11}", clock.1)),
+            (suspected_by.0, plain, format!("{:<12}", suspected_by.1)),
         ]
     }
 
     /// A node's state in the compact layout: only what is unusual.
-    fn in_words(&self, index: usize, name: &str, chosen: bool) -> Vec<Piece> {
+    fn in_words(&self, index: usize, name: &str, chosen: bool, width: usize) -> Vec<Piece> {
         let (process, verdict, standing) =
             (self.process(index), self.verdict(index), self.standing(index));
         let mut said = Vec::new();
@@ -178,24 +187,30 @@ impl Table<'_> {
             Some(standing)
                 .filter(|(_, word)| is_running && !["", "in quorum"].contains(&word.as_str())),
         );
-        said.extend(Some(self.clock(index)).filter(|(color, _)| *color == Color::Yellow));
+        if self.clock(index).0 == Color::Yellow {
+            said.push((Color::Yellow, "wrong clock".to_owned()));
+        }
         let held =
             self.model.quorum[index].held.iter().filter(|_| self.states[index] != State::Down);
-        said.extend(held.map(|(lease, token)| (Color::Cyan, format!("{lease} ({token})"))));
+        said.extend(held.map(|(_, token)| (Color::Cyan, format!("lease, token {token}"))));
         let color = said.iter().map(|(color, _)| *color).max_by_key(|color| *color == Color::Red);
-        let words: Vec<String> = said.into_iter().map(|(_, word)| word).collect();
-        let words = if words.is_empty() { "well".to_owned() } else { words.join(", ") };
-        let accused = self.accused(index);
+        let mut words: Vec<String> = said.into_iter().map(|(_, word)| word).collect();
+        while words.len() > 1 && words.join(", ").chars().count() >= width {
+            words.pop();
+        }
+        let words = if words.is_empty() { "running".to_owned() } else { words.join(", ") };
+        let suspected_by = self.suspected_by(index);
         vec![
             (Color::Cyan, Attribute::Bold, if chosen { "▸ " } else { "  " }.to_owned()),
             (Color::Reset, Attribute::Bold, format!("{name:<5}")),
-            (color.unwrap_or(Color::Green), Attribute::Reset, format!("{words:<18.17}")),
-            (accused.0, Attribute::Reset, format!("{:<8}", accused.1)),
+            (color.unwrap_or(Color::Green), Attribute::Reset, format!("{words:<width$.width$}")),
+            (suspected_by.0, Attribute::Reset, format!("{:<12}", suspected_by.1)),
         ]
     }
 
     fn process(&self, index: usize) -> (Color, String) {
         let (color, word) = match self.states[index] {
+            State::Running if self.shown.broken.is_silent(index) => (Color::Yellow, "silent"),
             State::Running if self.model.ready[index] => (Color::Green, "running"),
             State::Running => (Color::Cyan, "joining"),
             State::Paused => (Color::Yellow, "paused"),
@@ -249,7 +264,7 @@ impl Table<'_> {
     }
 
     /// How many observers suspect a node.
-    fn accused(&self, index: usize) -> (Color, String) {
+    fn suspected_by(&self, index: usize) -> (Color, String) {
         let suspects =
             |by: &usize| self.held(*by, index).is_some_and(|held| held.opinion == Opinion::Suspect);
         let observers = self.running().filter(|&by| by != index).count();
@@ -267,7 +282,7 @@ impl Table<'_> {
         self.model.held(by, target).filter(|_| self.states[by] == State::Running && !gone)
     }
 
-    fn cell(&self, viewport: &Viewport, index: usize, target: usize) -> Piece {
+    fn cell(&self, index: usize, target: usize) -> Piece {
         let mark = if self.shown.broken.is_cut(index, target) { "╱" } else { " " };
         let (color, text) = match self.held(index, target) {
             _ if index == target => (Color::DarkGrey, "·".to_owned()),
@@ -282,7 +297,7 @@ impl Table<'_> {
             Some(Held { phi, .. }) => (Color::Green, format!("{} ", level(phi))),
         };
         let bold = if color == Color::Red { Attribute::Bold } else { Attribute::Reset };
-        (color, bold, format!("{mark}{text:>width$}", width = viewport.cell - 1))
+        (color, bold, format!("{mark}{text:>width$}", width = CELL_WIDTH - 1))
     }
 
     fn legend(&self, viewport: &Viewport) -> [Vec<Piece>; 3] {
@@ -296,27 +311,23 @@ impl Table<'_> {
             false => String::new(),
         };
         let message = (Color::Cyan, Attribute::Bold, format!(" {}", self.shown.message));
-        [dim(&format!(" ! suspects   ? unsure   ╱ link cut{scroll}")), vec![message], Vec::new()]
+        let events = dim(&format!(" Events, as {} sees them:", Nodes::name(self.shown.seen_by)));
+        [dim(&format!(" ! suspects   ? unsure   ╱ link cut{scroll}")), vec![message], events]
     }
 
     /// The latest events that fit in `room` lines.
-    fn facts(&self, room: usize) -> Vec<Vec<Piece>> {
-        let facts = &self.model.facts[self.model.facts.len().saturating_sub(room)..];
-        let line = |fact: &crate::model::Fact| {
-            let color = match &fact.what {
-                What::Reported(Report::Suspected { .. }) => Color::Red,
-                What::Reported(
-                    Report::Verdict { .. } | Report::Standing { .. } | Report::Lease { .. },
-                ) => Color::Cyan,
-                What::Reported(Report::Trusted { .. } | Report::Ready { .. }) => Color::Green,
-                What::Reported(Report::Error { .. }) | What::Complained => Color::Magenta,
-                _ => Color::Reset,
-            };
-            let at = format!("{:8.2} s  ", fact.at.as_secs_f64());
-            let text = format!("{:>4} {}", Nodes::name(fact.by), fact.text);
-            vec![(Color::DarkGrey, Attribute::Reset, at), (color, Attribute::Reset, text)]
-        };
-        let mut lines: Vec<_> = facts.iter().map(line).collect();
+    fn events(&self, width: usize, room: usize) -> Vec<Vec<Piece>> {
+        let mut lines = Vec::new();
+        for event in &self.shown.events {
+            let color = if event.is_error { Color::Magenta } else { Color::Reset };
+            let mut margin = format!("{:8.2} s  ", event.seconds);
+            for text in wrap(event.text.split(' '), " ", width.saturating_sub(margin.len())) {
+                let time = (Color::DarkGrey, Attribute::Reset, margin.clone());
+                lines.push(vec![time, (color, Attribute::Reset, text)]);
+                margin = " ".repeat(margin.len());
+            }
+        }
+        lines.drain(..lines.len().saturating_sub(room));
         lines.resize_with(room, Vec::new);
         lines
     }
@@ -339,18 +350,23 @@ fn level(phi: f64) -> String {
 
 /// The key help, wrapped to this width.
 fn help(width: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for key in HELP {
-        let line = lines.last().map_or(0, |line| line.chars().count());
-        if line > 0 && line + 3 + key.chars().count() > width {
-            lines.push(String::new());
-        }
-        if let Some(line) = lines.last_mut() {
-            line.push_str(if line.is_empty() { " " } else { "   " });
-            line.push_str(key);
+    let width = width.saturating_sub(1);
+    wrap(HELP, "   ", width).iter().map(|line| format!(" {line:<width$}")).collect()
+}
+
+/// Joins `parts` with `gap` into lines of at most this width. A longer part gets its own line.
+fn wrap<'a>(parts: impl IntoIterator<Item = &'a str>, gap: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for part in parts {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + gap.len() + part.chars().count() <= width => {
+                line.push_str(gap);
+                line.push_str(part);
+            }
+            _ => lines.push(part.to_owned()),
         }
     }
-    lines.iter().map(|line| format!("{line:<width$}")).collect()
+    lines
 }
 
 #[cfg(test)]
@@ -380,7 +396,9 @@ mod tests {
                 model.hear(Heard { at: Duration::ZERO, by, what: Printed::Line(line) });
             }
         }
-        let shown = Shown { chosen, ..Shown::default() };
+        let text = "n1, n2, n3 and n4 suspect n5: its port is closed (ICMP port unreachable)";
+        let events = vec![Entry { seconds: 1.0, text: text.to_owned(), is_error: false }];
+        let shown = Shown { chosen, events, ..Shown::default() };
         let table = Table {
             plan: &plan,
             states: vec![State::Running; count],
@@ -404,6 +422,18 @@ mod tests {
                 assert_eq!(all.matches(&cell).count(), count - 1, "{cell} in\n{all}");
             }
         }
+    }
+
+    #[test]
+    fn no_line_is_cut_off_from_80_columns_on() {
+        for count in [2, 5, 12] {
+            for width in 80..=160 {
+                let lines = draw(count, 0, (width, 24));
+                assert!(lines.iter().all(|line| line.chars().count() <= width), "{lines:#?}");
+                assert!(lines.iter().any(|line| line.ends_with("unreachable)")), "{lines:#?}");
+            }
+        }
+        assert!(draw(5, 0, (120, 24))[3].ends_with("n5  lease (token)"));
     }
 
     #[test]
@@ -434,8 +464,8 @@ mod tests {
         hear(r#""event":"verdict","verdict":"dead","epoch":2"#);
         let states = vec![State::Running, State::Paused, State::Down];
         let table = Table { plan: &plan, states, model: &model, shown: &shown };
-        assert_eq!((table.held(0, 2), table.accused(2).1), (None, "nobody".to_owned()));
-        assert_eq!(table.in_words(2, "n3", false)[2].1, Attribute::Reset);
-        assert!(table.in_words(2, "n3", false)[2].2.starts_with("down, dead"));
+        assert_eq!((table.held(0, 2), table.suspected_by(2).1), (None, "nobody".to_owned()));
+        assert_eq!(table.in_words(2, "n3", false, 20)[2].1, Attribute::Reset);
+        assert!(table.in_words(2, "n3", false, 20)[2].2.starts_with("down, dead"));
     }
 }
