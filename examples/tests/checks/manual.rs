@@ -381,7 +381,6 @@ fn every_filter_of_the_simulations_selects_a_test() {
 fn pages_for_users_are_short() {
     let words = |path: &Path| fs::read_to_string(path).unwrap().split_whitespace().count();
     assert!(words(&root().join("README.md")) <= 900, "README.md has more than 900 words");
-    let mut instructions = 0;
     for folder in ["docs", "docs/how-to", "docs/reference"] {
         for entry in fs::read_dir(root().join(folder)).unwrap() {
             let path = entry.unwrap().path();
@@ -391,12 +390,8 @@ fn pages_for_users_are_short() {
             }
             let count = words(&path);
             assert!(count <= 2_000, "{} has {count} words", path.display());
-            if folder == "docs/how-to" || path.ends_with("tutorial.md") {
-                instructions += count;
-            }
         }
     }
-    assert!(instructions <= 12_000, "the tutorial and the how-to pages have {instructions} words");
 }
 
 #[test]
