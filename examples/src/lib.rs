@@ -22,6 +22,9 @@ mod manual {
     #[doc = include_str!("../../docs/how-to/fail-over-quickly.md")]
     struct FailOverQuickly;
 
+    #[doc = include_str!("../../docs/how-to/read-levels-and-verdicts.md")]
+    struct ReadLevelsAndVerdicts;
+
     #[doc = include_str!("../../docs/how-to/route-work.md")]
     struct RouteWork;
 
@@ -33,6 +36,9 @@ mod manual {
 
     #[doc = include_str!("../../docs/how-to/tune.md")]
     struct Tune;
+
+    #[doc = include_str!("../../docs/how-to/use-without-std.md")]
+    struct UseWithoutStd;
 
     #[doc = include_str!("../../docs/reference/library.md")]
     struct Library;
