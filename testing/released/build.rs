@@ -3,6 +3,8 @@
 //!
 //! They form one crate, so that today's libraries are checked once for all releases. Only paths
 //! change: each example, and each library that is no product, becomes a module.
+//!
+//! With `RELEASES=newest`, the earlier releases are left out.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -14,6 +16,11 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 /// The packages that examples use, other than the product's libraries.
 const HELPERS: [&str; 4] = ["examples", "fleet", "gossip-options", "gossip-page"];
+/// The examples of other packages, in the releases that have them: name, folder and first file.
+const OTHER_EXAMPLES: [(&str, &str, &str); 2] = [
+    ("counters", "gossip-shards/examples", "counters/main.rs"),
+    ("own_detector", "benches/examples", "own_detector.rs"),
+];
 /// This example uses none of the libraries.
 const UNRELATED: &str = "record";
 /// The blocks of this page form one program.
@@ -44,8 +51,7 @@ fn main() -> Result<()> {
             .into());
     }
     let mut code = String::new();
-    for line in fs::read_to_string("releases.txt")?.lines().filter(|line| !line.starts_with('#')) {
-        let version = line.split(' ').next().unwrap_or_default();
+    for version in versions(&fs::read_to_string("releases.txt")?)? {
         let source = here.join("../../target/released").join(version);
         let module = format!("v{}", version.replace('.', "_"));
         writeln!(code, "mod {module} {{")?;
@@ -55,6 +61,18 @@ fn main() -> Result<()> {
         writeln!(code, "}}")?;
     }
     Ok(fs::write(out.join("releases.rs"), code)?)
+}
+
+/// The versions in the list of releases that `RELEASES` chooses.
+fn versions(list: &str) -> Result<Vec<&str>> {
+    println!("cargo::rerun-if-env-changed=RELEASES");
+    let lines = list.lines().filter(|line| !line.starts_with('#'));
+    let all = lines.filter_map(|line| line.split(' ').next());
+    match env::var("RELEASES").unwrap_or_default().as_str() {
+        "" | "all" => Ok(all.collect()),
+        "newest" => Ok(all.rev().take(1).collect()),
+        other => Err(format!("RELEASES is 'all' or 'newest', not '{other}'").into()),
+    }
 }
 
 /// Copies the examples and their helpers to `out`, and returns their declarations as children of
@@ -83,6 +101,12 @@ fn examples(source: &Path, module: &str, out: &Path) -> Result<String> {
     }
     if programs.is_empty() {
         return Err(format!("{} has no examples", source.display()).into());
+    }
+    for (name, folder, root) in OTHER_EXAMPLES {
+        let package = source.join(folder);
+        if package.join(root).exists() {
+            programs.push(Crate { name: name.to_owned(), package, root: root.to_owned() });
+        }
     }
 
     let mut declarations = String::new();

@@ -25,9 +25,10 @@ enum Release {
     V0_2,
     V0_3,
     V0_4,
+    V0_5,
     Today,
 }
-use Release::{Today, V0_1, V0_2, V0_3, V0_4};
+use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5};
 
 struct Cluster {
     nodes: Nodes,
@@ -50,6 +51,7 @@ fn program(release: Release) -> PathBuf {
         V0_2 => released("0.2.0"),
         V0_3 => released("0.3.0"),
         V0_4 => released("0.4.0"),
+        V0_5 => released("0.5.0"),
         Today => current_program(),
     }
 }
@@ -249,6 +251,12 @@ fn a_cluster_of_0_3_is_upgraded_while_it_runs() {
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_4_is_upgraded_while_it_runs() {
     upgrade_within_cluster_version(V0_4);
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_5_is_upgraded_while_it_runs() {
+    upgrade_within_cluster_version(V0_5);
 }
 
 /// The release knows today's cluster version, so no node is ever outdated.

@@ -6,6 +6,7 @@ mod large;
 mod mistakes;
 mod moves;
 mod pure;
+mod released;
 
 use std::time::Duration;
 

@@ -308,6 +308,29 @@ fn configuration_files_give_the_same_settings() {
     }
 }
 
+#[test]
+fn configurations_of_detectors_give_the_same_settings() {
+    let fixed = phi_detector::Config::new(Duration::from_millis(100));
+    let full = fixed
+        .first_interval(Duration::from_millis(1500))
+        .timeout_min(Duration::from_micros(250_500))
+        .timeout_max(Duration::from_secs(30))
+        .fast_memory(200)
+        .slow_memory(50_000);
+    let learning = phi_detector::Config::learning();
+    for path in in_releases("detector.json") {
+        for (name, expected) in [("learning", learning), ("fixed", fixed), ("full", full)] {
+            let saved = &json(&path)[name];
+            let config = phi_detector::Config::deserialize(saved).expect("it is read");
+            assert_eq!(config, expected, "{name} of {path:?}");
+            let today = serde_json::to_value(config).expect("JSON");
+            for (field, value) in saved.as_object().expect("an object") {
+                assert_eq!(today[field], *value, "{field} in {name} of {path:?}");
+            }
+        }
+    }
+}
+
 /// The JSON forms of `gossip`'s types, which programs may have stored.
 #[test]
 fn values_have_the_same_json_form() {

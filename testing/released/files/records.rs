@@ -3,10 +3,10 @@
 use std::fs;
 use std::time::Duration;
 
-use gossip::store::Record;
-use gossip_sim::SECOND;
-use gossip_sim::gossip::Config;
-use gossip_sim::pods::Pods;
+use gossip::Node;
+use gossip::store::{Record, Store as _};
+use gossip::testing::Network;
+use tokio::time::timeout;
 
 use super::with_values;
 
@@ -21,21 +21,24 @@ fn records_are_read_and_written_alike() {
 }
 
 /// None of the record's voters runs any more, so a new node takes over.
-#[test]
-fn a_cluster_goes_on_from_each_record_with_higher_tokens() {
+#[tokio::test(start_paused = true)]
+async fn a_cluster_goes_on_from_each_record_with_higher_tokens() {
     for (path, _) in with_values("records") {
         let stored = fs::read(&path).expect("a record");
-        let before = gossip_sim::gossip::store::Record::decode(&stored).expect("it is read");
-        let config = Config::builder("released")
-            .store_grace(Duration::from_secs(10))
-            .build()
-            .expect("valid");
-        let mut pods = Pods::new(config, 1, 1);
-        pods.store.content.put(stored);
-        pods.start(0);
-        assert!(pods.run_until(20 * SECOND, |pods| pods.holder().is_some()).is_some(), "{path:?}");
-        let (Some(old), Some(new)) = (&before.view, pods.world.view(0)) else { continue };
-        assert!(new.epoch > old.epoch, "{path:?}");
-        assert_eq!(new.genesis, old.genesis, "{path:?}");
+        let network = Network::new(1);
+        network.store().swap(None, &stored).await.expect("it answers").expect("it was empty");
+        let builder = Node::builder("released", "new")
+            .store(network.store())
+            .configure(|config| config.store_grace(Duration::from_secs(10)));
+        let node = network.host("new").attach(builder).start().await.expect("it starts");
+        let lease = timeout(Duration::from_secs(20), node.acquire("job"))
+            .await
+            .unwrap_or_else(|_| panic!("{path:?}: no takeover"))
+            .expect("it is granted");
+        if let Some(old) = Record::decode(&stored).expect("it is read").view {
+            assert!(lease.token() > old.epoch, "{path:?}");
+            assert_eq!(lease.cluster_id(), old.genesis, "{path:?}");
+        }
+        node.shutdown().await;
     }
 }

@@ -13,7 +13,6 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import api
-import repeats
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
@@ -47,12 +46,11 @@ def document(source, flags=""):
 def write_api(source, out):
     modules = api.modules(document(source), document(source, "--document-hidden-items"))
     (out / "api").mkdir()
-    checked = repeats.checked_by(HERE.parent.glob("[0-9]*"))
     declarations = ""
     for module, code in sorted(modules.items()):
         # With one underscore, `gossip::store` and the crate `gossip_store` would share a file.
         name = module.replace("::", "__")
-        (out / "api" / f"{name}.rs").write_text(repeats.without(checked, code))
+        (out / "api" / f"{name}.rs").write_text(code)
         declarations += f"mod {name};\n"
     (out / "api/mod.rs").write_text(f"//! Every public item of the libraries.\n\n{declarations}\nfn send<T: Send>(it: T) -> T {{ it }}\n")
 
@@ -116,6 +114,9 @@ def main(version):
     if not source.exists():
         raise SystemExit(f"freeze: add the line '{version} COMMIT' to {HERE.parent / 'releases.txt'} first")
     shutil.copytree(HERE / "write_files", source / "examples/examples/write_files", dirs_exist_ok=True)
+    shutil.copy(HERE / "write_shards.rs", source / "examples/examples")
+    # The release's own test records the sessions, and looks for their steps there.
+    shutil.copytree(HERE, source / HERE.relative_to(ROOT), dirs_exist_ok=True)
     metadata = json.loads(run("cargo", "metadata", "--no-deps", "--format-version", "1", cwd=source))
     packages = {package["name"]: package for package in metadata["packages"]}
     folder = lambda name: Path(packages[name]["manifest_path"]).parent
@@ -126,12 +127,14 @@ def main(version):
     write_api(source, part)
     write_golden(folder("gossip"), part)
 
-    run("cargo", "build", "-p", "gossipd", "-p", "examples", "--bin", "gossipd", "--example", "write_files",
-        "--features", "phi-detector/serde", cwd=source, CARGO_TARGET_DIR=TARGET, CARGO_PROFILE_DEV_DEBUG="false")
+    # With the same options, the programs and the test share one unoptimised build.
+    options = ["--profile", "dev", "--target-dir", TARGET, "-p", "gossipd", "-p", "examples", "--features", "phi-detector/serde"]
+    run("cargo", "build", *options, "--bin", "gossipd", "--example", "write_files", "--example", "write_shards", cwd=source)
     gossipd = TARGET / "debug/gossipd"
     check_session(gossipd, folder("gossipd") / "src")
     run(TARGET / "debug/examples/write_files", part, gossipd)
-    run("cargo", "test", "--workspace", "--test", "agent", "released::record", "--", "--ignored",
+    (part / "shards.jsonl").write_text(run(TARGET / "debug/examples/write_shards"))
+    run("cargo", "test", *options, "--test", "agent", "released::record", "--", "--ignored", cwd=source,
         FREEZE_GOSSIPD=gossipd, FREEZE_OUT=part)
     shutil.move(part, out)
     print(f"Wrote {out}. README.md has the remaining steps.")

@@ -314,8 +314,10 @@ class Writer:
         """Calls each method, and implements the trait with only its required items."""
         crate, members = self.crate, list(map(self.crate.item, inner["items"]))
         trait = path + angle([param["name"] for param in inner["generics"]["params"]])
+        types = [member for member in members if "assoc_type" in member["inner"]]
+        members = [member for member in members if member not in types]
         if any("function" not in member["inner"] for member in members):
-            raise SystemExit(f"freeze: api.py cannot implement the associated types and constants of {path}")
+            raise SystemExit(f"freeze: api.py cannot implement the associated constants of {path}")
         bound = {"trait_bound": {"modifier": "none", "trait": {"id": item["id"], "args": {"angle_bracketed": {
             "args": [{"type": {"generic": param["name"]}} for param in inner["generics"]["params"]], "constraints": []}}}}}
         implementor = {"name": "This", "kind": {"type": {"bounds": [bound], "is_synthetic": False}}}
@@ -325,7 +327,9 @@ class Writer:
             self.function([item["name"]], member, f"<This as {trait}>::{member['name']}", scope)
         if inner["is_dyn_compatible"]:
             self.fn([item["name"], "dyn"], [inner["generics"]], f"it: &dyn {trait}", "", "")
-        crate.self_type, methods = None, []
+        # An associated type is `This` with only the declared bounds, so that a new bound fails.
+        crate.self_type, methods = None, [f"    type {type['name']} = This;\n" for type in types]
+        bounds = [bound for type in types for bound in type["inner"]["assoc_type"]["bounds"]]
         for member in members:
             function = member["inner"]["function"]
             if not function["has_body"]:
@@ -334,7 +338,7 @@ class Writer:
                 returns = crate.returns(function["sig"]["output"])
                 body = "async { loop {} }" if "impl std::future::Future" in returns else "loop {}"
                 methods.append(f"    fn {member['name']}{params}({arguments}){returns}{where} {{ {body} }}\n")
-        own = {"params": [{"name": "This", "kind": {"type": {"bounds": [], "is_synthetic": False}}}], "where_predicates": []}
+        own = {"params": [{"name": "This", "kind": {"type": {"bounds": bounds, "is_synthetic": False}}}], "where_predicates": []}
         params, where, _ = crate.generics(inner["generics"], own, predicates=[f"Self: {crate.bounds(inner['bounds'])}"] if inner["bounds"] else [])
         self.lines.append(f"struct Own{item['name']}<This>(This);")
         self.lines.append(f"impl{params} {trait} for Own{item['name']}<This>{where} {{\n{''.join(methods)}}}")

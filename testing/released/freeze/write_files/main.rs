@@ -40,6 +40,7 @@ async fn main() -> Result<()> {
         .threshold(6.5)
         .build()?;
     write_json(&out.join("config.json"), &serde_json::to_value(config)?)?;
+    write_json(&out.join("detector.json"), &detector_configs())?;
     agent::write(&out.join("agent"), gossipd)?;
     tokio::time::timeout(Duration::from_secs(300), records::write(&out.join("records"))).await??;
     tokio::time::timeout(Duration::from_secs(300), states(&out.join("states"))).await?
@@ -51,6 +52,18 @@ fn write_json(path: &Path, value: &Value) -> Result<()> {
 
 fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// The detector's `Config` with no, one and all settings.
+fn detector_configs() -> Value {
+    let fixed = phi_detector::Config::new(100 * MS);
+    let full = fixed
+        .first_interval(1500 * MS)
+        .timeout_min(Duration::from_micros(250_500))
+        .timeout_max(30_000 * MS)
+        .fast_memory(200)
+        .slow_memory(50_000);
+    json!({ "learning": phi_detector::Config::learning(), "fixed": fixed, "full": full })
 }
 
 fn gates(out: &Path) -> Result<()> {
