@@ -4,10 +4,15 @@
 pub mod mix;
 mod node;
 pub mod state;
+#[cfg(feature = "earlier")]
 mod v0_1;
+#[cfg(feature = "earlier")]
 mod v0_2;
+#[cfg(feature = "earlier")]
 mod v0_3;
+#[cfg(feature = "earlier")]
 mod v0_4;
+mod v0_5;
 
 pub use today::*;
 

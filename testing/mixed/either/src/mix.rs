@@ -8,10 +8,15 @@ use today::member::BootId;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Version {
     Today,
+    #[cfg(feature = "earlier")]
     V0_1,
+    #[cfg(feature = "earlier")]
     V0_2,
+    #[cfg(feature = "earlier")]
     V0_3,
+    #[cfg(feature = "earlier")]
     V0_4,
+    V0_5,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.

@@ -13,16 +13,23 @@ use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
 use crate::state::{Batch, Snapshot};
+use crate::v0_5;
+#[cfg(feature = "earlier")]
 use crate::{v0_1, v0_2, v0_3, v0_4};
 
 /// A node of today, or one of a release.
 #[derive(Debug, Clone)]
 pub enum Node {
     Today(Box<today::core::Node>),
+    #[cfg(feature = "earlier")]
     V0_1(Box<v0_1::Old>),
+    #[cfg(feature = "earlier")]
     V0_2(Box<v0_2::Old>),
+    #[cfg(feature = "earlier")]
     V0_3(Box<v0_3::Old>),
+    #[cfg(feature = "earlier")]
     V0_4(Box<v0_4::Old>),
+    V0_5(Box<v0_5::Old>),
 }
 
 /// Evaluates the first expression for a node of today, and the second for one of a release.
@@ -30,14 +37,20 @@ macro_rules! split {
     ($of:expr, $node:pat => $today:expr, $old:expr) => {
         match $of {
             Node::Today($node) => $today,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_1($node) => $old,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_2($node) => $old,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_3($node) => $old,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_4($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_5($node) => $old,
         }
     };
 }
@@ -47,8 +60,12 @@ macro_rules! since_0_3 {
     ($of:expr, $node:pat => $new:expr, $older:expr) => {
         match $of {
             Node::Today($node) => $new,
+            #[cfg(feature = "earlier")]
             Node::V0_3($node) => $new,
+            #[cfg(feature = "earlier")]
             Node::V0_4($node) => $new,
+            Node::V0_5($node) => $new,
+            #[cfg(feature = "earlier")]
             Node::V0_1(_) | Node::V0_2(_) => $older,
         }
     };
@@ -78,17 +95,24 @@ impl Node {
     pub fn new(now: Now, mut setup: Setup) -> Self {
         let random = mix::random_part(setup.identity.boot);
         match mix::choose(random) {
+            #[cfg(feature = "earlier")]
             Version::V0_1 if v0_1::Old::reads(&setup.durable) => {
                 Self::V0_1(Box::new(v0_1::Old::new(now, &setup)))
             }
+            #[cfg(feature = "earlier")]
             Version::V0_2 if v0_2::Old::reads(&setup.durable) => {
                 Self::V0_2(Box::new(v0_2::Old::new(now, &setup)))
             }
+            #[cfg(feature = "earlier")]
             Version::V0_3 if v0_3::Old::reads(&setup.durable) => {
                 Self::V0_3(Box::new(v0_3::Old::new(now, &setup)))
             }
+            #[cfg(feature = "earlier")]
             Version::V0_4 if v0_4::Old::reads(&setup.durable) => {
                 Self::V0_4(Box::new(v0_4::Old::new(now, &setup)))
+            }
+            Version::V0_5 if v0_5::Old::reads(&setup.durable) => {
+                Self::V0_5(Box::new(v0_5::Old::new(now, &setup)))
             }
             _ => {
                 setup.identity.boot = Minor::announce(random);
@@ -101,11 +125,12 @@ impl Node {
     pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
         assert!(previous.is_none(), "a later incarnation starts with `rejoin`");
         match mix::choose(mix::random_part(setup.identity.boot)) {
+            #[cfg(feature = "earlier")]
             Version::V0_3 => Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, None))),
+            #[cfg(feature = "earlier")]
             Version::V0_4 => Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, None))),
-            Version::Today | Version::V0_1 | Version::V0_2 => {
-                Self::Today(Box::new(today::core::Node::with_store(now, setup, None)))
-            }
+            Version::V0_5 => Self::V0_5(Box::new(v0_5::Old::with_store(now, &setup, None))),
+            _ => Self::Today(Box::new(today::core::Node::with_store(now, setup, None))),
         }
     }
 
@@ -120,10 +145,15 @@ impl Node {
     pub fn version(&self) -> Version {
         match self {
             Self::Today(_) => Version::Today,
+            #[cfg(feature = "earlier")]
             Self::V0_1(_) => Version::V0_1,
+            #[cfg(feature = "earlier")]
             Self::V0_2(_) => Version::V0_2,
+            #[cfg(feature = "earlier")]
             Self::V0_3(_) => Version::V0_3,
+            #[cfg(feature = "earlier")]
             Self::V0_4(_) => Version::V0_4,
+            Self::V0_5(_) => Version::V0_5,
         }
     }
 
@@ -307,8 +337,12 @@ impl Node {
             Self::Today(node) => {
                 node.write_state(now, &batch.into()).map_err(|error| error.to_string())
             }
+            #[cfg(feature = "earlier")]
             Self::V0_3(node) => node.write_state(now, batch),
+            #[cfg(feature = "earlier")]
             Self::V0_4(node) => node.write_state(now, batch),
+            Self::V0_5(node) => node.write_state(now, batch),
+            #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
         }
     }
@@ -317,7 +351,10 @@ impl Node {
     pub fn flush_state(&mut self, now: Now) -> u64 {
         match self {
             Self::Today(node) => node.flush_state(now),
+            #[cfg(feature = "earlier")]
             Self::V0_4(node) => node.flush_state(now),
+            Self::V0_5(node) => node.flush_state(now),
+            #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) | Self::V0_3(_) => 0,
         }
     }

@@ -11,7 +11,7 @@ use today::lease::{Epoch, LeaseName};
 use today::voters::{QuorumStatus, View};
 use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
-use super::old_rejoin::Driver;
+use super::rejoin::Driver;
 use super::released::core::Node;
 use super::{released, translate as to};
 
@@ -20,7 +20,7 @@ use super::{released, translate as to};
 pub struct Old {
     pub(super) node: Node,
     pub(super) driver: Driver,
-    identity: Identity,
+    pub(super) identity: Identity,
     record: (Arc<released::Record>, Arc<Record>),
     view: Option<(Arc<released::View>, Arc<View>)>,
     leases: Vec<(LeaseName, Wanted)>,
@@ -151,7 +151,7 @@ impl Old {
     }
 
     pub fn rejected_all(&self) -> u64 {
-        self.driver.rejected + self.node.counters().rejected_all()
+        self.driver.rejected() + self.node.counters().rejected_all()
     }
 
     pub fn view(&self) -> Option<&Arc<View>> {

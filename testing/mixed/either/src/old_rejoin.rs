@@ -1,4 +1,5 @@
-//! Rejoining, which a release leaves to its driver. This file is compiled once for each release.
+//! Rejoining, which releases before 0.5.0 leave to their driver. This file is compiled once for
+//! each of them.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -16,12 +17,16 @@ pub(super) struct Driver {
     backoff: RejoinBackoff,
     due: Option<Duration>,
     /// How many datagrams earlier incarnations have rejected.
-    pub(super) rejected: u64,
+    rejected: u64,
 }
 
 impl Driver {
     pub(super) fn new(setup: Setup) -> Self {
         Self { setup, backoff: RejoinBackoff::default(), due: None, rejected: 0 }
+    }
+
+    pub(super) fn rejected(&self) -> u64 {
+        self.rejected
     }
 
     pub(super) fn set_seeds(&mut self, seeds: Vec<SocketAddr>) {

@@ -79,6 +79,7 @@ impl Old {
     }
 
     /// The next incarnation, which takes this one's key/value state, and its vote in a store.
+    #[allow(dead_code, reason = "from 0.5.0 on, the core does this")]
     pub(super) fn successor(&mut self, now: Now, setup: &Setup) -> Self {
         let mut next = match self.node.store_status(translate::now(now)) {
             Some(_) => Self::with_store(now, setup, Some(self)),

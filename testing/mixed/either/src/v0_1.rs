@@ -3,7 +3,7 @@
 #[path = "old.rs"]
 mod old;
 #[path = "old_rejoin.rs"]
-mod old_rejoin;
+mod rejoin;
 #[path = "translate.rs"]
 mod translate;
 

@@ -3,7 +3,7 @@
 #[path = "old.rs"]
 mod old;
 #[path = "old_rejoin.rs"]
-mod old_rejoin;
+mod rejoin;
 #[path = "since_0_2.rs"]
 mod since_0_2;
 #[path = "translate.rs"]

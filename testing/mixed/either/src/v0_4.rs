@@ -1,35 +1,20 @@
-//! Version 0.4.0, which added the flush of key/value state.
+//! Version 0.4.0.
 
 #[path = "old.rs"]
 mod old;
 #[path = "old_rejoin.rs"]
-mod old_rejoin;
+mod rejoin;
 #[path = "since_0_2.rs"]
 mod since_0_2;
 #[path = "since_0_3.rs"]
 mod since_0_3;
+#[path = "since_0_4.rs"]
+mod since_0_4;
 #[path = "translate.rs"]
 mod translate;
 
 use gossip_0_4 as released;
-use today::Event;
-use today::core::Now;
 
 pub use self::old::Old;
 use self::since_0_2::{LEVEL_MAX, boot_id, config};
-
-impl Old {
-    pub fn flush_state(&mut self, now: Now) -> u64 {
-        self.act(|node| node.flush_state(translate::now(now)))
-    }
-}
-
-/// Adds the event that the checker of leaves needs to follow a flush.
-fn event_since_0_3(of: &released::Event) -> Option<Event> {
-    match of {
-        released::Event::StateNotHandedOver { version } => {
-            Some(Event::StateNotHandedOver { version: *version })
-        }
-        _ => since_0_3::event(of),
-    }
-}
+use self::since_0_4::event as event_since_0_3;
