@@ -58,6 +58,7 @@ fn main() -> Result<()> {
         writeln!(code, "#[path = {:?}] mod api;", here.join(version).join("api/mod.rs"))?;
         code += &examples(&source, &module, &out.join(version))?;
         code += &manual(&source)?;
+        code += &shards_introduction(&source)?;
         writeln!(code, "}}")?;
     }
     Ok(fs::write(out.join("releases.rs"), code)?)
@@ -174,6 +175,20 @@ fn manual(source: &Path) -> Result<String> {
         return Err(format!("the manual in {} has no Rust code", source.display()).into());
     }
     Ok(code)
+}
+
+/// A module for the first program in the documentation of `gossip-shards`, if the release has that
+/// crate. The manual shows only fragments of it.
+fn shards_introduction(source: &Path) -> Result<String> {
+    let file = source.join("gossip-shards/src/lib.rs");
+    if !file.exists() {
+        return Ok(String::new());
+    }
+    let text = fs::read_to_string(&file)?;
+    let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("//! ")).collect();
+    let blocks = blocks(&lines.join("\n").replacen("```\n", "```rust\n", 1))?;
+    let (_, program) = blocks.first().ok_or(format!("{} has no program", file.display()))?;
+    Ok(format!("mod shards_introduction {{\n{program}}}\n"))
 }
 
 /// The blocks of Rust in a page with their line numbers, including the lines that rustdoc hides.
