@@ -6,7 +6,7 @@ use phi_detector::{Config, Learnt, LearntAnswers, ProbingDetector};
 
 use super::local_health::read_delay_max;
 
-/// The suspicion level of one incarnation of a neighbour.
+/// The suspicion level of a neighbour.
 #[derive(Debug, Clone)]
 pub(crate) struct Detector {
     phi: ProbingDetector,
@@ -88,9 +88,10 @@ impl Detector {
         self.interval
     }
 
-    /// Records the newest heartbeat, after which the peer skips heartbeats for `skip`.
-    pub(crate) fn heartbeat(&mut self, seq: u64, sent: Duration, now: Duration, skip: Duration) {
-        self.phi.heartbeat_sent(seq, sent, self.clock(now));
+    /// Records the newest heartbeat, after which the peer skips heartbeats for `skip`. The caller
+    /// checks its number, as those start anew with each incarnation.
+    pub(crate) fn heartbeat(&mut self, now: Duration, skip: Duration) {
+        self.phi.heartbeat_unnumbered(self.clock(now));
         self.heartbeats = self.heartbeats.saturating_add(1);
         self.skip = skip;
         self.skipped += skip;
@@ -112,12 +113,12 @@ impl Detector {
         self.phi.answered(self.clock(now));
     }
 
-    /// Restarts a detector that has had few heartbeats from `prior`. `last` is the number and
-    /// arrival time of the newest heartbeat.
-    pub(crate) fn learn_from(&mut self, prior: &Prior, last: (u64, Duration)) {
+    /// Restarts a detector that has had few heartbeats from `prior`. `last` is the arrival time of
+    /// the newest heartbeat.
+    pub(crate) fn learn_from(&mut self, prior: &Prior, last: Duration) {
         if self.heartbeats < Self::TRAINED_HEARTBEATS {
             let mut primed = Self::new(self.interval, Some(prior));
-            primed.heartbeat(last.0, Duration::ZERO, last.1, self.skip);
+            primed.heartbeat(last, self.skip);
             *self = Self { heartbeats: self.heartbeats, ..primed };
         }
     }
@@ -148,5 +149,10 @@ impl Detector {
     /// Subtracts time, such as a local pause, from the silence.
     pub(crate) fn stalled(&mut self, length: Duration) {
         self.phi.stalled(length);
+    }
+
+    /// Learns nothing from the heartbeat that ends the present silence, as after a local pause.
+    pub(crate) fn discard_silence(&mut self) {
+        self.phi.stalled(Duration::from_nanos(1));
     }
 }

@@ -1,6 +1,7 @@
 //! Receiving heartbeats: arrival times, loss, acknowledgements, round-trip time and the return of
 //! trust.
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Detection;
@@ -30,6 +31,7 @@ impl Detection {
         &mut self,
         cx: &mut Context,
         at: usize,
+        from: SocketAddr,
         beat: &Heartbeat,
         pace: Option<Pace>,
     ) -> bool {
@@ -46,6 +48,11 @@ impl Detection {
         }
         self.lateness.note(cx.now.boot, peer.late_by(cx.arrived), cx.config.interval);
 
+        if !peer.is_heard()
+            && let Some(detector) = self.former_links.take(peer, from)
+        {
+            peer.silence.detector = detector;
+        }
         let now = cx.now.into();
         peer.silence.on_heartbeat(
             beat,

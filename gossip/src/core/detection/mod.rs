@@ -6,6 +6,7 @@
 
 mod connectivity;
 mod detector;
+mod former_links;
 mod heartbeat_rate;
 mod heartbeat_receipt;
 mod heartbeat_rounds;
@@ -30,6 +31,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use self::connectivity::Connectivity;
+use self::former_links::FormerLinks;
 pub(crate) use self::heartbeat_receipt::{TrustChange, written_after};
 use self::heartbeat_schedule::Schedule;
 use self::local_health::LocalHealth;
@@ -53,6 +55,7 @@ const CATCH_UPS_MAX: usize = 128;
 pub(crate) struct Detection {
     peers: Peers,
     retired: Retired,
+    former_links: FormerLinks,
     pub(crate) schedule: Schedule,
     pub(crate) local_health: LocalHealth,
     lateness: RecentLateness,
@@ -97,6 +100,7 @@ impl Detection {
         for peer in self.peers.iter_mut() {
             peer.silence.subtract(late);
         }
+        self.former_links.handle_local_pause();
     }
 
     /// Takes note of how many observers have reported each peer, and of whether further failures

@@ -50,6 +50,9 @@ impl Detection {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let mut peer = match self.retired.take(record.identity.instance_id()) {
             Some(mut former) => {
+                if former.is_heard() {
+                    self.former_links.remove(former.key);
+                }
                 former.resume(record.addr, neighbour, now, interval);
                 former
             }
@@ -72,8 +75,18 @@ impl Detection {
     }
 
     /// Removes a peer whose incarnation has ended. Returns the address at which it was last heard.
-    pub(crate) fn remove_peer(&mut self, key: Key) -> Option<SocketAddr> {
-        Some(self.peers.remove(key)?.addr)
+    pub(crate) fn remove_peer(&mut self, key: Key, now: Duration) -> Option<SocketAddr> {
+        let peer = self.peers.remove(key)?;
+        self.former_links.keep(&peer, now);
+        Some(peer.addr)
+    }
+
+    /// Takes over what this node's previous incarnation has learnt about its links.
+    pub(crate) fn inherit(&mut self, previous: Self, now: Duration) {
+        self.former_links = previous.former_links;
+        for peer in previous.peers.iter() {
+            self.former_links.keep(peer, now);
+        }
     }
 
     /// Applies a newer record of the same incarnation.
@@ -154,7 +167,7 @@ impl Detection {
     pub(super) fn share_prior(&mut self, interval: Duration) {
         let Some(prior) = self.prior(interval) else { return };
         for peer in self.peers.iter_mut() {
-            if let Some(newest) = peer.silence.newest()
+            if let Some((_, newest)) = peer.silence.newest()
                 && peer.silence.detector.interval() == interval
             {
                 peer.silence.detector.learn_from(&prior, newest);

@@ -24,8 +24,7 @@ pub struct DetectorReading {
     /// or a slow network explains. [`silence_max`](crate::ConfigBuilder::silence_max) limits it.
     ///
     /// It is a forecast. The opinion changes sooner if another observer suspects the neighbour
-    /// first, or its port is closed. It changes later while indirect probes are under way, which
-    /// takes longer on a slow or lossy network. If no third node can relay them, it changes only
-    /// when the neighbour is found [unreachable](crate::Event::Unreachable).
+    /// first, or its port is closed. It changes later while probes are under way, which takes
+    /// longer on a slow or lossy network.
     pub timeout: Duration,
 }

@@ -15,8 +15,7 @@ impl Detection {
         target: InstanceId,
         preferred: fn(&Peer) -> bool,
     ) -> (Vec<&Peer>, usize) {
-        let mut relays: Vec<_> =
-            self.peers.iter().filter(|peer| peer.is_trusted() && peer.instance != target).collect();
+        let mut relays: Vec<_> = self.relay_candidates(target).collect();
         let candidates = relays.len();
         // A Fisher-Yates shuffle. The sort is stable, so it keeps that order among equals.
         for at in 0..candidates {
@@ -28,5 +27,14 @@ impl Detection {
         });
         relays.truncate(cx.config.indirect_probes);
         (relays, candidates)
+    }
+
+    /// Whether any peer can be asked to probe `target`.
+    pub(super) fn has_relays(&self, cx: &Context, target: InstanceId) -> bool {
+        cx.config.indirect_probes > 0 && self.relay_candidates(target).next().is_some()
+    }
+
+    fn relay_candidates(&self, target: InstanceId) -> impl Iterator<Item = &Peer> {
+        self.peers.iter().filter(move |peer| peer.is_trusted() && peer.instance != target)
     }
 }

@@ -28,8 +28,12 @@ impl Retired {
     /// Leaves room among the published doubts for the current neighbours.
     const MAX: usize = Doubts::COUNT_MAX / 2;
 
+    pub(super) fn doubted(&self) -> impl Iterator<Item = &Peer> {
+        self.peers.iter().map(|(peer, _)| peer).filter(|peer| peer.is_doubted())
+    }
+
     pub(super) fn doubts(&self) -> impl Iterator<Item = Doubt> {
-        self.peers.iter().filter(|(peer, _)| peer.is_doubted()).map(|(peer, _)| peer.doubt())
+        self.doubted().map(Peer::doubt)
     }
 
     /// Takes out the former state of a member that becomes a peer again.
@@ -48,6 +52,8 @@ impl Detection {
     /// Stops sending heartbeats to an unreachable member.
     pub(crate) fn retire(&mut self, key: Key, now: Duration) {
         let Some(peer) = self.peers.remove(key) else { return };
+        // The member may return as another incarnation.
+        self.former_links.keep(&peer, now);
         if peer.neighbour && peer.judgement.is_published() {
             self.retired.stale_opinions.insert(key, peer.instance);
         }

@@ -187,7 +187,8 @@ impl Detection {
 
     /// When a silent peer's level has reached the threshold, and its probes have had their chance.
     fn judgement_due(&self, cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
-        self.overdue_at(cx, peer, &peer.silence.detector).max(probes_fail_at(cx, peer, next_probe))
+        self.overdue_at(cx, peer, &peer.silence.detector)
+            .max(self.probes_fail_at(cx, peer, next_probe))
     }
 
     /// When the level of `detector` has reached the threshold, and the peer is late enough.
@@ -253,12 +254,14 @@ impl Detection {
     /// Whether all neighbours have been silent `since` then, so that this node may be cut off
     /// itself.
     fn seems_cut_off(&self, since: Duration) -> bool {
-        let mut silent = self.retired.doubts().count();
+        // Members that had failed before say nothing about the present silence.
+        let counts = |peer: &Peer| !peer.judgement.was_suspected_by(since);
+        let mut silent = self.retired.doubted().filter(|peer| counts(peer)).count();
         for peer in self.peers.neighbours().filter(|peer| peer.is_heard()) {
             if peer.silence.last_contact() > since {
                 return false;
             }
-            silent += 1;
+            silent += usize::from(counts(peer));
         }
         // One or two are too few to tell.
         silent > 2
@@ -282,7 +285,7 @@ impl Detection {
 
     /// The neighbours that have sent neither a heartbeat nor a reply for `length`, and are not
     /// trusted. Those count too whose suspicion level is above the threshold, and that are only
-    /// trusted because there is no relay left to ask.
+    /// trusted because their probes have not failed yet.
     pub(crate) fn silent_neighbours(
         &self,
         cx: &Context,
@@ -298,29 +301,33 @@ impl Detection {
         });
         silent.map(|peer| peer.key)
     }
-}
 
-/// When the probes of a silent peer count as having failed.
-fn probes_fail_at(cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
-    let interval = cx.config.interval;
-    let probes = peer.probes.as_ref();
-    let Some(since) = probes.and_then(ProbeRounds::unanswered_since) else {
-        // No probe is outstanding, so only missing heartbeats count. The peer may have announced a
-        // skip in a lost one.
-        return peer
-            .silence
-            .reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
-    };
-    let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
-    if peer.is_reported() {
-        // The relays of another observer have failed already.
-        return direct_fail_at;
-    }
-    match probes.and_then(ProbeRounds::have_relays_failed) {
-        Some(true) => direct_fail_at,
-        // If only the link is bad, a relay will still reach the peer. So the time is never now.
-        Some(false) => next_probe.max(cx.now.boot + Duration::from_nanos(1)),
-        // The next round may still ask relays.
-        None => direct_fail_at.max(next_probe),
+    /// When the probes of a silent peer count as having failed.
+    fn probes_fail_at(&self, cx: &Context, peer: &Peer, next_probe: Duration) -> Duration {
+        let interval = cx.config.interval;
+        let probes = peer.probes.as_ref();
+        let Some(since) = probes.and_then(ProbeRounds::unanswered_since) else {
+            // No probe is outstanding, so only missing heartbeats count. The peer may have announced a
+            // skip in a lost one.
+            return peer
+                .silence
+                .reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
+        };
+        let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
+        if peer.is_reported() {
+            // The relays of another observer have failed already.
+            return direct_fail_at;
+        }
+        match probes.and_then(ProbeRounds::have_relays_failed) {
+            Some(true) => direct_fail_at,
+            // If only the link is bad, a relay will still reach the peer. So the time is never now.
+            Some(false) => next_probe.max(cx.now.boot + Duration::from_nanos(1)),
+            // The next round may still ask relays.
+            None if self.has_relays(cx, peer.instance) => direct_fail_at.max(next_probe),
+            // Direct probes alone have to rule out loss.
+            None => {
+                direct_fail_at.max(since + self.probes_needed() * reply_timeout(peer, interval))
+            }
+        }
     }
 }

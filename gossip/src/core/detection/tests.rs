@@ -47,7 +47,7 @@ impl Observer {
         };
         let at = self.detection.peers.position(identity(number).instance_id()).expect("a peer");
         self.cx.arrived = self.cx.now.boot;
-        let fresh = self.detection.record(&mut self.cx, at, &beat, None);
+        let fresh = self.detection.record(&mut self.cx, at, addr(number), &beat, None);
         if fresh {
             self.detection.on_fresh_heartbeat(&mut self.cx, at);
         }

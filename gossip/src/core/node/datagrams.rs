@@ -218,8 +218,7 @@ impl Node {
                 }
                 self.flaps.note_new_member();
                 self.publish_flapping();
-                // What was measured of the previous incarnation says nothing about this one.
-                self.detection.remove_peer(key);
+                self.detection.remove_peer(key, self.cx.now.boot);
                 self.reachability.clear(&mut self.cx, key);
                 self.seeds.dead.forget(record.addr);
                 self.update_neighbours();
@@ -231,7 +230,7 @@ impl Node {
             }
             Merged::Newer(before) => self.detection.update_peer(&self.cx, before, record),
             Merged::Left(_) => {
-                self.detection.remove_peer(key);
+                self.detection.remove_peer(key, self.cx.now.boot);
                 self.update_neighbours();
             }
             Merged::Conflict { known } => {

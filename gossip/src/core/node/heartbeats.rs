@@ -53,7 +53,7 @@ impl Node {
             Item::More(More::Pace(pace)) => Some(*pace),
             _ => None,
         });
-        let is_fresh = self.detection.record(&mut self.cx, at, beat, pace);
+        let is_fresh = self.detection.record(&mut self.cx, at, from, beat, pace);
         if !is_fresh {
             return;
         }

@@ -77,8 +77,9 @@ impl Node {
     /// there is one.
     ///
     /// The node keeps its settings, seeds, address, metadata, key/value state, counters and rejoin
-    /// backoff, and its vote if it has a store. It learns the members anew. It holds and wants no
-    /// leases, so [acquire](Self::acquire) them again. Output that was not drained is dropped.
+    /// backoff, what it has learnt about its links, and its vote if it has a store. It learns the
+    /// members anew. It holds and wants no leases, so [acquire](Self::acquire) them again. Output
+    /// that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
         self.flaps.note_eviction(now.boot);
         let RejoinSetup { incarnation, storage, durable } = setup;
@@ -100,6 +101,7 @@ impl Node {
         self.inherit_state(&mut previous);
         self.inherit_counters(previous.counters());
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);
+        self.detection.inherit(previous.detection, now.boot);
         self.flaps = previous.flaps;
         // This includes who observed a learnt address, so that a peer on the same host does not
         // replace one that other hosts use.

@@ -111,7 +111,7 @@ impl Node {
             // It may only be partitioned, and then rejoins at this address.
             self.seeds.dead.remember(record.addr, key);
         }
-        if let Some(addr) = self.detection.remove_peer(key) {
+        if let Some(addr) = self.detection.remove_peer(key, self.cx.now.boot) {
             self.membership.voter_addrs.note(view, *storage, addr);
         }
     }

@@ -66,7 +66,8 @@ fn a_node_that_was_healthy_rejoins_at_once_however_often_it_was_evicted() {
         let mut world = cluster(12, large, true, 1);
         for round in 1..7 {
             world.pause(9);
-            world.run_for(Duration::from_secs(6));
+            // Longer than `silence_max`, since the detectors learn to tolerate shorter pauses.
+            world.run_for(Duration::from_secs(12));
             world.unpause(9);
             world.run_for(Duration::from_secs(2));
             assert_eq!(world.hosts[9].starts, 1 + round, "large: {large}");

@@ -1,11 +1,13 @@
 //! Scenarios and assertions that several files of tests share.
 
 use gossip::wire::Head;
+use gossip::{Event, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutants;
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Mutation, run};
-use gossip_sim::world::World;
+use gossip_sim::world::{Step, World};
+use gossip_sim::{Nanos, SECOND};
 
 /// The newest view that any host has.
 pub(crate) fn newest_view(world: &World) -> std::sync::Arc<gossip::voters::View> {
@@ -77,4 +79,22 @@ pub(crate) fn all_caught(cases: &[Case<'_>]) {
 pub(crate) fn caught(scenario: &Scenario, mutation: Mutation<'_>) -> String {
     assert!(run(scenario, false, &|_| {}).is_ok(), "the scenario is sound without the mutation");
     run(scenario, false, mutation).err().map(|failure| failure.what).unwrap_or_default()
+}
+
+/// Whether the event says that one host has begun to suspect another.
+pub(crate) fn suspects(event: &Event, host: usize, other: usize) -> bool {
+    matches!(event, Event::Opinion { observer, target, opinion: Opinion::Suspect, .. }
+        if observer.as_str() == format!("n{host}") && target.as_str() == format!("n{other}"))
+}
+
+/// Runs until the host reports such an event, and returns how long that took.
+#[track_caller]
+pub(crate) fn time_until(world: &mut World, host: usize, wanted: impl Fn(&Event) -> bool) -> Nanos {
+    let start = world.now;
+    while let Some(step) = world.step(start + 120 * SECOND) {
+        if matches!(step, Step::Host(at, events) if at == host && events.iter().any(&wanted)) {
+            return world.now - start;
+        }
+    }
+    panic!("n{host} has not reported the event in two minutes");
 }

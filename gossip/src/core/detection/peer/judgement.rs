@@ -91,6 +91,11 @@ impl Judgement {
         self.reason.map(|_| self.reason_found_at)
     }
 
+    /// Whether the peer has been suspected since `time` or earlier.
+    pub(crate) fn was_suspected_by(&self, time: Duration) -> bool {
+        self.opinion == Opinion::Suspect && self.suspected_at <= time
+    }
+
     pub(crate) fn is_published(&self) -> bool {
         self.is_published
     }

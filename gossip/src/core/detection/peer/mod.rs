@@ -27,7 +27,7 @@ use super::detector::Detector;
 use super::heartbeat_rate::HeartbeatRate;
 use super::heartbeat_schedule::Turn;
 use crate::core::context::Route;
-use crate::core::types::identity::{Incarnation, InstanceId, Key, StorageId};
+use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key, StorageId};
 use crate::core::types::opinion::{Doubt, Opinion};
 use crate::core::types::record::Record;
 use crate::wire::Minor;
@@ -40,6 +40,8 @@ pub(crate) struct Peer {
     pub(crate) instance: InstanceId,
     pub(crate) incarnation: Incarnation,
     pub(crate) storage: StorageId,
+    /// The peer's boot id, which stays when the same process rejoins.
+    pub(super) process: BootId,
     /// The address at which the peer was last heard, or a newer one from its record.
     pub(crate) addr: SocketAddr,
     /// The wire version that the peer can read.
@@ -80,6 +82,7 @@ impl Peer {
             instance: record.identity.instance_id(),
             incarnation: record.identity.incarnation,
             storage: record.identity.storage,
+            process: record.identity.boot,
             addr: record.addr,
             reads: Minor::announced(record.identity.boot),
             announced: Minor::announced(record.identity.boot),

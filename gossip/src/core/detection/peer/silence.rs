@@ -78,7 +78,7 @@ impl Silence {
         }
         // A heartbeat never counts as having arrived before the peer was added or last heard.
         let arrived = arrived.max(self.last_contact());
-        self.detector.heartbeat(seq, beat.sent.get(), arrived, interval * skips.into());
+        self.detector.heartbeat(arrived, interval * skips.into());
         self.newest = Some((seq, arrived));
         self.read_at = Some(now);
         self.slew = slew;
