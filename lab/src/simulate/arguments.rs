@@ -1,6 +1,7 @@
 //! The command line.
 
 use std::ops::Range;
+use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, value_parser};
 use gossip_sim::cpu::Costs;
@@ -49,6 +50,8 @@ pub(super) enum Command {
         #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
         minutes: u64,
     },
+    /// How often a running node behind a recorded link is suspected, and declared dead
+    Replay(Replay),
     /// How soon twenty nodes know of a killed process, whose host refuses their datagrams
     Kills {
         /// Kills in each profile, rounded up to a multiple of 15
@@ -145,6 +148,19 @@ pub(super) struct Schedules {
     /// Threads that share the seeds
     #[arg(long, default_value_t = 2, value_parser = value_parser!(u64).range(1..=1_024))]
     pub(super) threads: u64,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct Replay {
+    /// Files that `accuracy --trace` reads. Those named gc_* are also played as pauses
+    #[arg(required = true, value_name = "FILE")]
+    pub(super) recordings: Vec<PathBuf>,
+    /// Thresholds, separated by commas
+    #[arg(long, default_value = "5", value_delimiter = ',', value_parser = value_parser!(u8).range(1..=100))]
+    pub(super) thresholds: Vec<u8>,
+    /// How much of each recording to play. Mistakes count from the second minute on
+    #[arg(long, default_value_t = 60, value_parser = value_parser!(u64).range(2..=100_000))]
+    pub(super) minutes: u64,
 }
 
 #[derive(Debug, Args)]

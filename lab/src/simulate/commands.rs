@@ -44,6 +44,7 @@ fn run_command(command: &Command) -> Result<()> {
         Command::Detection { intervals, crashes, minutes } => {
             intervals.iter().try_for_each(|setting| detection(*setting, *crashes, *minutes))
         }
+        Command::Replay(options) => print(super::replay::table(options)?),
         Command::Kills { kills } => {
             Kills::measure(*kills).iter().try_for_each(|kills| report(kills, Kills::check))
         }

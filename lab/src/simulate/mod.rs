@@ -5,6 +5,7 @@
 
 mod arguments;
 mod commands;
+mod replay;
 
 pub use arguments::Arguments;
 pub use commands::run;

@@ -35,6 +35,7 @@ pub mod pods;
 pub mod pool_keeper;
 pub mod power_failures;
 pub mod record;
+pub mod recording;
 pub mod rng;
 pub mod run;
 pub mod scale;

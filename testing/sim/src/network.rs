@@ -1,7 +1,9 @@
 //! The network: decides whether, when and how each datagram arrives.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use crate::recording::Recording;
 use crate::rng::Rng;
 use crate::{MS, Nanos};
 
@@ -46,6 +48,8 @@ pub enum Rule {
     /// An attacker on the path answers each datagram with ICMP "port unreachable" with this
     /// probability, and lets it pass.
     ForgedRefusals(f64),
+    /// What this host sends, and with `both_ways` what it receives, is delayed or lost as recorded.
+    Recorded { host: usize, both_ways: bool, recording: Arc<Recording> },
 }
 
 #[derive(Debug, Clone)]
@@ -142,6 +146,12 @@ impl Network {
                 {
                     delay += longer;
                 }
+                Rule::Recorded { host, both_ways, ref recording }
+                    if from == host || (both_ways && to == host) =>
+                {
+                    let Some(recorded) = recording.delay(now) else { return [None, None] };
+                    delay += recorded;
+                }
                 Rule::Late(more) => delay += more,
                 Rule::Overtaken(more) if rng.chance(2.0 / 3.0) => delay += more,
                 Rule::Jitter(mean) => delay += (-(1.0 - rng.unit()).ln() * mean as f64) as Nanos,
@@ -193,6 +203,7 @@ impl Network {
             }
             Rule::Slow(..)
             | Rule::Narrow(..)
+            | Rule::Recorded { .. }
             | Rule::Late(_)
             | Rule::Overtaken(_)
             | Rule::Jitter(_)

@@ -9,6 +9,7 @@ mod faults;
 mod manual;
 mod raw;
 mod readme;
+mod replay;
 mod scale;
 mod state;
 mod thresholds;

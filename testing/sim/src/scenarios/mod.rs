@@ -14,6 +14,7 @@ pub mod mass_failure;
 pub mod pools;
 pub mod refusals;
 pub mod regions;
+pub mod replay;
 pub mod switch;
 
 fn require(holds: bool, problem: &str, figures: &dyn Display) -> Result<(), String> {
