@@ -54,9 +54,9 @@ settings! {
     /// At level 5, one heartbeat in 10⁵ from a live node comes too late. Failed indirect probes add
     /// up to 2 to the level, so a silence of level 3 may be enough.
     ///
-    /// To get one false suspicion per neighbour in time T, use log₁₀(T / interval) if other nodes
-    /// can nearly always reach a live node that this one does not hear, as when single links fail.
-    /// Add 2 if they cannot, as when processes stall.
+    /// To get about one false suspicion per neighbour in time T, use log₁₀(T / interval). Outages
+    /// beyond [`silence_max`](Self::silence_max) come on top of that, at any threshold. Processes
+    /// that stall were suspected several times as often, and adding 2 only halved that.
     threshold: f64 = 5.0, check number(1.0, 100.0);
 
     /// Sets the suspicion level at which an observer starts indirect probes. Default 0.5 ×

@@ -80,4 +80,13 @@ mod tests {
         let mistakes = replay(&recording, Impairment::Outgoing, 5.0);
         assert!((1..=2).contains(&mistakes.suspicions) && mistakes.deaths <= 1, "{mistakes:?}");
     }
+
+    #[test]
+    fn a_gap_between_two_sends_is_played_as_a_pause() {
+        let sent = (0..70).chain(80..90).map(|second| (second * SECOND, Some(0)));
+        let recording = Arc::new(Recording(sent.collect()));
+        assert_eq!(recording.pauses(), [(70 * SECOND, 80 * SECOND)]);
+        let deaths = |impairment| replay(&recording, impairment, 5.0).deaths;
+        assert_eq!([Impairment::Pauses, Impairment::BothWays].map(deaths), [1, 0]);
+    }
 }

@@ -18,19 +18,14 @@ impl Recording {
         self.0[before..].iter().take(2).filter_map(|&(_, delay)| delay).min()
     }
 
-    /// The start and the end of each pause, if pauses of the sender have caused the delays. A pause
-    /// is taken to start when the first heartbeat that it delayed was due.
+    /// The start and the end of each pause of the sender: from when a heartbeat was due until it
+    /// was sent. The real pause may have begun up to an interval earlier.
     pub fn pauses(&self) -> Vec<(Nanos, Nanos)> {
-        let least = self.0.iter().filter_map(|&(_, delay)| delay).min().unwrap_or(0);
-        let mut pauses: Vec<(Nanos, Nanos)> = Vec::new();
-        for &(sent, delay) in &self.0 {
-            let Some(delay) = delay.filter(|&delay| delay >= least + MS) else { continue };
-            let end = sent + delay - least;
-            match pauses.last_mut() {
-                Some((_, last_end)) if sent <= *last_end => *last_end = end.max(*last_end),
-                _ => pauses.push((sent, end)),
-            }
-        }
-        pauses
+        let sends = || self.0.windows(2).map(|pair| (pair[0].0, pair[1].0));
+        let mut gaps: Vec<Nanos> = sends().map(|(before, sent)| sent - before).collect();
+        gaps.sort_unstable();
+        let Some(&interval) = gaps.get(gaps.len() / 2) else { return Vec::new() };
+        let waits = sends().map(|(before, sent)| (before + interval, sent));
+        waits.filter(|&(due, sent)| sent >= due + MS).collect()
     }
 }

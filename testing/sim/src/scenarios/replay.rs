@@ -24,7 +24,7 @@ pub enum Impairment {
     Outgoing,
     /// What it sends and what it receives.
     BothWays,
-    /// Its process, which is paused for each delay.
+    /// Its process, which is paused whenever the recorded sender was.
     Pauses,
 }
 
