@@ -44,7 +44,8 @@ fn play_lasting_fault(mut run: Run<'_>, seed: u64) -> Result<(), String> {
         let log = log.unwrap_or_default();
         format!(
             "seed {seed} failed {:.3} s into {fault:?}: {what}\nreplay: SIM_FIRST={seed} \
-             SIM_SEEDS=1 cargo test -p gossip-sim --test simulation seeds\nthe log ends:\n{}",
+             SIM_SEEDS=1 cargo test --manifest-path lab/Cargo.toml --test simulation seeds\n\
+             the log ends:\n{}",
             (at - began) as f64 / 1e9,
             end_of(&log),
         )
@@ -73,8 +74,9 @@ fn explain(scenario: &Scenario, failure: &Failure, mutation: Mutation<'_>) -> St
         Ok(_) => (String::from("nothing"), String::new()),
     };
     format!(
-        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test -p gossip-sim \
-         --test simulation seeds\nor, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed \
+        "seed {} failed at {:.3} s: {}\nreplay: SIM_FIRST={} SIM_SEEDS=1 cargo test \
+         --manifest-path lab/Cargo.toml --test simulation seeds\n\
+         or, if it was .ci/mixed, with the same SIM_FIRST: .ci/mixed \
          1\n{} hosts, {:?}, interval {} ms, mesh up to {}, deferred reads: {}; {} of {} faults are \
          enough:\n{:#?}\nfor: {}\nthe log ends:\n{}",
         scenario.seed,

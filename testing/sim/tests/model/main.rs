@@ -10,8 +10,8 @@
 //! that the code under test stays as it is.
 //!
 //! ```text
-//! cargo test -p gossip-sim --test model -- --include-ignored    # the short form: a minute
-//! GOSSIP_MODEL=full cargo test --release -p gossip-sim --test model -- --include-ignored --nocapture --test-threads 1
+//! cargo test --manifest-path lab/Cargo.toml --test model -- --include-ignored    # the short form: a minute
+//! GOSSIP_MODEL=full cargo test --release --manifest-path lab/Cargo.toml --test model -- --include-ignored --nocapture --test-threads 1
 //! ```
 //!
 //! `README.md` lists what is explored, within which bounds and with what result; `testing/rules.md`
