@@ -108,10 +108,11 @@
 //! ignored. A forged one is accepted unless the cluster has keys ([`crypto`]). Constants or
 //! [`Config`] bound all names, metadata, members and queues.
 //!
-//! The library has run only on Linux. The code for other systems follows their documentation: on
-//! Windows a node sets `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered
-//! datagrams, and on FreeBSD and macOS it falls back to smaller socket buffers. Leases have [a
-//! weaker guarantee](lease#platforms) on some of these systems.
+//! The library has run on Linux, and its Windows build under Wine. The code for systems other than
+//! Linux follows their documentation: on Windows a node sets `SO_EXCLUSIVEADDRUSE` and tolerates
+//! errors about oversized or undelivered datagrams, and on FreeBSD and macOS it falls back to
+//! smaller socket buffers. Leases have [a weaker guarantee](lease#platforms) on some of these
+//! systems.
 
 pub mod clock;
 mod codec;
