@@ -12,7 +12,7 @@ use gossip::{Event, Node, NodeId};
 use tokio::sync::watch;
 
 use crate::answer::{EventId, EventRecord};
-use crate::print::time;
+use crate::time;
 
 /// How many events are kept, and about how many bytes: a view of a large cluster alone may take
 /// some ten kilobytes.

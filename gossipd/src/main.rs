@@ -68,6 +68,8 @@ mod socket;
 mod streamed_response;
 #[cfg(unix)]
 mod systemd;
+#[cfg(unix)]
+mod time;
 
 use std::process::ExitCode;
 

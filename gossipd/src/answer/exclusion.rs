@@ -4,7 +4,8 @@ use std::time::UNIX_EPOCH;
 
 use serde::{Deserialize, Serialize};
 
-use crate::print::{plain, time};
+use crate::escape::plain;
+use crate::time;
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Exclusion {

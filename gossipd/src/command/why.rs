@@ -9,7 +9,8 @@ use super::Shell;
 use crate::answer::{About, DescribedEvent, ObserverOpinion};
 use crate::client::in_path;
 use crate::failure::Failure;
-use crate::print::{Table, plain, time};
+use crate::print::{Table, plain};
+use crate::time;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Why {

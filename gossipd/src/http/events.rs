@@ -11,7 +11,7 @@ use super::watch::{Format, Watcher};
 use crate::access::ToRead;
 use crate::answer::{EventId, EventRecord, Problem};
 use crate::event_log::{Entry, Read};
-use crate::print::time;
+use crate::time;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]

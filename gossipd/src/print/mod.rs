@@ -1,7 +1,6 @@
 //! Output for people.
 
 mod table;
-pub(crate) mod time;
 
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind, Write as _};

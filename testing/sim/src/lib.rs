@@ -17,6 +17,7 @@
 )]
 #![allow(clippy::expect_used, reason = "a simulation that cannot be set up has to stop")]
 
+mod bugs;
 pub mod campaign;
 pub mod cpu;
 pub mod eavesdropper;
@@ -43,6 +44,7 @@ pub mod scale;
 pub mod scenarios;
 pub mod seeds;
 pub mod suspicions;
+mod tamper;
 pub mod traffic;
 pub mod world;
 pub mod writers;

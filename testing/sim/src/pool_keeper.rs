@@ -7,8 +7,8 @@ use gossip::pool::{Filter, Tracker};
 use gossip::{Metadata, NodeId};
 
 use crate::Nanos;
+use crate::bugs::PoolBug;
 use crate::host::Host;
-use crate::mutants::PoolBug;
 
 #[derive(Clone)]
 pub struct PoolKeeper {

@@ -1,8 +1,6 @@
 //! Runs scenarios under the checkers.
 
-use std::time::Duration;
-
-use gossip::{ConfigBuilder, Event};
+use gossip::Event;
 
 use crate::Nanos;
 use crate::fault::{Fault, Scenario, Scheduled};
@@ -13,7 +11,7 @@ use crate::invariants::liveness::settled;
 use crate::invariants::membership::{converged, suspicions_are_withdrawn};
 use crate::invariants::pools::pools_are_exact;
 use crate::invariants::state::state_has_converged;
-use crate::world::{self, Next, Step, World};
+use crate::world::{Next, Step, World, scenario_config};
 
 /// A violation, when it happened, and the log if one was kept.
 #[derive(Debug)]
@@ -45,19 +43,6 @@ impl Fingerprint {
     }
 }
 
-/// The configuration of all nodes in a scenario.
-pub(super) fn config(scenario: &Scenario) -> ConfigBuilder {
-    let config = world::config(scenario.interval_ms).full_mesh_max(scenario.full_mesh_max);
-    let config =
-        config.forget_after(Duration::from_millis(scenario.interval_ms) * scenario.forget_after);
-    let wait = Duration::from_millis(20 * scenario.interval_ms);
-    config.voters((0..scenario.voters).map(|n| format!("n{n}"))).raise_after(if scenario.raises {
-        wait
-    } else {
-        Duration::MAX
-    })
-}
-
 /// A run of a scenario under its checkers. A clone continues independently, and in exactly the same
 /// way.
 #[derive(Clone)]
@@ -81,13 +66,13 @@ pub struct Begun(usize, Scheduled);
 
 impl<'a> Run<'a> {
     pub fn new(scenario: &'a Scenario, log: bool, mutation: Mutation<'_>) -> Self {
-        let config = config(scenario).build().expect("a valid configuration");
+        let config = scenario_config(scenario).build().expect("a valid configuration");
         let mut world = World::new(config, scenario.hosts + scenario.spares, scenario.seed);
         if scenario.voters > 0 {
             world.give_disks();
         }
         if let Some(record) = scenario.record {
-            record.write(&mut world, scenario.voters);
+            world.write_record(record, scenario.voters);
         }
         world.full_mesh_max = scenario.full_mesh_max;
         world.driver.refreshes_seeds = true;

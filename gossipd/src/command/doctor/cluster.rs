@@ -4,7 +4,8 @@ use gossip::report::{QuorumStatus, Report, VoterCondition};
 
 use super::finding::Finding;
 use super::input::AgentState;
-use crate::print::{plain, time};
+use crate::print::plain;
+use crate::time;
 
 /// The age in seconds up to which events are reported. Older problems may have been fixed.
 const RECENT: f64 = 600.0;

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use gossip::lease::Epoch;
 use gossip::{Event, Incarnation, NodeId};
 
-use super::Check;
+use super::check::Check;
 use crate::host::Host;
 use crate::world::World;
 use crate::{Nanos, SECOND};

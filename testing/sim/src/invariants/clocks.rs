@@ -8,7 +8,7 @@ use gossip::core::{Node, Now};
 use gossip::lease::Epoch;
 use gossip::{Event, NodeId};
 
-use super::Check;
+use super::check::Check;
 use crate::host::Host;
 use crate::world::World;
 use crate::{MS, Nanos};

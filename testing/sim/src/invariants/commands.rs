@@ -2,7 +2,7 @@
 
 use gossip::Event;
 
-use super::Check;
+use super::check::Check;
 use crate::exits::Command;
 use crate::world::World;
 

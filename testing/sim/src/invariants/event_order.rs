@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use gossip::lease::{ClusterId, Epoch};
 use gossip::{Event, Incarnation, NodeId, Verdict};
 
-use super::Check;
+use super::check::Check;
 use crate::world::World;
 
 /// S1, as users see it: if two subscribers both receive events for the same two decisions, the

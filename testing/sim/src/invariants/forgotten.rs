@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use gossip::{Event, Incarnation, NodeId};
 
-use super::Check;
+use super::check::Check;
 use crate::Nanos;
 use crate::world::World;
 

@@ -6,7 +6,7 @@ use gossip::lease::Epoch;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, NodeId, Opinion};
 
-use super::Check;
+use super::check::Check;
 use crate::Nanos;
 use crate::world::World;
 

@@ -1,6 +1,6 @@
 //! The checker of S4 and S5: evicted nodes are out of quorum, and a lease has one holder.
 
-use super::Check;
+use super::check::Check;
 use crate::world::World;
 use gossip::core::quorum::Cause;
 use gossip::lease::{ClusterId, Epoch, LeaseName};

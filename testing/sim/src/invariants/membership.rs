@@ -8,7 +8,7 @@ use gossip::member::Version;
 use gossip::wire::Minor;
 use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion};
 
-use super::Check;
+use super::check::Check;
 use crate::host::Host;
 use crate::world::World;
 use crate::{MS, Nanos};

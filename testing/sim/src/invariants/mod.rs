@@ -4,6 +4,7 @@
 //! that implement [`Check`]. Liveness is checked by functions, once the faults are over.
 
 pub mod bounds;
+mod check;
 pub mod clocks;
 pub mod commands;
 pub mod event_order;
@@ -23,6 +24,7 @@ pub mod views;
 use gossip::Event;
 
 use self::bounds::{FewDatagrams, FewSuspensions, NothingRefused};
+pub use self::check::Check;
 use self::clocks::ClockBounds;
 use self::commands::CommandsAreAlone;
 use self::event_order::SameOrder;
@@ -35,12 +37,6 @@ use self::suspensions::SuspectedByMajority;
 use self::views::OneViewChain;
 use crate::Nanos;
 use crate::world::World;
-
-/// An invariant that must hold after every step.
-pub trait Check {
-    /// Checks the invariant after a step in which `host` ran and produced `events`.
-    fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String>;
-}
 
 /// All checkers of safety, in the order in which they run.
 #[derive(Debug, Clone)]

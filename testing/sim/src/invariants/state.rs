@@ -7,7 +7,7 @@ use gossip::state::{MemberState, Status};
 use gossip::wire::Minor;
 use gossip::{Event, NodeId};
 
-use super::Check;
+use super::check::Check;
 use crate::host::Host;
 use crate::world::World;
 use crate::writers::{contents, own};

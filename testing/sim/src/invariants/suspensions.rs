@@ -1,6 +1,6 @@
 //! The checker of S3 for clusters in which all members observe each other.
 
-use super::Check;
+use super::check::Check;
 use crate::Nanos;
 use crate::world::World;
 use gossip::core::quorum::majority;

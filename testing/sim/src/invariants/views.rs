@@ -9,7 +9,7 @@ use gossip::lease::{ClusterId, Epoch};
 use gossip::member::StorageId;
 use gossip::voters::View;
 
-use super::Check;
+use super::check::Check;
 use crate::world::World;
 
 /// S1, S2, S5, S7 and S9: there is one sequence of views. Each view follows from the previous one,

@@ -4,11 +4,11 @@ use std::net::SocketAddr;
 
 use gossip::crypto::{Keys, Sealer};
 
+use super::settings::scenario_config;
 use super::{Next, World};
 use crate::eavesdropper::Eavesdropper;
 use crate::fault::Scenario;
 use crate::host::Packet;
-use crate::run::config;
 
 const KEY: &[u8] = b"key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
@@ -22,7 +22,8 @@ pub struct Encryption {
 impl World {
     /// Gives all nodes a key. To be called before any of them starts.
     pub fn seal(&mut self, scenario: &Scenario, eavesdropper: Option<Eavesdropper>) {
-        self.config = config(scenario).sealed(true).build().expect("a valid configuration");
+        self.config =
+            scenario_config(scenario).sealed(true).build().expect("a valid configuration");
         self.encryption.keys = Some(Keys::parse(KEY, self.config.cluster()).expect("a key"));
         self.encryption.eavesdropper = eavesdropper;
     }

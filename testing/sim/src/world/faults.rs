@@ -2,8 +2,8 @@
 
 use super::World;
 use crate::Nanos;
+use crate::bugs::Kept;
 use crate::fault::{Fault, Scheduled};
-use crate::mutants::Kept;
 use gossip::Metadata;
 use gossip::core::quorum::Durable;
 use gossip::member::StorageId;

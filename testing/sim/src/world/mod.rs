@@ -15,7 +15,9 @@ mod processes;
 mod queries;
 pub mod refusals;
 mod run_queue;
+mod settings;
 pub mod snapshot;
+mod tombstones;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -30,14 +32,16 @@ pub use self::driver::Driver;
 pub use self::encryption::Encryption;
 pub use self::faults::Faults;
 pub use self::observers::Observers;
+pub use self::settings::config;
+pub(crate) use self::settings::scenario_config;
+use crate::Nanos;
+use crate::bugs::Mutants;
 use crate::cpu::Cpu;
 use crate::exits::Exits;
 use crate::host::{Host, Packet};
-use crate::mutants::Mutants;
 use crate::network::Network;
 use crate::rng::Rng;
 use crate::writers::Writers;
-use crate::{MS, Nanos};
 
 /// A scheduled event.
 #[derive(Debug, Clone)]
@@ -192,11 +196,4 @@ impl World {
     pub fn interval(&self) -> Nanos {
         self.config.interval().as_nanos() as Nanos
     }
-}
-
-/// A configuration for simulations. Nodes retry silent seeds soon, so that healing does not take
-/// virtual hours.
-pub fn config(interval_ms: u64) -> gossip::ConfigBuilder {
-    let interval = Duration::from_nanos(interval_ms * MS);
-    Config::builder("sim").interval(interval).seed_retry_max(20 * interval)
 }
