@@ -1,7 +1,7 @@
 //! Both stores against real servers, and against a mock for the answers that no healthy server
 //! gives.
 //!
-//! Without the servers' programs, the tests that need them say so and pass, unless `CI` is set.
+//! Without the servers' programs, the tests that need them are skipped: see `testing/skip`.
 #![cfg(target_os = "linux")]
 #![allow(
     clippy::unwrap_used,

@@ -223,6 +223,9 @@ fn systemd_is_notified_when_the_socket_answers_and_while_the_node_runs() {
 
 #[test]
 fn bash_completes_commands_and_options() {
+    if !servers::installed("the test of completions", &["bash"]) {
+        return;
+    }
     let script = r#"source <("$0" completions bash); COMP_WORDS=(gossipd "$@"); COMP_CWORD=$#
                     _gossipd gossipd "${@: -1}" "${COMP_WORDS[-2]}"; echo "${COMPREPLY[*]}""#;
     for (typed, offered) in

@@ -61,7 +61,7 @@ fn nginx_serves_the_page_under_a_path_and_does_not_buffer_events() {
         format!(
             "daemon off; master_process off; pid nginx.pid; events {{}}
              http {{ access_log \
-             off; {temp} server {{ listen unix:{socket};
+             off; {temp} server {{ listen 'unix:{socket}';
                  location /gossip/ {{ proxy_pass \
              http://{upstream}/; }}
                  location /metrics {{ proxy_pass http://{upstream}; \
@@ -88,7 +88,7 @@ fn haproxy_follows_readiness_and_passes_on_events() {
              defaults\n mode http\n timeout connect 30s\n timeout client 30s\n timeout server \
              30s\n timeout check 30s
              listen agents
-                 bind unix@{socket}
+                 bind 'unix@{socket}'
                  option httpchk GET /readyz
                  http-request set-header Host localhost
                  server n1 {upstream} check inter 100ms rise 1 fall 1\n"
@@ -111,8 +111,7 @@ struct Proxy {
 }
 
 impl Proxy {
-    /// Starts the program with `args` and the path of its configuration. `None` if it is missing,
-    /// which fails the test in CI.
+    /// Starts the program with `args` and the path of its configuration. `None` if it is missing.
     fn start(name: &str, args: &[&str], config: impl FnOnce(&str) -> String) -> Option<Self> {
         // Where `.ci/tools` unpacks Debian's packages.
         let tools = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/tools/usr");

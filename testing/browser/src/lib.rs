@@ -7,6 +7,7 @@
 mod http;
 
 use std::io::{BufRead as _, BufReader};
+use std::net::TcpListener;
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -37,8 +38,11 @@ impl Browser {
     /// It reaches 127.0.0.1 only.
     #[must_use]
     pub fn start() -> Option<Self> {
+        // With `--port=0` and no IPv6, chromedriver does not say which port it has got.
+        let unused = TcpListener::bind("127.0.0.1:0").and_then(|socket| socket.local_addr());
+        let port = unused.expect("an unused port").port();
         let driver = Command::new("chromedriver")
-            .arg("--port=0")
+            .arg(format!("--port={port}"))
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn();
@@ -47,11 +51,13 @@ impl Browser {
             return None;
         };
         let output = driver.stdout.take().expect("it is piped");
-        // "ChromeDriver was started successfully on port 40041."
-        let told = BufReader::new(output).lines().map_while(Result::ok).find_map(|line| {
-            line.rsplit_once("successfully on port ")?.1.trim_end_matches('.').parse().ok()
-        });
-        let port = told.expect("chromedriver names its port");
+        let mut lines = BufReader::new(output).lines().map_while(Result::ok);
+        if !lines.any(|line| line.contains("started successfully")) {
+            _ = driver.kill();
+            _ = driver.wait();
+            skip::missing("browser", &format!("`chromedriver --port={port}` must start."));
+            return None;
+        }
         let args = [
             "--headless=new",
             // Tests may run as root, and open only pages of their own.
@@ -60,13 +66,19 @@ impl Browser {
             "--disable-dev-shm-usage",
             "--disable-background-networking",
             "--no-first-run",
+            "--no-proxy-server",
             "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1",
         ];
         let wanted = json!({"capabilities": {"alwaysMatch": {"browserName": "chrome", "goog:chromeOptions": {"args": args},
             "goog:loggingPrefs": {"browser": "ALL"}}}});
         let mut browser = Self { driver, port, session: String::new() };
-        let session = browser.call("POST", "", &wanted)["sessionId"].as_str().map(str::to_owned);
-        browser.session = format!("/{}", session.expect("a session"));
+        let answer = http::call(port, "POST", "/session", &wanted);
+        let Some(session) = answer["value"]["sessionId"].as_str() else {
+            let error = &answer["value"]["message"];
+            skip::missing("browser", &format!("Install a Chromium that fits its driver: {error}"));
+            return None;
+        };
+        browser.session = format!("/{session}");
         Some(browser)
     }
 
@@ -157,7 +169,7 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        if !thread::panicking() {
+        if !thread::panicking() && !self.session.is_empty() {
             // The driver takes the browser with it only if it is told.
             self.call("DELETE", "", &Value::Null);
         }

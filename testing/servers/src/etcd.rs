@@ -2,14 +2,13 @@
 
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
-use std::process::Command;
 
 use anyhow::{Context as _, Result};
 use fleet::Process;
 use tempfile::TempDir;
 
 use crate::certificates::{Authority, Certificate};
-use crate::program::{self, START_TIMEOUT, output, wait_until};
+use crate::program::{self, START_TIMEOUT, output, wait_until, without_settings};
 
 const CLIENT_PORT: usize = 12370;
 const PEER_PORT: usize = 12380;
@@ -120,7 +119,7 @@ impl EtcdCluster {
 
     /// Runs `etcdctl` against all members.
     pub fn etcdctl(&self, args: &[&str]) -> Result<String> {
-        let mut command = Command::new("etcdctl");
+        let mut command = without_settings("etcdctl");
         command.env("ETCDCTL_API", "3").args(["--endpoints", &self.urls().join(",")]);
         if let Some(Tls { authority, client, .. }) = &self.tls {
             command

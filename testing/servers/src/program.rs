@@ -75,10 +75,18 @@ pub fn wait_until<T>(
     }
 }
 
+/// A command that inherits only `PATH`. Variables such as `ETCDCTL_ENDPOINTS` would conflict with
+/// the test's options.
+pub(crate) fn without_settings(program: &str) -> Command {
+    let mut command = Command::new(program);
+    command.env_clear().envs(env::var_os("PATH").map(|path| ("PATH", path)));
+    command
+}
+
 /// A command whose process is killed when the thread that starts it ends, so that a killed test
 /// leaves no server behind.
 pub(crate) fn server(program: &str) -> Command {
-    let mut command = Command::new("setpriv");
+    let mut command = without_settings("setpriv");
     command.args(["--pdeathsig", "KILL", program]);
     command
 }

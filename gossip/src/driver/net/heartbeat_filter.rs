@@ -125,9 +125,8 @@ mod system {
 
         #[test]
         fn the_kernel_sorts_as_the_wire_says() {
-            // Not every host has IPv6.
-            let v6 = UdpSocket::bind("[::1]:0").ok();
-            for first in v6.into_iter().chain([UdpSocket::bind("127.0.0.1:0").expect("bound")]) {
+            for local in skip::loopback_addrs() {
+                let first = UdpSocket::bind(local).expect("bound");
                 check([&first, &split(&first).expect("divided")]);
             }
         }

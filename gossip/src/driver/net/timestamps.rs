@@ -187,8 +187,8 @@ mod tests {
     /// are read.
     #[test]
     fn a_datagram_is_stamped_when_it_arrives_and_not_when_it_is_read() {
-        for local in ["127.0.0.1:0", "[::1]:0"] {
-            let Ok(socket) = UdpSocket::bind(local) else { continue };
+        for local in skip::loopback_addrs() {
+            let socket = UdpSocket::bind(local).expect("bound");
             let stamps = Stamps::on(&socket);
             let right = |(before, sent, stamp): (Duration, Duration, Duration)| {
                 before <= stamp && stamp <= sent
@@ -240,19 +240,19 @@ mod tests {
         assert_eq!((nothing.kind(), batch.len()), (io::ErrorKind::WouldBlock, 0));
     }
 
-    /// A non-blocking socket, if the host supports the address family.
-    fn bound(local: &str) -> Option<UdpSocket> {
-        let socket = UdpSocket::bind(local).ok()?;
+    /// A non-blocking socket.
+    fn bound(local: &str) -> UdpSocket {
+        let socket = UdpSocket::bind(local).expect("bound");
         socket.set_nonblocking(true).expect("set");
-        Some(socket)
+        socket
     }
 
     /// An IPv4 socket, an IPv6 socket, and one that takes both.
-    fn of_every_kind() -> Option<[UdpSocket; 3]> {
-        let either = Socket::new(Domain::IPV6, Type::DGRAM, None).ok()?;
+    fn of_every_kind() -> [UdpSocket; 3] {
+        let either = Socket::new(Domain::IPV6, Type::DGRAM, None).expect("made");
         either.set_only_v6(false).expect("set");
         either.bind(&SocketAddr::from(([0; 8], 0)).into()).expect("bound");
-        Some([bound("127.0.0.1:0")?, bound("[::1]:0")?, either.into()])
+        [bound("127.0.0.1:0"), bound("[::1]:0"), either.into()]
     }
 
     /// Turns the mapped addresses under which an IPv6 socket sees IPv4 senders into plain IPv4
@@ -300,7 +300,10 @@ mod tests {
     /// another family, or dual-stack.
     #[test]
     fn sockets_of_one_thread_do_not_disturb_each_other() {
-        let (Some(stamped), Some(unstamped)) = (of_every_kind(), of_every_kind()) else { return };
+        if !skip::has_ipv6() {
+            return;
+        }
+        let (stamped, unstamped) = (of_every_kind(), of_every_kind());
         let receivers = [&stamped, &unstamped].map(|sockets| sockets.each_ref().map(Stamps::on));
         for socket in &unstamped {
             setsockopt(socket, sockopt::ReceiveTimestampns, &false).expect("set");
@@ -326,7 +329,10 @@ mod tests {
     /// for a long one.
     #[test]
     fn an_address_longer_than_the_one_before_is_read_whole() {
-        let Some([v4, v6, _]) = of_every_kind() else { return };
+        if !skip::has_ipv6() {
+            return;
+        }
+        let [v4, v6, _] = of_every_kind();
         let (_, stamps) = (Stamps::on(&v4), Stamps::on(&v6));
         for socket in [&v4, &v6, &v6, &v4, &v4, &v6] {
             exchange(5, socket, socket, &stamps, true);
@@ -337,8 +343,7 @@ mod tests {
     fn receiving_allocates_nothing_once_it_has_begun() {
         let of =
             |socket: UdpSocket| (socket.local_addr().expect("bound"), Stamps::on(&socket), socket);
-        let sockets: Vec<_> =
-            ["127.0.0.1:0", "[::1]:0"].into_iter().filter_map(bound).map(of).collect();
+        let sockets: Vec<_> = skip::loopback_addrs().iter().copied().map(bound).map(of).collect();
         let mut batch = Batch::new();
         let mut round = |count: usize| {
             for (to, stamps, socket) in &sockets {

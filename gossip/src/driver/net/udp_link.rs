@@ -319,9 +319,9 @@ mod tests {
     async fn refusals_wake_the_task_cost_no_datagram_and_leave_the_link_idle() {
         const CLOSED: u8 = 32;
 
-        for local in ["127.0.0.1:0", "[::1]:0"] {
+        for local in skip::loopback_addrs() {
             let bind: SocketAddr = local.parse().expect("an address");
-            let Ok(live) = UdpSocket::bind(bind) else { continue };
+            let live = UdpSocket::bind(bind).expect("bound");
             live.set_read_timeout(Some(Duration::from_secs(10))).expect("set");
             let socket =
                 open(&SocketOptions { bind, buffer: 212_992, dscp: None, insecure: false })

@@ -30,10 +30,8 @@ async fn a_closed_port_is_the_reason_for_a_suspicion_with_and_without_encryption
     let dir = tempfile::tempdir().expect("a directory");
     let keys = dir.path().join("keys");
     std::fs::write(&keys, KEY).expect("writable");
-    for (bind, sealed) in [("127.0.0.1:0", false), ("127.0.0.1:0", true), ("[::1]:0", false)] {
-        if std::net::UdpSocket::bind(bind).is_err() {
-            continue;
-        }
+    let unsealed = skip::loopback_addrs().iter().map(|bind| (*bind, false));
+    for (bind, sealed) in unsealed.chain([("127.0.0.1:0", true)]) {
         let nodes = three(|builder| {
             // No silence is long enough to come first, even on a busy machine.
             let builder =

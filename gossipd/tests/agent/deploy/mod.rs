@@ -78,8 +78,9 @@ struct Worker {
 impl Worker {
     fn start(pod: &Pod, dir: &Path) -> Self {
         let said = dir.join("worker");
-        let script = format!("echo $GOSSIP_TOKEN >> {}; exec sleep 1000", said.display());
-        let mut command = pod.exec(&["lease", "hold", "job", "--", "sh", "-c", &script]);
+        let script = r#"echo $GOSSIP_TOKEN >> "$0"; exec sleep 1000"#;
+        let mut command = pod.exec(&["lease", "hold", "job", "--", "sh", "-c", script]);
+        command.arg(&said);
         let worker = Self { _process: Process::spawn(command.stdin(Stdio::null())), said };
         let until = Instant::now() + Duration::from_secs(20);
         while worker.starts() == 0 {
@@ -190,20 +191,34 @@ fn the_volume_of_a_voter_is_large_enough_for_the_doctor() {
     );
 }
 
+/// Runs `systemd-analyze` on a unit, without the units and drop-ins of the host. The error is its
+/// output, if it fails or warns about this unit.
+fn analyze(check: &[&str], unit: &str) -> Result<(), String> {
+    let dir = tempfile::tempdir().unwrap();
+    let file = dir.path().join("gossipd.service");
+    // The program has to exist, and is not run.
+    fs::write(&file, unit.replace("/usr/bin/gossipd", "/bin/sh")).unwrap();
+    let mut command = Command::new("systemd-analyze");
+    command.env("SYSTEMD_UNIT_PATH", dir.path()).env("SYSTEMD_LOG_LEVEL", "info");
+    let output = command.args(check).arg(file).output().unwrap();
+    let warns = String::from_utf8_lossy(&output.stderr).contains("gossipd.service");
+    if output.status.success() && !warns { Ok(()) } else { Err(format!("{output:?}")) }
+}
+
 #[test]
 fn systemd_finds_nothing_wrong_with_the_unit() {
-    let dir = tempfile::tempdir().unwrap();
-    let unit = dir.path().join("gossipd.service");
-    // It is not installed here.
-    fs::write(&unit, UNIT.replace("/usr/bin/gossipd", PROGRAM)).unwrap();
-    // 20 stands for an exposure of 2.0, where 10 is that of a unit without any precaution.
-    for check in [&["verify"][..], &["security", "--offline=true", "--threshold=20"]] {
-        let Ok(output) = Command::new("systemd-analyze").args(check).arg(&unit).output() else {
-            skip::missing("systemd-analyze", "Install systemd.");
-            return;
-        };
-        assert!(output.status.success() && output.stderr.is_empty(), "{check:?}: {output:?}");
+    let verify = ["verify", "--recursive-errors=no"];
+    if !servers::installed("the test of the unit", &["systemd-analyze"]) {
+        return;
     }
+    if let Err(output) = analyze(&verify, "[Service]\nExecStart=/bin/sh\n") {
+        let advice = format!("Version 250 or later must accept a minimal unit: {output}");
+        return skip::missing("systemd-analyze", &advice);
+    }
+    analyze(&verify, UNIT).unwrap();
+    analyze(&verify, &UNIT.replace("ExecStopPost=", "Misspelt=")).unwrap_err();
+    // 20 stands for an exposure of 2.0, where 10 is that of a unit without any precaution.
+    analyze(&["security", "--offline=true", "--threshold=20"], UNIT).unwrap();
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::process::{Command, Output};
 use rustix::process::{Pid, Signal, test_kill_process};
 
 use crate::leases::cluster::{Agent, soon};
-use crate::leases::process::{Process, run, signal};
+use crate::leases::process::{Process, env_sets_signals, run, signal};
 
 pub(crate) fn status(output: &Output) -> i32 {
     output.status.code().expect("it was not killed")
@@ -30,7 +30,7 @@ async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
     let script = r#"echo "$GOSSIP_LEASE $GOSSIP_TOKEN $GOSSIP_GENESIS $GOSSIP_SOCKET"; exit 7"#;
     let output = hold(&["--wait", "10s", "--", "sh", "-c", script]);
     let said = text(&output.stdout);
-    let words: Vec<_> = said.split(' ').collect();
+    let words: Vec<_> = said.splitn(4, ' ').collect();
     let [lease, token, genesis, socket] = words[..] else { panic!("{said}") };
     assert_eq!(
         (lease, socket, status(&output)),
@@ -154,6 +154,9 @@ async fn what_a_command_leaves_behind_ends_with_it() {
 
 #[tokio::test]
 async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
+    if !env_sets_signals() {
+        return;
+    }
     let agent = Agent::start().await;
     let file = agent.dir.path().join("file");
     let script = r#"trap 'echo reload >> "$0"' HUP; trap 'echo bye >> "$0"; exit 5' TERM; echo up > "$0"; while :; do sleep 0.05; done"#;

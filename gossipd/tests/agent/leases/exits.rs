@@ -16,7 +16,7 @@ use crate::agents::lines_of;
 use crate::leases::cluster::{Agent, gossipd, soon};
 use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
-use crate::leases::process::{Process, child_of, run, signal};
+use crate::leases::process::{Process, child_of, env_sets_signals, run, signal};
 
 const LEASE: Duration = Duration::from_secs(600);
 const KEY: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -121,12 +121,15 @@ fn the_wrapper_passes_on_signals_and_the_exit_status() {
             text(&output.stderr)
         );
     }
+    assert_eq!(status(&run(wrap().arg("/no/such/program"))), 127);
+    if !env_sets_signals() {
+        return;
+    }
     // A real-time signal ends the program, and the wrapper's parent ignores SIGCHLD.
     let mut ignoring = Command::new("env");
     ignoring.args(["--ignore-signal=CHLD", env!("CARGO_BIN_EXE_gossipd"), "wrap", "--"]);
     let output = run(ignoring.args(["sh", "-c", "sleep 0.05; kill -40 $$"]));
     assert_eq!(output.status.signal(), Some(40));
-    assert_eq!(status(&run(wrap().arg("/no/such/program"))), 127);
 }
 
 #[test]
@@ -224,7 +227,7 @@ async fn a_handover_is_no_exit_and_its_successor_frees_no_lease() {
 /// A new control group below that of this process. `None`, with a note, if this system does not
 /// allow one.
 fn cgroup() -> Option<PathBuf> {
-    let groups = fs::read_to_string("/proc/self/cgroup").ok()?;
+    let groups = fs::read_to_string("/proc/self/cgroup").unwrap_or_default();
     let own = groups.lines().find_map(|line| line.strip_prefix("0::/")).unwrap_or_default();
     let parents =
         ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"].map(|root| Path::new(root).join(own));

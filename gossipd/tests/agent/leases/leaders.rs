@@ -3,9 +3,10 @@
 use std::fs;
 use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 use rustix::process::Signal;
+use servers::installed;
 
 use crate::leases::cluster::Agent;
 use crate::leases::process::{Process, run, signal};
@@ -25,16 +26,6 @@ fn program(language: &str, dir: &Path) -> PathBuf {
     let path = dir.join("leader").with_extension(language);
     fs::write(&path, program).expect("writable");
     path
-}
-
-fn is_there(program: &str) -> bool {
-    let found =
-        Command::new("which").arg(program).stdout(Stdio::null()).stderr(Stdio::null()).status();
-    let found = found.expect("`which` is there").success();
-    if !found {
-        skip::missing(program, "Install it to try the leader in its language.");
-    }
-    found
 }
 
 /// A leader leads, and steps down when it is asked to, and when its agent says nothing more.
@@ -72,7 +63,7 @@ async fn in_the_shell() {
 
 #[tokio::test]
 async fn in_python() {
-    if is_there("python3") {
+    if installed("the leader in Python", &["python3"]) {
         let agent = Agent::start().await;
         leads_and_steps_down(
             &agent,
@@ -83,7 +74,7 @@ async fn in_python() {
 
 #[tokio::test]
 async fn in_go() {
-    if is_there("go") {
+    if installed("the leader in Go", &["go"]) {
         let agent = Agent::start().await;
         let program = program("go", agent.dir.path());
         leads_and_steps_down(&agent, Command::new("go").arg("run").arg(program));

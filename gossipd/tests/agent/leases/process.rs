@@ -89,6 +89,15 @@ pub(crate) fn unshare(options: &[&str]) -> Option<Command> {
     None
 }
 
+/// Whether `env` can set how signals are handled. If not, this calls [`skip::missing`].
+pub(crate) fn env_sets_signals() -> bool {
+    let works = run(Command::new("env").args(["--default-signal", "true"])).status.success();
+    if !works {
+        skip::missing("coreutils", "`env --default-signal` needs GNU coreutils 8.31 or later.");
+    }
+    works
+}
+
 /// The only child of a process, if it has one.
 pub(crate) fn child_of(parent: Pid) -> Option<Pid> {
     let parent = parent.as_raw_nonzero().to_string();

@@ -2,6 +2,7 @@
 
 use std::fs::File;
 use std::io::{BufRead as _, BufReader, Write as _};
+use std::os::unix::fs::symlink;
 use std::process::{Child, Command};
 
 use rustix::fs::{Mode, OFlags, open};
@@ -11,7 +12,7 @@ use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use crate::leases::cluster::{Agent, soon};
 use crate::leases::commands::{said, status};
 use crate::leases::http::{ask, read};
-use crate::leases::process::{child_of, is_stopped, run, signal};
+use crate::leases::process::{child_of, env_sets_signals, is_stopped, run, signal};
 
 /// Starts a command with a new terminal as its standard streams, and returns the other end.
 fn on_terminal(mut command: Command) -> (File, Child) {
@@ -27,8 +28,15 @@ fn on_terminal(mut command: Command) -> (File, Child) {
     (keyboard.into(), child.expect("it can be started"))
 }
 
+fn has_tools() -> bool {
+    servers::installed("the test at a terminal", &["bash", "setsid"]) && env_sets_signals()
+}
+
 #[tokio::test]
 async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
+    if !has_tools() {
+        return;
+    }
     let agent = Agent::start().await;
     // The tests themselves may run with SIGINT ignored.
     let mut command = Command::new("env");
@@ -76,7 +84,9 @@ impl Shell {
             "-i",
         ]);
         bash.current_dir(agent.dir.path()).env("HISTFILE", "").env("GOSSIP_SOCKET", &agent.socket);
-        bash.env("HOLD", concat!(env!("CARGO_BIN_EXE_gossipd"), " lease hold a --"));
+        // The shell splits `$HOLD` at spaces, which the program's own path may have.
+        symlink(env!("CARGO_BIN_EXE_gossipd"), agent.dir.path().join("gossipd")).expect("a link");
+        bash.env("HOLD", "./gossipd lease hold a --").env_remove("PROMPT_COMMAND");
         let (keyboard, process) = on_terminal(bash);
         Self { keyboard, process, agent }
     }
@@ -118,6 +128,9 @@ impl Drop for Shell {
 
 #[tokio::test]
 async fn a_command_with_piped_input_can_prompt_at_the_terminal() {
+    if !has_tools() {
+        return;
+    }
     let mut shell = Shell::start().await;
     shell.press(
         "echo data | $HOLD sh -c 'echo $$ > pid; read x < /dev/tty; echo $x $(cat) > answer'\n",
@@ -129,6 +142,9 @@ async fn a_command_with_piped_input_can_prompt_at_the_terminal() {
 
 #[tokio::test]
 async fn sigint_ends_the_command_and_ctrl_c_also_the_loop_around_it() {
+    if !has_tools() {
+        return;
+    }
     let mut shell = Shell::start().await;
     shell.press("$HOLD sh -c 'echo $$ > first; exec sleep 60'\n");
     shell.pid("first").await;
@@ -147,6 +163,9 @@ async fn sigint_ends_the_command_and_ctrl_c_also_the_loop_around_it() {
 
 #[tokio::test]
 async fn ctrl_z_and_fg_work_while_the_lease_is_waited_for_and_while_it_is_held() {
+    if !has_tools() {
+        return;
+    }
     let mut shell = Shell::start().await;
     let socket = shell.agent.socket.clone();
     let (_, _held) = ask(&socket, "POST /v1/leases/a?id=first");

@@ -2,11 +2,16 @@
 # Sets up a private host, and runs the script of one page on it.
 set -eEu
 ((PPID == 1)) || { echo "this mounts over /etc: only recipes/mod.rs may run it" >&2; exit 2; }
-PATH=${2%/*}:/run/bin:$PATH:/usr/sbin:/sbin
+PATH=/run/bin:$PATH:/usr/sbin:/sbin
 
-mount -t tmpfs tmpfs /run
-mkdir /run/{bin,etc,gossipd,work}
-cp -r page blocks /run
+# The checkout may be below /run or /var/lib, so take its files before those are hidden.
+mkdir run
+mount -n -t tmpfs tmpfs run
+mkdir run/{bin,etc,gossipd,work}
+cp -r page blocks "$1" run
+touch run/bin/gossipd
+mount -n --bind "$2" run/bin/gossipd
+mount -n --rbind run /run
 cp /etc/{group,passwd} /run/etc
 [[ ! -d /etc/alternatives ]] || mount --bind -o X-mount.mkdir {,/run}/etc/alternatives
 mount --rbind /run/etc /etc
@@ -100,7 +105,7 @@ while ($client = $server->accept) {
 END
 chmod +x /run/bin/my-server
 
-. "$1"
+. "/run/${1##*/}"
 
 for path in /run/blocks/*; do
     grep -qsxF "$path" /run/used || { echo "${path##*/} is neither run nor marked" >&2; exit 1; }

@@ -93,7 +93,8 @@ fn failure(page: &Page, mut namespaces: Command) -> Option<String> {
         .args(["harness", &page.name].map(|name| scripts().join(format!("{name}.sh"))))
         .arg(env!("CARGO_BIN_EXE_gossipd"))
         .env_clear()
-        .envs(env::vars_os().filter(|(name, _)| name == "PATH" || name == "HOME"))
+        .envs(env::vars_os().filter(|(name, _)| name == "PATH"))
+        .env("HOME", "/run/work")
         .current_dir(dir.path())
         .stdin(Stdio::null())
         .output()
@@ -133,7 +134,8 @@ fn the_shell_blocks_do_what_their_pages_promise() {
         for page in &pages {
             let script = fs::read_to_string(scripts().join(format!("{}.sh", page.name))).unwrap();
             let needs = script.lines().filter_map(|line| line.strip_prefix("# Needs: "));
-            let programs: Vec<_> = needs.flat_map(str::split_whitespace).chain(["ip"]).collect();
+            let programs: Vec<_> =
+                needs.flat_map(str::split_whitespace).chain(["bash", "ip", "mount"]).collect();
             if installed(&format!("the test of {}.md", page.name), &programs) {
                 let Some(namespaces) = unshare(&NAMESPACES) else { break };
                 running.push(scope.spawn(|| failure(page, namespaces)));
