@@ -21,12 +21,12 @@ const READING: &str = "document.getElementById('reading')?.textContent";
 const FOCUS: &str = "document.activeElement.getAttribute('aria-label')";
 
 /// Shows a cluster until this test ends, and returns the address of the page.
-fn show() -> String {
+fn show(count: usize) -> String {
     let (tell, told) = mpsc::channel();
     // Its nodes end with this thread.
     thread::spawn(move || {
         let plan =
-            Plan { count: 5, interval: Duration::from_millis(100), threshold: 5.0, opinions: true };
+            Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: true };
         let nodes = Nodes::new(plan, None);
         // This executable is a test and cannot run a node. Cargo builds the examples next to it.
         let node = std::env::current_exe().unwrap().with_file_name("node");
@@ -67,7 +67,7 @@ fn close_up_heights(browser: &Browser) -> Vec<f64> {
 fn the_charts_show_the_level_of_a_silent_node_rise() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
-    browser.open(&show());
+    browser.open(&show(5));
     browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are well')"));
     browser.wait_until(&format!("{READING}?.startsWith('n1 trusts n5. The timeout is')"));
 
@@ -77,7 +77,7 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     push(&browser, "silence n1");
     browser.wait_until(&format!("{HEADLINE}.startsWith('n1 died')"));
     browser.wait_until(&format!("{READING}.startsWith('n5 does not observe n1')"));
-    // How far the level rises depends on the scheduler: a node subtracts its own pauses.
+    // The verdict may end the rise early, because a node subtracts its own pauses.
     let heights = close_up_heights(&browser);
     assert!(heights.iter().any(|height| *height > 0.0), "{heights:?}");
 
@@ -89,7 +89,20 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     browser.wait_until("document.getElementById('jitter').value === '0'");
 
     the_close_up_keeps_the_silence_in_which_trust_ended(&browser);
+    the_level_reaches_the_threshold_if_no_verdict_comes_first(&browser);
     assert_eq!(browser.complaints(), [""; 0]);
+}
+
+/// One of two nodes is no majority, so it keeps observing the other however late it is scheduled.
+fn the_level_reaches_the_threshold_if_no_verdict_comes_first(browser: &Browser) {
+    browser.open(&show(2));
+    browser.wait_until(&format!("{READING}?.startsWith('n1 trusts n2')"));
+    set(browser, "target", "n1");
+    browser.wait_until(&format!("{READING}.startsWith('n2 trusts n1')"));
+    push(browser, "silence n1");
+    browser.wait_until(&format!("/^n2 (suspects|is unsure of) n1/.test({READING})"));
+    let heights = close_up_heights(browser);
+    assert!(heights.iter().any(|height| *height >= 0.99), "{heights:?}");
 }
 
 /// Gives the page fixed samples in place of the cluster's.
@@ -128,7 +141,7 @@ fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
 async fn the_page_needs_no_token_and_text_stays_text() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
-    browser.open(&show());
+    browser.open(&show(5));
     browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are well')"));
 
     let seed = browser

@@ -32,6 +32,8 @@ pub(crate) fn scenario() -> Scenario {
             // A node that is evicted twice in a row waits for 40 intervals if a quarter of the
             // members that it knows have new incarnations, because the old ones do not answer.
             Claim::recovers_within_s(5.0),
+            // A regression bound: the measured median is 0.08 s.
+            Claim::usually_recovers_within_s(0.15),
             Claim::memory_growth_kb(2_000),
             // The connection of a lease holder to the storage is one more descriptor.
             Claim::descriptor_growth(1),

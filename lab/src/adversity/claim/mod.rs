@@ -1,4 +1,4 @@
-//! Claims: what must and must not happen in a scenario, stated before it runs.
+//! Claims: what must and must not happen in a scenario.
 //!
 //! A [`Claim`] has a text for people, and judges a log. The judgement says whether the claim holds,
 //! and what was measured.

@@ -23,7 +23,15 @@ impl Claim {
         let text = format!(
             "all survivors know of a kill within {median_ms} ms (median) and {worst_ms} ms (worst)"
         );
-        Self::new(text, move |log| all_know(log, median_ms, worst_ms))
+        Self::new(text, move |log| {
+            all_know(log, |times| median_and_worst(times, median_ms, worst_ms))
+        })
+    }
+
+    /// As [`Self::all_know_within_ms`], for all kills but the slowest tenth, rounded up.
+    pub(crate) fn all_usually_know_within_ms(bound_ms: f64) -> Self {
+        let text = format!("all survivors know of nine kills in ten within {bound_ms} ms");
+        Self::new(text, move |log| all_know(log, |times| nine_in_ten(times, bound_ms)))
     }
 
     /// A node that cannot hear another suspects it within this time, and so does every observer of
@@ -64,7 +72,13 @@ impl Claim {
     /// each other.
     pub(crate) fn recovers_within_s(seconds: f64) -> Self {
         let text = format!("all trust each other again within {seconds} s");
-        Self::new(text, move |log| recovers(log, seconds))
+        Self::new(text, move |log| recovers(log, seconds, seconds))
+    }
+
+    /// As [`Self::recovers_within_s`], for the median.
+    pub(crate) fn usually_recovers_within_s(seconds: f64) -> Self {
+        let text = format!("all trust each other again within {seconds} s (median)");
+        Self::new(text, move |log| recovers(log, seconds, f64::INFINITY))
     }
 
     /// Within this time after the last start, every running node has met every other.
@@ -113,7 +127,8 @@ fn detected(log: &Log, all_s: f64, median_s: f64) -> Judgement {
     )
 }
 
-fn all_know(log: &Log, median_ms: f64, worst_ms: f64) -> Judgement {
+/// Gives `judge` the time from each kill until the last survivor knew of it, in milliseconds.
+fn all_know(log: &Log, judge: impl Fn(Vec<f64>) -> Judgement) -> Judgement {
     let mut times_ms = Vec::new();
     for detection in detections(log) {
         let last =
@@ -124,6 +139,20 @@ fn all_know(log: &Log, median_ms: f64, worst_ms: f64) -> Judgement {
         };
         times_ms.push(1e3 * last);
     }
+    judge(times_ms)
+}
+
+fn nine_in_ten(mut times_ms: Vec<f64>, bound_ms: f64) -> Judgement {
+    times_ms.sort_by(f64::total_cmp);
+    let judged = (times_ms.len() * 9 / 10).max(1);
+    let Some(&time) = times_ms.get(judged - 1) else {
+        return Judgement::Open("no node was killed".into());
+    };
+    let kills = counted(times_ms.len(), "kill");
+    Judgement::of(time <= bound_ms, format!("{judged} of {kills} within {time:.0} ms"))
+}
+
+fn median_and_worst(mut times_ms: Vec<f64>, median_ms: f64, worst_ms: f64) -> Judgement {
     let Some(middle) = median(&mut times_ms) else {
         return Judgement::Open("no node was killed".into());
     };
@@ -238,7 +267,7 @@ fn knows_of_its_pause(log: &Log) -> Judgement {
     Judgement::Held(format!("they say {} s", said.join(", ")))
 }
 
-fn recovers(log: &Log, seconds: f64) -> Judgement {
+fn recovers(log: &Log, median_s: f64, longest_s: f64) -> Judgement {
     let recoveries = recoveries(log);
     if let Some(never) = recoveries.iter().find(|r| r.seconds.is_none()) {
         let pair = untrusting(log)
@@ -253,7 +282,8 @@ fn recovers(log: &Log, seconds: f64) -> Judgement {
         return Judgement::Open("there was nothing to recover from".into());
     };
     let last = after[after.len() - 1];
-    Judgement::of(last <= seconds, format!("median {middle:.2}, longest {last:.2} s"))
+    let holds = middle <= median_s && last <= longest_s;
+    Judgement::of(holds, format!("median {middle:.2}, longest {last:.2} s"))
 }
 
 /// A pair in which the observer does not trust the target at the end, to name it in the judgement.
@@ -307,6 +337,18 @@ mod tests {
     use crate::adversity::observe::{LINKS_ARE_SET, LINKS_CHANGE};
 
     #[test]
+    fn only_the_slowest_tenth_of_the_kills_may_exceed_a_regression_bound() {
+        let with_slow = |slow: usize| [vec![190.0; slow], vec![40.0; 30 - slow]].concat();
+        assert_eq!(
+            nine_in_ten(with_slow(3), 120.0),
+            Judgement::Held("27 of 30 kills within 40 ms".into())
+        );
+        assert!(nine_in_ten(with_slow(4), 120.0).is_broken());
+        assert!(nine_in_ten(vec![190.0], 120.0).is_broken());
+        assert!(matches!(nine_in_ten(Vec::new(), 120.0), Judgement::Open(_)));
+    }
+
+    #[test]
     fn a_late_or_missing_detection_is_caught() {
         let mut log = healthy(4);
         log.did(5.0, Action::Killed(0));
@@ -314,9 +356,10 @@ mod tests {
         assert!(matches!(detected(&log, 1.0, 0.6), Judgement::Held(_)));
         assert!(detected(&log, 0.3, 0.3).is_broken(), "too late for all");
         assert!(detected(&log, 1.0, 0.3).is_broken(), "too late for half");
-        assert!(matches!(all_know(&log, 410.0, 410.0), Judgement::Held(_)));
+        assert!(matches!(Claim::all_know_within_ms(410.0, 410.0).judge(&log), Judgement::Held(_)));
         assert!(
-            all_know(&log, 390.0, 500.0).is_broken() && all_know(&log, 500.0, 390.0).is_broken()
+            Claim::all_know_within_ms(390.0, 500.0).judge(&log).is_broken()
+                && Claim::all_know_within_ms(500.0, 390.0).judge(&log).is_broken()
         );
 
         let mut log = healthy(4);
@@ -468,11 +511,15 @@ mod tests {
         log.says(5.0, 0, Line::Suspected(1));
         log.did(8.0, Action::FaultEnds("trouble".into()));
         log.did(20.0, Action::Mark("end"));
-        let Judgement::Broken(why) = recovers(&log, 30.0) else { panic!("it never came back") };
+        let Judgement::Broken(why) = Claim::recovers_within_s(30.0).judge(&log) else {
+            panic!("it never came back")
+        };
         assert_eq!(why, "not all trust each other within 12.0 s from 8.0 s on (n1 of n2)");
         log.says(21.0, 0, Line::Trusted(1));
-        assert!(!recovers(&log, 14.0).is_broken());
-        assert!(recovers(&log, 12.0).is_broken());
+        assert!(!Claim::recovers_within_s(14.0).judge(&log).is_broken());
+        assert!(Claim::recovers_within_s(12.0).judge(&log).is_broken());
+        assert!(Claim::usually_recovers_within_s(1.0).judge(&log).is_broken());
+        assert!(!Claim::usually_recovers_within_s(14.0).judge(&log).is_broken());
     }
 
     #[test]

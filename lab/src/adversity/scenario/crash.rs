@@ -55,7 +55,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             // another while it waits for the reports of its relays.
             Claim::all_know_within_ms(50.0, 200.0),
             |stage| timed_kills(stage, FULL_RATE_S, Stage::kill),
-        ),
+        )
+        // The slowest of 30 measured kills took 79 ms.
+        .regression_bound(Claim::all_usually_know_within_ms(120.0)),
         timed(
             "kill-economy",
             "as kill, with nodes in the economy profile",
@@ -63,6 +65,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             Claim::all_know_within_ms(200.0, 1600.0),
             |stage| timed_kills(stage, 0.0, Stage::kill),
         )
+        // The slowest of 30 measured kills took 439 ms.
+        .regression_bound(Claim::all_usually_know_within_ms(450.0))
         .in_economy()
         .ours_only(),
         timed(

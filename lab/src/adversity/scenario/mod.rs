@@ -145,6 +145,12 @@ impl Scenario {
         Self { default_nodes: Some(nodes), ..self }
     }
 
+    /// Adds a bound near the measured value, where the protocol's own bound would hide a slowdown.
+    fn regression_bound(mut self, claim: Claim) -> Self {
+        self.claims.push(claim);
+        self
+    }
+
     fn needs(mut self, need: Need) -> Self {
         self.needs.push(need);
         self
