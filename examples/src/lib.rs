@@ -10,6 +10,19 @@ pub mod stage;
 #[doc = include_str!("../../README.md")]
 pub struct Readme;
 
+/// The code examples in the READMEs of the crates, likewise.
+#[cfg(doctest)]
+mod crates {
+    #[doc = include_str!("../../fencing-gate/README.md")]
+    struct FencingGate;
+
+    #[doc = include_str!("../../gossip/README.md")]
+    struct Gossip;
+
+    #[doc = include_str!("../../phi-detector/README.md")]
+    struct PhiDetector;
+}
+
 /// The code examples in the manual, likewise.
 #[cfg(doctest)]
 mod manual {

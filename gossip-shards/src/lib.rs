@@ -88,6 +88,16 @@ pub use self::roster::Owner;
 pub use self::shard::{NotOwner, Permit, Shard};
 pub use self::shards::{Builder, Shards, Task};
 
+/// The code examples in the manual, compiled as tests.
+#[cfg(doctest)]
+mod manual {
+    #[doc = include_str!("../../docs/how-to/shards.md")]
+    struct Guide;
+
+    #[doc = include_str!("../../docs/reference/shards.md")]
+    struct Reference;
+}
+
 #[cfg(test)]
 #[allow(clippy::expect_used, reason = "helpers of tests are tests")]
 mod tests;

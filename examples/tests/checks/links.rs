@@ -3,27 +3,9 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_path_buf()
-}
-
-/// Collects all documents below `folder`, except in build output and hidden folders.
-fn documents(folder: &Path, found: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        let name = path.file_name().unwrap().to_string_lossy().into_owned();
-        if name.starts_with('.') || name == "target" {
-            continue;
-        }
-        if path.is_dir() && !path.is_symlink() {
-            documents(&path, found);
-        } else if path.extension().is_some_and(|extension| extension == "md") {
-            found.push(path);
-        }
-    }
-}
+use crate::files::{files, root};
 
 /// The text without its code blocks.
 fn prose(text: &str) -> String {
@@ -88,8 +70,7 @@ fn broken(document: &Path, target: &str) -> Option<&'static str> {
 #[test]
 fn what_documents_point_to_is_there() {
     let root = root();
-    let mut files = Vec::new();
-    documents(&root, &mut files);
+    let files = files(&root, "md");
     assert!(files.contains(&root.join("README.md")), "{files:?}");
 
     let folders = [".ci", "benches", "docs", "examples", "gossip", "lab", "phi-detector"];
@@ -116,8 +97,7 @@ fn the_summary_lists_every_page() {
     let summary = docs.join("SUMMARY.md");
     let listed: BTreeSet<_> =
         links(&fs::read_to_string(&summary).unwrap()).iter().map(|page| docs.join(page)).collect();
-    let mut pages = Vec::new();
-    documents(&docs, &mut pages);
+    let mut pages = files(&docs, "md");
     pages.retain(|page| *page != summary && !listed.contains(page));
     assert!(pages.is_empty(), "docs/SUMMARY.md does not list {pages:?}");
 }
