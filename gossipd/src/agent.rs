@@ -16,6 +16,7 @@ use crate::event_log::EventLog;
 use crate::liveness::Liveness;
 use crate::metadata::OwnMetadata;
 use crate::settings::Settings;
+use crate::task::spawn;
 
 /// A running agent. Clones are handles to the same one.
 ///
@@ -62,7 +63,7 @@ impl Agent {
         // The data directory is locked now, so changes that the options have replaced can be
         // deleted.
         let parts = agent.0.clone();
-        tokio::spawn(async move {
+        spawn(async move {
             if let Err(problem) = parts.metadata.store().await {
                 tracing::warn!(target: "gossipd", "{}", problem.message);
             }

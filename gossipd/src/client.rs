@@ -26,6 +26,7 @@ pub(crate) use deadline::Deadline;
 
 use crate::answer::{EventRecord, Problem};
 use crate::failure::Failure;
+use crate::task::spawn;
 
 const JSON: &str = "application/json";
 /// How long the agent may take to answer a request that has no deadline of its own.
@@ -79,7 +80,7 @@ impl Client {
         let (sender, connection) =
             http1::handshake(TokioIo::new(stream)).await.map_err(disconnected(socket))?;
         // Its errors reach the caller that waits for an answer.
-        tokio::spawn(connection);
+        spawn(async { _ = connection.await });
         Ok(Self { socket: socket.to_owned(), sender, deadline: None, header: None })
     }
 

@@ -26,6 +26,7 @@ use self::lease::{Phase, sleep_until};
 use self::watchdog::Watchdog;
 use crate::answer::Problem;
 use crate::clock::Moment;
+use crate::task::spawn;
 
 /// How long after the time limit the voters may still grant a free lease, so that a limit of zero
 /// can succeed. The command line waits for one second.
@@ -150,7 +151,7 @@ impl ClientLeases {
             let works_until = held.works_until();
             held.mark_over();
             drop(turn);
-            tokio::spawn(async move {
+            spawn(async move {
                 sleep_until(works_until).await;
                 work.into_iter().for_each(ExternalWork::finish);
             });
@@ -243,12 +244,7 @@ impl ClientLeases {
             let watchdog = holder.and_then(|holder| holder.watchdog(Moment::now()));
             let turn = slot.turn.clone().lock_owned().await;
             let granted = Granted { lease, work: None, watchdog, turn, slot };
-            tokio::spawn(self.serve(
-                node,
-                granted,
-                holder.and_then(|holder| holder.id.clone()),
-                None,
-            ));
+            spawn(self.serve(node, granted, holder.and_then(|holder| holder.id.clone()), None));
             if let Some(held) =
                 self.get(&name).filter(|_| holder.is_some_and(|holder| holder.recalled))
             {

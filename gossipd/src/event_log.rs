@@ -12,6 +12,7 @@ use gossip::{Event, Node, NodeId};
 use tokio::sync::watch;
 
 use crate::answer::{EventId, EventRecord};
+use crate::task::spawn;
 use crate::time;
 
 /// How many events are kept, and about how many bytes: a view of a large cluster alone may take
@@ -85,7 +86,7 @@ impl EventLog {
     /// Records all events of a node, until it has stopped.
     pub(crate) fn follow(node: &Node) -> Self {
         let event_log = Self::new();
-        tokio::spawn(event_log.clone().append_all(node.clone()));
+        spawn(event_log.clone().append_all(node.clone()));
         event_log
     }
 

@@ -6,6 +6,8 @@ use gossip::Node;
 use tokio::sync::watch;
 use tokio::time::timeout;
 
+use crate::task::spawn;
+
 /// For how long the member may be silent.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 /// How long a check waits for the answer. Kubernetes gives a probe one second.
@@ -30,7 +32,7 @@ impl Liveness {
         };
         if self.asked.send_if_modified(ask) {
             let asked = self.asked.clone();
-            tokio::spawn(async move {
+            spawn(async move {
                 answer.await;
                 asked.send_replace(None);
             });

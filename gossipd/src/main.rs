@@ -69,6 +69,8 @@ mod streamed_response;
 #[cfg(unix)]
 mod systemd;
 #[cfg(unix)]
+mod task;
+#[cfg(unix)]
 mod time;
 
 use std::process::ExitCode;

@@ -28,6 +28,7 @@ use crate::settings::{self, Settings};
 use crate::signals::{self, Request, Signals};
 use crate::socket::Socket;
 use crate::systemd::Systemd;
+use crate::task::spawn;
 
 /// A member that waits for DNS is a service that has started: it may have to wait for others that
 /// are started after it.
@@ -75,7 +76,7 @@ pub(crate) async fn run(
     agent.client_leases().inherit(agent.node(), &holders).await;
     state.open(agent.clone());
     systemd.ready();
-    tokio::spawn(notify(agent.clone(), systemd.clone()));
+    spawn(notify(agent.clone(), systemd.clone()));
 
     let request = wait_for_request(&agent, &mut signals).await;
     let flush = if matches!(request, Ok(Request::HandOver)) {

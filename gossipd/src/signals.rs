@@ -4,6 +4,7 @@ use rustix::process::{WaitOptions, getpid, wait};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use crate::failure::Failure;
+use crate::task::spawn;
 
 /// How the agent is asked to end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,7 +54,7 @@ pub(crate) fn reap_orphans() -> Result<(), Failure> {
     }
     let mut ended =
         signal(SignalKind::child()).map_err(Failure::system("cannot listen for signals"))?;
-    tokio::spawn(async move {
+    spawn(async move {
         while ended.recv().await.is_some() {
             // One signal may stand for several.
             while let Ok(Some(_)) = wait(WaitOptions::NOHANG) {}

@@ -11,6 +11,8 @@ use hyper::body::Frame;
 use tokio::sync::mpsc;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 
+use crate::task::spawn;
+
 /// How long a stream is idle before it sends a keep-alive. The HTML standard suggests this; proxies
 /// often time out after 60 s.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
@@ -49,7 +51,7 @@ pub(crate) fn open_with_keepalive<F: Future<Output = ()> + Send + 'static>(
     write: impl FnOnce(Out) -> F,
 ) -> Response {
     let (out, chunks) = mpsc::channel(1);
-    tokio::spawn(write(Out(out)));
+    spawn(write(Out(out)));
     let keepalive = keepalive.map(|text| {
         let mut idle = interval(KEEPALIVE_INTERVAL);
         idle.set_missed_tick_behavior(MissedTickBehavior::Delay);

@@ -17,6 +17,7 @@ use crate::driver::error::StartError;
 use crate::driver::exit::writer::{ExitFiles, ExitSetup};
 use crate::driver::handover::Handover;
 use crate::driver::net::udp::Udp;
+use crate::driver::platform::BoxFuture;
 use crate::driver::seed_parsing::Seed;
 use crate::driver::seeds::Seeds;
 use crate::driver::shared_status::SharedStatus;
@@ -27,6 +28,10 @@ use crate::{Config, Metadata, NodeId};
 
 /// The capacity of the command queue. Callers wait while it is full, so the value matters little.
 const COMMANDS_MAX: usize = 64;
+
+/// A start in progress. The body of an `async fn` is compiled in each crate that awaits it, and
+/// this one includes the node's whole task. Behind a box, it is compiled only once, in this crate.
+type Starting = BoxFuture<'static, Result<Node, StartError>>;
 
 /// # Starting
 impl Builder {
@@ -108,14 +113,20 @@ impl Builder {
         self.spawn(Some(handover)).await
     }
 
-    async fn start_here(self, handover: Option<Handover>) -> Result<Node, StartError> {
-        let platform = self.platform.clone();
-        let (node, task) = self.launch(false, handover).await?;
-        platform.spawn(task);
-        Ok(node)
+    fn start_here(self, handover: Option<Handover>) -> Starting {
+        Box::pin(async move {
+            let platform = self.platform.clone();
+            let (node, task) = self.launch(false, handover).await?;
+            platform.spawn(task);
+            Ok(node)
+        })
     }
 
-    async fn spawn(self, handover: Option<Handover>) -> Result<Node, StartError> {
+    fn spawn(self, handover: Option<Handover>) -> Starting {
+        Box::pin(self.spawn_thread(handover))
+    }
+
+    async fn spawn_thread(self, handover: Option<Handover>) -> Result<Node, StartError> {
         // A thread would not follow the clock and the faults of a test network.
         if self.platform.is_virtual() {
             return self.start_here(handover).await;

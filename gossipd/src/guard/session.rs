@@ -18,6 +18,7 @@ use crate::cgroup;
 use crate::client::{Client, Deadline, in_path, in_query};
 use crate::clock::Moment;
 use crate::failure::Failure;
+use crate::task::spawn;
 
 /// The lines of the agent are much shorter.
 const LINE_MAX: usize = 16 << 10;
@@ -100,7 +101,7 @@ impl Session {
             return Err(Failure::NoAnswer { socket: task.socket.clone() });
         }
         let (sender, latest) = watch::channel(granted.clone());
-        tokio::spawn(follow(renewals, task.socket.clone(), path, sender));
+        spawn(follow(renewals, task.socket.clone(), path, sender));
         Ok(Self { granted, latest })
     }
 

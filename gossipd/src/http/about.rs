@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use axum::Json;
 use gossip::report::{self, Report};
 use gossip::voters::View;
 use gossip::{Incarnation, NodeId, Status, Suspicion, Verdict};
 
+use super::json::Json;
 use super::request::Named;
 use crate::access::ToRead;
 use crate::answer::{About, DescribedEvent, Member, ObserverOpinion, Problem, finite_phi};

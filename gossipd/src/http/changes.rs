@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use axum::Json;
 use axum::http::{Method, StatusCode};
 use gossip::Metadata;
 use gossip::report::Report;
 use serde::Deserialize;
 
+use super::json::Json;
 use super::request::{JsonBody, Named, Params, Text, positive_duration};
 use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;

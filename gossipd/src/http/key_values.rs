@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::Json;
 use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;
 use axum::extract::{FromRequest, Path, Request};
@@ -18,6 +17,7 @@ use serde_json::json;
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::timeout;
 
+use super::json::Json;
 use super::limits::Quota;
 use super::parts::Parts;
 use super::request::{Flag, Named, Params, REQUEST_MAX, in_time};
@@ -83,7 +83,7 @@ pub(super) async fn set(
         if outcome == FlushOutcome::PeersLost {
             return Err(peers_lost());
         }
-        written.copied = Some(outcome == FlushOutcome::Copied);
+        written.0.copied = Some(outcome == FlushOutcome::Copied);
     }
     Ok(written)
 }

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use axum::Json;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use gossip::lease::{Epoch, LeaseName};
@@ -11,6 +10,7 @@ use serde::Deserialize;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
+use super::json::Json;
 use super::request::{Flag, Named, Params, positive_duration};
 use crate::access::{ToManage, ToRead, ToUse};
 use crate::agent::Agent;

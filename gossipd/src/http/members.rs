@@ -1,11 +1,11 @@
 //! Members and suspicions.
 
-use axum::Json;
 use gossip::error::Stopped;
 use gossip::member::HeldOpinion;
 use gossip::report::Report;
 use gossip::{Node, NodeId, Opinion};
 
+use super::json::Json;
 use super::request::{Params, metadata_filter};
 use crate::access::ToRead;
 use crate::answer::{Member, Members, Problem};

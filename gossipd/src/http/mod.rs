@@ -6,6 +6,7 @@ mod changes;
 mod connection;
 mod events;
 mod health;
+mod json;
 mod key_values;
 pub(crate) mod leases;
 mod limits;

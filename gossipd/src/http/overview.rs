@@ -17,6 +17,7 @@ use super::watch::{Format, Watcher};
 use crate::agent::Agent;
 use crate::answer::Problem;
 use crate::event_log::Read;
+use crate::task::spawn;
 
 /// How often there is a new overview while nothing happens.
 const IDLE_INTERVAL: Duration = Duration::from_secs(1);
@@ -64,7 +65,7 @@ impl Overviews {
         let overviews = Arc::new(overviews);
         *producer = Arc::downgrade(&overviews);
         let (all, agent) = (self.clone(), agent.clone());
-        tokio::spawn(async move {
+        spawn(async move {
             // Once the node has stopped there is nothing to produce.
             _ = all.produce(&agent, &overviews).await;
         });

@@ -3,13 +3,13 @@
 
 use std::num::NonZeroUsize;
 
-use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 use gossip::Node;
 use gossip::lease::LeaseName;
 use gossip::pool::{self, Filter};
 use serde::Deserialize;
 
+use super::json::Json;
 use super::request::{Flag, Named, Params, metadata_filter};
 use super::status::is_ready;
 use super::watch::Watcher;

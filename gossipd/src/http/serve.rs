@@ -22,6 +22,7 @@ use super::limits::{self, Quota, Wait};
 use super::request::REQUEST_MAX;
 use crate::access::Caller;
 use crate::answer::Problem;
+use crate::task::spawn;
 
 /// How long the head of a request may take to arrive, and how long a connection may be idle.
 const HEAD_TIMEOUT: Duration = Duration::from_secs(5);
@@ -56,7 +57,7 @@ impl Server {
             match listener {
                 Listener::Unix(listener) => {
                     let (owner, group) = (Quota::new(Caller::Owner), Quota::new(Caller::Group));
-                    tokio::spawn(acceptor.accept_all(listener, move |stream| {
+                    spawn(acceptor.accept_all(listener, move |stream| {
                         // This fails only if the client has gone already.
                         let is_owner =
                             Caller::of_user(stream.peer_cred().ok()?.uid()) == Caller::Owner;
@@ -65,7 +66,7 @@ impl Server {
                 }
                 Listener::Http(listener, caller) => {
                     let quota = Quota::new(caller);
-                    tokio::spawn(acceptor.accept_all(listener, move |_| Some(quota.clone())));
+                    spawn(acceptor.accept_all(listener, move |_| Some(quota.clone())));
                 }
             }
         }
@@ -78,6 +79,11 @@ impl Server {
         _ = timeout(END_TIMEOUT, self.served.closed()).await;
     }
 }
+
+/// A TCP or Unix stream. With one type for both, hyper's server is compiled only once.
+trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
+
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
 
 /// What the connections of one listener share.
 #[derive(Clone)]
@@ -102,19 +108,14 @@ impl Acceptor {
             let Some(quota) = quota_of(&stream) else { continue };
             let Some((permit, refusal)) = quota.connection() else { continue };
             let acceptor = self.clone();
-            tokio::spawn(async move {
-                acceptor.serve(stream, quota, refusal).await;
+            spawn(async move {
+                acceptor.serve(Box::new(stream), quota, refusal).await;
                 drop(permit);
             });
         }
     }
 
-    async fn serve(
-        mut self,
-        stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
-        quota: Arc<Quota>,
-        refusal: Option<Problem>,
-    ) {
+    async fn serve(mut self, stream: Box<dyn Stream>, quota: Arc<Quota>, refusal: Option<Problem>) {
         let answering = Answering::default();
         let stream = TokioIo::new(Connection::new(stream, answering.clone()));
         let service = service_fn(|mut request: Request<Incoming>| {

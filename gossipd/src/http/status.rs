@@ -1,7 +1,6 @@
 //! This member's status, and what the voters have decided. Most answers are those of
 //! `docs/reference/events.md`.
 
-use axum::Json;
 use gossip::error::Stopped;
 use gossip::pool::Exclusion;
 use gossip::report::{Report, View};
@@ -9,6 +8,7 @@ use gossip::voters::{QuorumStatus, VoterCondition};
 use gossip::{Metadata, Node};
 use tokio::time::timeout;
 
+use super::json::Json;
 use crate::access::ToRead;
 use crate::agent::Agent;
 use crate::answer::{Own, Problem};

@@ -1,8 +1,8 @@
 //! The external store: its status, and an operator's takeover.
 
-use axum::Json;
 use axum::http::StatusCode;
 
+use super::json::Json;
 use crate::access::{ToManage, ToRead};
 use crate::answer::{Changed, Problem, Store};
 

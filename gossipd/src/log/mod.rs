@@ -17,6 +17,7 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 
 use self::repeats::{Repeats, Seen};
 use crate::failure::Failure;
+use crate::task::spawn;
 
 /// Logs what the filter lets through. Keep the result until the agent ends.
 pub(crate) fn init(filter: &str) -> Result<FlushOnDrop, Failure> {
@@ -67,7 +68,7 @@ impl Log {
     fn start(stream: impl Write + Send + 'static) -> Self {
         let output = Output { stream: Box::new(stream), repeats: Repeats::default() };
         let log = Self { output: Arc::new(Mutex::new(output)), pending: Arc::default() };
-        tokio::spawn(log.clone().print_summaries());
+        spawn(log.clone().print_summaries());
         log
     }
 
