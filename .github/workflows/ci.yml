@@ -31,6 +31,13 @@ jobs:
         fetch-depth: 0
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
+    - uses: actions/cache@v4
+      with:
+        path: |
+          ~/.cargo/registry
+          target/debug
+          target/lint
+        key: ${{ github.job }}-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.*', 'lab/Cargo.*') }}
     # It fetches programs for tests only as root.
     - run: sudo .ci/tools && sudo chown -R "$USER" .
     # With it, .ci/run gets etcd and kube-apiserver.
@@ -50,6 +57,12 @@ jobs:
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+    - uses: actions/cache@v4
+      with:
+        path: |
+          ~/.cargo/registry
+          target/debug
+        key: ${{ github.job }}-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.*', 'lab/Cargo.*') }}
     - run: .ci/slow
 
   # The two commands of the README.
@@ -65,8 +78,11 @@ jobs:
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+    - uses: actions/cache@v4
+      with:
+        path: |
+          ~/.cargo/registry
+          target/debug
+        key: ${{ github.job }}-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.*', 'lab/Cargo.*') }}
     - run: cargo run --locked --example cluster -- --help
     - run: cargo test --locked --workspace --no-fail-fast
-      env:
-        # `.ci/tools` fetches these only for Linux.
-        MAY_SKIP: browser,etcd,etcdctl,go,haproxy,kube-apiserver,kubectl,namespaces,nginx,promtool,systemd-analyze

@@ -55,6 +55,7 @@ async fn of_two_counts_that_start_together_one_runs_and_the_other_is_refused() -
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "slow: .ci/slow runs it"]
 async fn a_full_table_of_leases_or_of_slots_is_an_error() -> Outcome {
     for prefix in ["other/", "shards/orders/16/"] {
         let network = Network::new(1);

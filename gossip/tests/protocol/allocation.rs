@@ -59,6 +59,7 @@ fn heartbeats_allocate_nothing() {
 /// The same under a view, with vouchers in the heartbeats that extend the leases of their holders,
 /// in a full mesh and on rings.
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn vouchers_allocate_nothing() {
     for full_mesh_max in [usize::from(NODES), 2] {
         let voters = (0..VOTERS).map(|index| format!("n{index}"));

@@ -308,6 +308,7 @@ fn values_out_of_range_are_refused() {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn noise_with_a_good_checksum_is_survived() {
     let mut word = 1_u64;
     let mut next = move || {

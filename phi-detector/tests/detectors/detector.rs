@@ -508,7 +508,6 @@ fn each_field_is_checked_and_named() {
     }
 }
 
-#[cfg(feature = "serde")]
 mod saved {
     #[test]
     fn huge_restored_counts_do_not_outweigh_new_data() {

@@ -11,6 +11,5 @@ mod golden;
 mod monitor;
 mod numbers;
 mod probing;
-#[cfg(feature = "serde")]
 mod settings;
 mod watching;

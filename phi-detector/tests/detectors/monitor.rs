@@ -1,7 +1,5 @@
 //! The monitor reports the same as a plain list of detectors that are all queried every time.
 
-#![cfg(feature = "alloc")]
-
 use phi_detector::{
     AccrualDetector, Arrival, ConfigError, Exponential, ExponentialConfig, Heard, Monitor, Normal,
     NormalConfig, Status, Suspicion,

@@ -306,7 +306,6 @@ fn pooled_answers_count_together() {
     assert!((least - 10 * MS..=most + 10 * MS).contains(&deadline(&both)));
 }
 
-#[cfg(feature = "serde")]
 mod saved {
     use super::*;
     use phi_detector::{Learnt, LearntAnswers};

@@ -6,6 +6,7 @@ mod repeatability;
 mod schedules;
 mod service;
 mod sockets;
+#[cfg(feature = "turmoil")]
 mod under_turmoil;
 
 use std::sync::Arc;

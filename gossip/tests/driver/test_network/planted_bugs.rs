@@ -32,6 +32,7 @@ async fn find((bug, symptom): (Bug, &str), first_seed: u64) -> Failure {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "slow: .ci/slow runs it"]
 async fn a_lack_of_fencing_is_found_and_shrunk() {
     println!("{}", find(BUGS[0], 0).await);
 }

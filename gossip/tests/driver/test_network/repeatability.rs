@@ -87,7 +87,7 @@ async fn hash_of(seed: u64) -> u64 {
 
 #[tokio::test(start_paused = true)]
 async fn each_seed_gives_the_same_events_in_another_process() {
-    let count = std::env::var("SEEDS").map_or(6, |count| count.parse().expect("a number"));
+    let count = std::env::var("SEEDS").map_or(2, |count| count.parse().expect("a number"));
     if std::env::var_os(SECOND_PROCESS).is_some() {
         for seed in (0..count).rev() {
             println!("\nseed {seed}: {:016x}", hash_of(seed).await);

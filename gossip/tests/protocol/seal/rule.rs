@@ -170,6 +170,7 @@ fn a_node_that_was_away_meanwhile_is_understood() {
 
 /// A new key can be withdrawn. Only the datagrams in flight at that moment are lost.
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_key_can_be_taken_back() {
     for seed in 0..SEEDS {
         let mut rng = Rng::new(seed);

@@ -40,7 +40,19 @@ fn in_releases(name: &str) -> Vec<PathBuf> {
     paths
 }
 
+fn newest_release() -> PathBuf {
+    let list = fs::read_to_string(releases().join("releases.txt")).expect("the list of releases");
+    let version = list.lines().last().and_then(|line| line.split(' ').next());
+    releases().join(version.expect("a release"))
+}
+
 #[test]
+fn the_session_with_the_newest_release_gives_the_same_answers_today() {
+    replay(&newest_release().join("gossipd.txt"));
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn sessions_with_releases_give_the_same_answers_today() {
     replay_all("gossipd.txt");
 }

@@ -14,8 +14,8 @@ use crate::support::{decisive, eventful};
 fn seeds() {
     hold(Batch {
         first: first_seed(1),
-        // Half a minute on two slow cores.
-        count: seed_count(60),
+        // `.ci/slow` runs 60.
+        count: seed_count(26),
         hosts_max: u64::MAX,
         recorded: false,
         writes: 0,
@@ -78,6 +78,7 @@ fn the_power_may_fail_at_every_write_of_random_schedules() {
 /// A copy of a run continues exactly as the run itself would: if it crashes at a write, its log is
 /// the same, byte for byte, as that of a run from the start that crashes there.
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_copy_of_a_run_goes_on_in_the_same_way() {
     let scenario = Scenario::random(3);
     let mut whole = Run::new(&scenario, false, &|_| {});

@@ -137,6 +137,7 @@ fn members_that_meet_on_their_own_host_hand_out_what_other_hosts_see() {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn members_without_a_neighbour_on_another_host_ask_one() {
     for local_seed in [LOOPBACK, BRIDGE] {
         let mut net = Net::of_hosts(2);

@@ -148,6 +148,7 @@ fn summary(runs: &[Spread]) -> String {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_write_crosses_three_zones_a_few_times_and_arrives_little_later() {
     let (blind, aware) = (Cluster::settled(24, 3, 0), Cluster::settled(24, 3, 24));
     let writers = [0, 1, 2].map(|writer| (writer, Fault::None));
