@@ -1,7 +1,6 @@
 //! The recordings that come with this program. They are built in, so that it works anywhere.
 
-use super::load::named;
-use super::{Hints, Trace};
+use recordings::{Trace, from_bytes};
 
 macro_rules! recordings {
     ($($name:literal),* $(,)?) => {
@@ -32,7 +31,7 @@ const RECORDINGS: &[(&str, &[u8])] = recordings![
 pub fn own() -> Vec<Trace> {
     #[expect(clippy::expect_used, reason = "invariant: a test of the program reads them all")]
     let read = |&(name, bytes): &(&str, &'static [u8])| {
-        named(name.into(), bytes, &Hints::default()).expect("what is built in can be read").trace
+        from_bytes(name, bytes).expect("what is built in can be read")
     };
     RECORDINGS.iter().map(read).collect()
 }

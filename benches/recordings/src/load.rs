@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::parse::{Hints, ParseError, Parsed, parse};
 use super::text::FILE_MIB_MAX;
-use super::{Nature, Trace, TraceError};
+use super::{Calendar, Nature, Trace, TraceError};
 
 /// A trace, and what else its file tells.
 #[derive(Debug, Clone)]
@@ -19,6 +19,34 @@ pub struct Recording {
     /// The Unix time of the trace's time zero, in nanoseconds, if the file has dates or Unix
     /// timestamps. Dates without an offset from UTC count as UTC.
     pub zero_unix_ns: Option<u64>,
+    /// Formats the times of the trace, if the file has dates or Unix timestamps.
+    pub calendar: Option<Calendar>,
+}
+
+/// Reads one recording for each host of a file. There is at least one.
+///
+/// # Errors
+///
+/// As [`recording`].
+pub fn recordings(path: &Path, hints: &Hints) -> Result<Vec<Recording>, TraceError> {
+    Ok(vec![recording(path, hints)?])
+}
+
+/// Like [`file()`], for a file that is built into a program.
+///
+/// # Errors
+///
+/// As [`recording`].
+pub fn from_bytes(name: &str, bytes: &'static [u8]) -> Result<Trace, TraceError> {
+    match named(name.into(), bytes, &Hints::default()) {
+        Ok(recording) => Ok(recording.trace),
+        Err(ParseError::Unreadable(source)) => {
+            Err(TraceError::Unreadable { path: name.into(), source })
+        }
+        Err(ParseError::Malformed(line, fault)) => {
+            Err(TraceError::Malformed { path: name.into(), line, fault })
+        }
+    }
 }
 
 /// Reads one recording of any kind that is recognised, compressed with gzip or not.
@@ -68,7 +96,8 @@ pub(super) fn named(
 ) -> Result<Recording, ParseError> {
     let Parsed { rows, nominal_ns, how, zero_unix_ns } = parse(file, hints)?;
     let trace = Trace { name, nature: Nature::Recorded, rows, nominal_ns };
-    Ok(Recording { trace, how, zero_unix_ns })
+    let calendar = zero_unix_ns.map(|zero_ns| Calendar { zero_ns, is_utc: false });
+    Ok(Recording { trace, how, zero_unix_ns, calendar })
 }
 
 /// Reads every `*.csv` and `*.csv.gz` file of a directory in order of name, except the

@@ -4,7 +4,7 @@
 use super::super::notes::Notes;
 use super::super::{Fault, ParseError};
 use super::{Probe, Stamped, resolution};
-use crate::number::{grouped, seconds};
+use crate::readable::{grouped, seconds};
 
 /// Rows are out of order by no more than this, unless the clock was set back.
 const DISORDER_MAX_NS: i64 = 60_000_000_000;
@@ -12,7 +12,7 @@ const DISORDER_MAX_NS: i64 = 60_000_000_000;
 const REGULAR_SHARE: f64 = 0.95;
 
 /// Sorts and numbers rows that all have a timestamp.
-pub(in crate::accuracy::trace) fn number_by_time(
+pub(crate) fn number_by_time(
     probes: &mut [Probe],
     stamped: Stamped,
     given_ns: Option<i64>,

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::quoted;
-use crate::number::grouped;
+use crate::readable::grouped;
 
 /// Remarks about a file. They are displayed each after a semicolon.
 #[derive(Debug, Default)]

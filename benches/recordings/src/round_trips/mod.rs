@@ -19,7 +19,7 @@ use super::stamp::{Clock, Stamp};
 use super::table::{check_digits, style_of, wrong};
 use super::text::Lines;
 use super::{Fault, Hints, ParseError, quoted};
-use crate::number::{grouped, seconds};
+use crate::readable::{grouped, seconds};
 
 const MILLISECOND_NS: i64 = 1_000_000;
 /// How many different outcomes of replies a remark lists.

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::number::seconds;
+use crate::readable::seconds;
 
 /// Why a recording cannot be used: which file, which line, and what to do.
 #[derive(Debug, thiserror::Error)]

@@ -4,7 +4,7 @@
 use std::collections::HashSet;
 
 /// The sequence numbers of ping have 16 bits.
-pub(in crate::accuracy::trace) const NUMBERS: u64 = 1 << 16;
+pub(crate) const NUMBERS: u64 = 1 << 16;
 /// A number that goes back by more than this is not that of a duplicate.
 const BEHIND_MAX: u64 = 100;
 /// A run whose first probes were lost still shows a number up to this one first.
@@ -14,7 +14,7 @@ const STEP_MAX: u64 = 1_000;
 
 /// The state of the numbering.
 #[derive(Debug, Default)]
-pub(in crate::accuracy::trace) struct Numbering {
+pub(crate) struct Numbering {
     run: Option<Run>,
     newest_seq: Option<u64>,
     run_starts: Vec<u64>,
@@ -35,12 +35,7 @@ struct Run {
 impl Numbering {
     /// The place in the series of the probe that the file calls `number`. It is `settled` unless
     /// another line may follow for it, as a late reply follows `no answer yet`.
-    pub(in crate::accuracy::trace) fn place(
-        &mut self,
-        number: u64,
-        sent_ns: Option<i64>,
-        settled: bool,
-    ) -> u64 {
+    pub(crate) fn place(&mut self, number: u64, sent_ns: Option<i64>, settled: bool) -> u64 {
         let seq = match self.run.as_ref().and_then(|run| run.follow(number, sent_ns, settled)) {
             Some(seq) => seq,
             None => {
@@ -71,19 +66,19 @@ impl Numbering {
     }
 
     /// The place of a probe without a number.
-    pub(in crate::accuracy::trace) fn place_next(&mut self) -> u64 {
+    pub(crate) fn place_next(&mut self) -> u64 {
         let number = self.run.as_ref().map_or(0, |run| run.newest_number.saturating_add(1));
         self.place(number, None, false)
     }
 
     /// What the file calls the probe at `seq` of the present run.
-    pub(in crate::accuracy::trace) fn number_of(&self, seq: u64) -> u64 {
+    pub(crate) fn number_of(&self, seq: u64) -> u64 {
         let number = |run: &Run| run.newest_number.wrapping_sub(run.newest_seq.wrapping_sub(seq));
         self.run.as_ref().map_or(0, number) % NUMBERS
     }
 
     /// Ends the run with the probe at `seq`. Returns whether that is a new one.
-    pub(in crate::accuracy::trace) fn skip_to(&mut self, seq: u64) -> bool {
+    pub(crate) fn skip_to(&mut self, seq: u64) -> bool {
         let is_new = self.newest_seq < Some(seq);
         self.newest_seq = self.newest_seq.max(Some(seq));
         self.end_run();
@@ -91,12 +86,12 @@ impl Numbering {
     }
 
     /// The next probe begins another run.
-    pub(in crate::accuracy::trace) fn end_run(&mut self) {
+    pub(crate) fn end_run(&mut self) {
         self.run = None;
     }
 
     /// The place of the first probe of each run.
-    pub(in crate::accuracy::trace) fn run_starts(self) -> Vec<u64> {
+    pub(crate) fn run_starts(self) -> Vec<u64> {
         self.run_starts
     }
 }

@@ -14,7 +14,7 @@ pub(super) use unnumbered::number_by_time;
 use super::notes::Notes;
 use super::series::{self, LOST, Sample, bounded};
 use super::{Fault, Hints, ParseError, quoted};
-use crate::number::{grouped, seconds};
+use crate::readable::{grouped, seconds};
 
 /// The longest round trip that is believed: a day.
 pub(super) const RTT_MAX_NS: i64 = 86_400_000_000_000;

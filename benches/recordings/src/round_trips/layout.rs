@@ -91,7 +91,7 @@ pub(super) enum Outcome {
 
 /// Where a table of round trips begins, and what its columns hold.
 #[derive(Debug)]
-pub(in crate::accuracy::trace) struct Layout {
+pub(crate) struct Layout {
     pub(super) separator: Separator,
     /// The line and the text of the header row, if there is one.
     pub(super) header: Option<(u64, String)>,
@@ -116,7 +116,7 @@ struct Candidate<'a> {
 
 impl Layout {
     /// The table of round trips that begins in `lines`, if there is one.
-    pub(in crate::accuracy::trace) fn find(lines: &[(u64, &str)]) -> Option<Self> {
+    pub(crate) fn find(lines: &[(u64, &str)]) -> Option<Self> {
         let mut found = None;
         for (place, &(line, text)) in lines.iter().enumerate().take(HEADER_LINES_MAX) {
             if is_row(text) {

@@ -47,7 +47,7 @@ fn original() -> String {
 
 /// Formats a number with a thousands separator.
 fn grouped(number: u64, mark: &str) -> String {
-    crate::number::grouped(number as usize).replace(',', mark)
+    crate::readable::grouped(number as usize).replace(',', mark)
 }
 
 fn read(bytes: &[u8], hints: &Hints) -> Result<(Vec<Row>, String), (u64, String)> {
