@@ -1,8 +1,29 @@
 //! Errors in recordings, worded so that the owner of the file can fix them.
 
+use std::io;
 use std::path::PathBuf;
 
-use crate::readable::seconds;
+use crate::readable::duration;
+
+/// What to do with a file of any other format.
+const CONVERT: &str = "convert the file to a table with the header timestamp,rtt_ms and a row for \
+                       each request, such as 2026-03-01T12:00:00.25Z,20.5, with rtt_ms empty for \
+                       a loss";
+
+/// Why a file could not be parsed.
+#[derive(Debug)]
+pub(crate) enum ParseError {
+    /// It could not be read to its end.
+    Unreadable(io::Error),
+    /// The line, counted from one, and what is wrong with it.
+    Malformed(u64, Fault),
+}
+
+impl Fault {
+    pub(crate) fn at(self, line: impl Into<u64>) -> ParseError {
+        ParseError::Malformed(line.into(), self)
+    }
+}
 
 /// Why a recording cannot be used: which file, which line, and what to do.
 #[derive(Debug, thiserror::Error)]
@@ -14,7 +35,7 @@ pub enum TraceError {
         /// The path as it was given.
         path: PathBuf,
         /// The operating system's error.
-        source: std::io::Error,
+        source: io::Error,
     },
     /// The unpacked file is larger than the program accepts.
     #[error(
@@ -61,11 +82,30 @@ pub enum Fault {
         /// The limit.
         bytes_max: usize,
     },
-    /// No line names the columns.
+    /// Text in a format that is recognised, but not read.
+    #[error("this is {what}, which is not read; {CONVERT}")]
+    Unsupported {
+        /// What it is.
+        what: &'static str,
+    },
+    /// More than is kept in memory.
+    #[error("the file has more than {limit} {what}; cut it into smaller recordings")]
+    TooMany {
+        /// Of what there are too many.
+        what: &'static str,
+        /// The limit.
+        limit: usize,
+    },
+    /// A line that could be about any of several hosts.
+    #[error("`{found}` does not say which of the hosts it is about; record one file for each host")]
+    HostUnclear {
+        /// The line, shortened.
+        found: String,
+    },
+    /// Neither a known log, nor a table with known columns.
     #[error(
-        "no line names the columns, and the first is `{found}`; write a line such as \
-         seq,send_ns,recv_ns or timestamp,rtt_ms above the numbers, or give the output of \
-         `LC_ALL=C ping -D`"
+        "`{found}` begins no known log, and no table with a column named for round trips, \
+         arrivals or outcomes; {CONVERT}"
     )]
     Header {
         /// The first line, shortened.
@@ -147,7 +187,7 @@ pub enum Fault {
     #[error(
         "up to here, heartbeats arrive every {}, and not every {}; give --interval as they were \
             sent",
-        seconds(*found_ns as f64 / 1e9), seconds(*given_ns as f64 / 1e9)
+        duration(*found_ns), duration(*given_ns)
     )]
     IntervalWrong {
         /// The time between two arrivals.
@@ -169,7 +209,7 @@ pub enum Fault {
         "heartbeat {seq} was sent {} heartbeat {before}; give times that go up with the numbers, \
             and are fine enough to differ",
         if *early_ns == 0 { "at the same time as".into() } else {
-            format!("{} before", seconds(*early_ns as f64 / 1e9))
+            format!("{} before", duration(*early_ns))
         }
     )]
     SendUnsorted {
@@ -182,7 +222,7 @@ pub enum Fault {
     },
     /// One arrival that the others contradict.
     #[error("heartbeat {seq} arrived {} before it was sent, unlike others; correct the row, or \
-        remove it", seconds(*early_ns as f64 / 1e9))]
+        remove it", duration(*early_ns))]
     ArrivedEarly {
         /// The number of the heartbeat.
         seq: u64,
@@ -237,7 +277,8 @@ pub enum Fault {
     },
     /// Round trips that could be in any unit.
     #[error(
-        "{column} is `{found}`, a round trip in no stated unit; give --unit ms, or ns, us or s"
+        "{column} is `{found}`, a round trip in no stated unit; give --unit ms, or ns, us or s, \
+         or name the column `success` if 1 means up and 0 down"
     )]
     RttUnitNeeded {
         /// The name of the column in the file.
@@ -270,16 +311,16 @@ pub enum Fault {
     /// Timestamps that go back.
     #[error(
         "the time goes back by {}, as if the clock was set; cut the file before this line",
-        seconds(*back_ns as f64 / 1e9)
+        duration(*back_ns)
     )]
     ClockSetBack {
         /// By how much.
         back_ns: i64,
     },
-    /// Probes of two hosts in one file.
+    /// Two hosts in a file from which one recording is wanted.
     #[error(
         "this is about `{found}`, and earlier lines about `{first}`; give one file for each host, \
-         for example with grep"
+         or give this one to `accuracy --trace`"
     )]
     OtherHost {
         /// The host so far.

@@ -1,74 +1,37 @@
 //! Reads traces from files and directories.
 
 use std::fs::File;
-use std::io::{ErrorKind, Read};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use super::parse::{Hints, ParseError, Parsed, parse};
-use super::text::FILE_MIB_MAX;
-use super::{Calendar, Nature, Trace, TraceError};
+use crate::error::{ParseError, TraceError};
+use crate::hints::Hints;
+use crate::records::Contents;
+use crate::text::{FILE_MIB_MAX, check_size};
+use crate::trace::{Recording, Trace};
+use crate::{formats, series};
 
-/// A trace, and what else its file tells.
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub struct Recording {
-    /// The heartbeats.
-    pub trace: Trace,
-    /// How the file was read, in one line.
-    pub how: String,
-    /// The Unix time of the trace's time zero, in nanoseconds, if the file has dates or Unix
-    /// timestamps. Dates without an offset from UTC count as UTC.
-    pub zero_unix_ns: Option<u64>,
-    /// Formats the times of the trace, if the file has dates or Unix timestamps.
-    pub calendar: Option<Calendar>,
-}
-
-/// Reads one recording for each host of a file. There is at least one.
-///
-/// # Errors
-///
-/// As [`recording`].
-pub fn recordings(path: &Path, hints: &Hints) -> Result<Vec<Recording>, TraceError> {
-    Ok(vec![recording(path, hints)?])
-}
-
-/// Like [`file()`], for a file that is built into a program.
-///
-/// # Errors
-///
-/// As [`recording`].
-pub fn from_bytes(name: &str, bytes: &'static [u8]) -> Result<Trace, TraceError> {
-    match named(name.into(), bytes, &Hints::default()) {
-        Ok(recording) => Ok(recording.trace),
-        Err(ParseError::Unreadable(source)) => {
-            Err(TraceError::Unreadable { path: name.into(), source })
-        }
-        Err(ParseError::Malformed(line, fault)) => {
-            Err(TraceError::Malformed { path: name.into(), line, fault })
-        }
-    }
-}
-
-/// Reads one recording of any kind that is recognised, compressed with gzip or not.
+/// Reads one recording for each host of a file that replied. There is at least one. If the file has
+/// several hosts, the name of each trace ends with its host.
 ///
 /// # Errors
 ///
 /// [`TraceError`] names the file, the line and what to do.
+pub fn recordings(path: &Path, hints: &Hints) -> Result<Vec<Recording>, TraceError> {
+    contents(path, hints)
+        .and_then(|contents| series::recordings(contents, &name_of(path), hints))
+        .map_err(|error| in_file(error, path))
+}
+
+/// Reads a file that is about one host.
+///
+/// # Errors
+///
+/// As [`recordings`], and if several hosts replied.
 pub fn recording(path: &Path, hints: &Hints) -> Result<Recording, TraceError> {
-    let unreadable = |source| TraceError::Unreadable { path: path.into(), source };
-    let too_large = || TraceError::TooLarge { path: path.into(), limit_mib: FILE_MIB_MAX };
-    let file = File::open(path).map_err(unreadable)?;
-    // The decompressed size is at least this large.
-    if file.metadata().map_err(unreadable)?.len() > FILE_MIB_MAX << 20 {
-        return Err(too_large());
-    }
-    named(name_of(path), file, hints).map_err(|error| match error {
-        ParseError::Unreadable(source) if source.kind() == ErrorKind::FileTooLarge => too_large(),
-        ParseError::Unreadable(source) => unreadable(source),
-        ParseError::Malformed(line, fault) => {
-            TraceError::Malformed { path: path.into(), line, fault }
-        }
-    })
+    contents(path, hints)
+        .and_then(|contents| series::only_recording(contents, &name_of(path), hints))
+        .map_err(|error| in_file(error, path))
 }
 
 /// Like [`recording`], for the trace and how it was read.
@@ -89,15 +52,34 @@ pub fn file(path: &Path) -> Result<Trace, TraceError> {
     read(path, &Hints::default()).map(|(trace, _)| trace)
 }
 
-pub(super) fn named(
-    name: String,
-    file: impl Read + 'static,
-    hints: &Hints,
-) -> Result<Recording, ParseError> {
-    let Parsed { rows, nominal_ns, how, zero_unix_ns } = parse(file, hints)?;
-    let trace = Trace { name, nature: Nature::Recorded, rows, nominal_ns };
-    let calendar = zero_unix_ns.map(|zero_ns| Calendar { zero_ns, is_utc: false });
-    Ok(Recording { trace, how, zero_unix_ns, calendar })
+/// Like [`file()`], for a file that is built into a program.
+///
+/// # Errors
+///
+/// As [`recording`].
+pub fn from_bytes(name: &str, bytes: &'static [u8]) -> Result<Trace, TraceError> {
+    let hints = Hints::default();
+    formats::read(bytes, &hints)
+        .and_then(|contents| series::only_recording(contents, name, &hints))
+        .map(|recording| recording.trace)
+        .map_err(|error| in_file(error, Path::new(name)))
+}
+
+fn contents(path: &Path, hints: &Hints) -> Result<Contents, ParseError> {
+    let file = File::open(path).map_err(ParseError::Unreadable)?;
+    check_size(&file, FILE_MIB_MAX << 20).map_err(ParseError::Unreadable)?;
+    formats::read(file, hints)
+}
+
+fn in_file(error: ParseError, path: &Path) -> TraceError {
+    let path = path.into();
+    match error {
+        ParseError::Unreadable(source) if source.kind() == ErrorKind::FileTooLarge => {
+            TraceError::TooLarge { path, limit_mib: FILE_MIB_MAX }
+        }
+        ParseError::Unreadable(source) => TraceError::Unreadable { path, source },
+        ParseError::Malformed(line, fault) => TraceError::Malformed { path, line, fault },
+    }
 }
 
 /// Reads every `*.csv` and `*.csv.gz` file of a directory in order of name, except the
@@ -119,7 +101,11 @@ pub fn directory(path: &Path) -> Result<Vec<Trace>, TraceError> {
         return Err(TraceError::EmptyDirectory { path: path.into() });
     }
     files.sort();
-    files.iter().map(|path| file(path)).collect()
+    let mut traces = Vec::new();
+    for file in files {
+        traces.extend(recordings(&file, &Hints::default())?.into_iter().map(|one| one.trace));
+    }
+    Ok(traces)
 }
 
 fn is_trace(path: &Path) -> bool {
@@ -190,6 +176,19 @@ mod tests {
             message.ends_with("more than 2048 MiB unpacked; cut it into shorter recordings"),
             "{message}"
         );
+        std::fs::remove_dir_all(dir).unwrap();
+    }
+
+    #[test]
+    fn the_unpacked_size_is_checked_before_parsing() {
+        let dir = scratch("unpacked");
+        let path = dir.join("a.gz");
+        let mut gz = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
+        gz.write_all(&[b'\n'; 50_000]).unwrap();
+        std::fs::write(&path, gz.finish().unwrap().repeat(2)).unwrap();
+        let file = File::open(path).unwrap();
+        check_size(&file, 100_000).unwrap();
+        assert_eq!(check_size(&file, 99_999).unwrap_err().kind(), ErrorKind::FileTooLarge);
         std::fs::remove_dir_all(dir).unwrap();
     }
 

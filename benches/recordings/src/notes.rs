@@ -2,33 +2,54 @@
 
 use std::fmt;
 
-use super::quoted;
-use crate::readable::grouped;
+use crate::readable::{grouped, quoted};
 
 /// Remarks about a file. They are displayed each after a semicolon.
-#[derive(Debug, Default)]
-pub(super) struct Notes {
+#[derive(Debug, Default, Clone)]
+pub(crate) struct Notes {
     remarks: Vec<String>,
-    skipped: usize,
-    first_skipped: Option<(u64, String)>,
+    kinds: Vec<Kind>,
+}
+
+/// Lines that were all treated in one way.
+#[derive(Debug, Clone)]
+struct Kind {
+    what: &'static str,
+    count: usize,
+    first_line: u64,
+    first_text: String,
 }
 
 impl Notes {
-    pub(super) fn add(&mut self, remark: String) {
+    pub(crate) fn add(&mut self, remark: String) {
         self.remarks.push(remark);
     }
 
     /// Adds how often something occurred, unless it never did.
-    pub(super) fn count(&mut self, what: &str, count: usize) {
+    pub(crate) fn count(&mut self, what: &str, count: usize) {
         if count > 0 {
             self.add(format!("{what}: {}", grouped(count)));
         }
     }
 
+    /// Counts a line among those that `what` describes. The first of them is quoted.
+    pub(crate) fn line(&mut self, what: &'static str, line: u64, text: &str) {
+        match self.kinds.iter_mut().find(|kind| kind.what == what) {
+            Some(kind) => kind.count += 1,
+            None => {
+                self.kinds.push(Kind {
+                    what,
+                    count: 1,
+                    first_line: line,
+                    first_text: quoted(text),
+                });
+            }
+        }
+    }
+
     /// Counts a line that was not used.
-    pub(super) fn skip(&mut self, line: u64, text: &str) {
-        self.skipped += 1;
-        self.first_skipped.get_or_insert_with(|| (line, quoted(text)));
+    pub(crate) fn skip(&mut self, line: u64, text: &str) {
+        self.line("lines skipped", line, text);
     }
 }
 
@@ -37,15 +58,9 @@ impl fmt::Display for Notes {
         for remark in &self.remarks {
             write!(out, "; {remark}")?;
         }
-        match &self.first_skipped {
-            Some((line, text)) => {
-                write!(
-                    out,
-                    "; lines skipped: {}, first line {line}, `{text}`",
-                    grouped(self.skipped)
-                )
-            }
-            None => Ok(()),
+        for Kind { what, count, first_line, first_text } in &self.kinds {
+            write!(out, "; {what}: {}, first line {first_line}, `{first_text}`", grouped(*count))?;
         }
+        Ok(())
     }
 }

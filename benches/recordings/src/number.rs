@@ -2,6 +2,9 @@
 
 use std::str::FromStr;
 
+pub(crate) const SECOND_NS: i64 = 1_000_000_000;
+pub(crate) const DAY_NS: i64 = 86_400 * SECOND_NS;
+
 /// The unit of a column of times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Unit {
@@ -16,7 +19,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    pub(super) const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
+    pub(crate) const ALL: [Unit; 4] = [Unit::Ns, Unit::Us, Unit::Ms, Unit::S];
 
     /// The unit's symbol.
     pub fn symbol(self) -> &'static str {
@@ -28,7 +31,7 @@ impl Unit {
         }
     }
 
-    pub(super) fn ns(self) -> i64 {
+    pub(crate) fn ns(self) -> i64 {
         match self {
             Unit::Ns => 1,
             Unit::Us => 1_000,
@@ -38,7 +41,7 @@ impl Unit {
     }
 
     /// The unit in which `cell` is a plausible Unix timestamp.
-    pub(super) fn of_time_since_1970(cell: &str, style: Style) -> Option<Self> {
+    pub(crate) fn of_time_since_1970(cell: &str, style: Style) -> Option<Self> {
         let is_now = |unit: &Self| style.scaled(cell, unit.ns()).is_some_and(is_unix_time);
         Self::ALL.into_iter().find(is_now)
     }
@@ -46,7 +49,7 @@ impl Unit {
 
 /// Whether so many nanoseconds since 1970 are in the years 2005 to 2040. Only then is a number
 /// taken for a Unix timestamp.
-pub(super) fn is_unix_time(ns: i64) -> bool {
+pub(crate) fn is_unix_time(ns: i64) -> bool {
     (1_104_000_000..2_209_000_000).contains(&(ns / Unit::S.ns()))
 }
 
@@ -73,22 +76,32 @@ const VALUE_MAX: i64 = i64::MAX / 2;
 
 /// A number format: the decimal separator and the thousands separator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Style {
-    pub(super) decimal: char,
-    pub(super) group: Option<char>,
+pub(crate) struct Style {
+    pub(crate) decimal: char,
+    pub(crate) group: Option<char>,
 }
 
 impl Style {
-    pub(super) const PLAIN: Self = Self { decimal: '.', group: None };
-    pub(super) const COMMA: Self = Self { decimal: ',', group: None };
-    pub(super) const GROUPED: Self = Self { decimal: '.', group: Some(',') };
-    pub(super) const COMMA_GROUPED: Self = Self { decimal: ',', group: Some('.') };
-    pub(super) const ALL: [Self; 4] =
+    pub(crate) const PLAIN: Self = Self { decimal: '.', group: None };
+    pub(crate) const COMMA: Self = Self { decimal: ',', group: None };
+    pub(crate) const GROUPED: Self = Self { decimal: '.', group: Some(',') };
+    pub(crate) const COMMA_GROUPED: Self = Self { decimal: ',', group: Some('.') };
+    pub(crate) const ALL: [Self; 4] =
         [Self::PLAIN, Self::COMMA, Self::GROUPED, Self::COMMA_GROUPED];
+
+    /// The style of a number that has no thousands separator.
+    pub(crate) fn of(cell: &str) -> Self {
+        if cell.contains(',') { Self::COMMA } else { Self::PLAIN }
+    }
+
+    /// A value by which the cells of one column can be compared, whatever their unit.
+    pub(crate) fn magnitude(self, cell: &str) -> Option<i64> {
+        self.scaled(cell, 1_000).or_else(|| self.scaled(cell, 1))
+    }
 
     /// `cell` times `scale`, truncated to an integer. `None` if it is not a number in this style,
     /// or is beyond [`VALUE_MAX`].
-    pub(super) fn scaled(self, cell: &str, scale: i64) -> Option<i64> {
+    pub(crate) fn scaled(self, cell: &str, scale: i64) -> Option<i64> {
         let is_small = |value: &i64| (-VALUE_MAX..=VALUE_MAX).contains(value);
         if let Ok(value) = cell.parse::<i64>() {
             return value.checked_mul(scale).filter(is_small);
@@ -105,7 +118,7 @@ impl Style {
     }
 
     /// A whole number.
-    pub(super) fn whole(self, cell: &str) -> Option<u64> {
+    pub(crate) fn whole(self, cell: &str) -> Option<u64> {
         if let Ok(number) = cell.parse() {
             return Some(number);
         }
@@ -119,8 +132,8 @@ impl Style {
 
 /// For a number with an exponent: how many digits it has, and whether it may have been rounded, as
 /// in `1.79E+18`. `None` for other cells.
-pub(super) fn exponent(cell: &str) -> Option<(u32, bool)> {
-    let style = if cell.contains(',') { Style::COMMA } else { Style::PLAIN };
+pub(crate) fn exponent(cell: &str) -> Option<(u32, bool)> {
+    let style = Style::of(cell);
     let number = Decimal::parse(cell, style).filter(|number| number.with_exponent)?;
     Some((number.digits.checked_ilog10().unwrap_or(0) + 1, number.exponent > 0))
 }
@@ -141,7 +154,7 @@ impl Decimal {
         };
         let (rest, exponent) = match rest.split_once(['e', 'E']) {
             Some((rest, exponent)) => {
-                (rest, Some(exponent.parse::<i32>().ok().filter(|e| e.abs() <= 40)?))
+                (rest, Some(exponent.parse::<i32>().ok().filter(|e| e.unsigned_abs() <= 40)?))
             }
             None => (rest, None),
         };
@@ -189,61 +202,30 @@ impl Decimal {
     }
 }
 
-/// The Unix time in nanoseconds of a date and time such as `2026-03-01T12:00:00.25Z`, with or
-/// without a zone. In a date with points, the day comes first. `01/03/2026` could be in March or in
-/// January, so it gives `None`.
-pub(super) fn date_and_time(text: &str) -> Option<i64> {
-    let (date, time) = text.split_once(['T', 't', ' '])?;
-    let mut parts = date.split(['-', '/', '.']).map(|part| part.parse::<i64>().ok());
-    let parts = [parts.next()??, parts.next()??, parts.next()??, parts.next().map_or(0, |_| -1)];
-    let (year, month, day) = match parts {
-        [year @ 1970..=2200, month, day, 0] => (year, month, day),
-        [day, month, year @ 1970..=2200, 0] if date.contains('.') => (year, month, day),
-        _ => return None,
-    };
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
-        return None;
-    }
-    let (time, zone_s) = zone(time.trim())?;
-    let second = Unit::S.ns();
-    (days_since_1970(year, month, day) * 86_400 - zone_s)
-        .checked_mul(second)?
-        .checked_add(time_of_day(time)?)
+/// Whether `text` is a number in any style.
+pub(crate) fn is_number(text: &str) -> bool {
+    Style::ALL.iter().any(|style| style.scaled(text, 1).is_some())
 }
 
-/// Nanoseconds since midnight of a time such as `12:00:00.25`.
-pub(super) fn time_of_day(text: &str) -> Option<i64> {
-    let mut parts = text.splitn(3, ':');
-    let (hours, minutes, seconds) = (parts.next()?, parts.next()?, parts.next()?);
-    let two = |text: &str, most: i64| {
-        text.parse::<i64>().ok().filter(|n| text.len() == 2 && (0..=most).contains(n))
-    };
-    let style = if seconds.contains(',') { Style::COMMA } else { Style::PLAIN };
-    let seconds_ns =
-        style.scaled(seconds, Unit::S.ns()).filter(|ns| (0..61 * Unit::S.ns()).contains(ns))?;
-    Some((two(hours, 23)? * 3_600 + two(minutes, 59)? * 60) * Unit::S.ns() + seconds_ns)
+/// The digits with which `text` begins, and the rest.
+pub(crate) fn digits(text: &str) -> (&str, &str) {
+    text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
-/// Splits a time into the part without its zone, and the zone's offset from UTC in seconds.
-fn zone(time: &str) -> Option<(&str, i64)> {
-    if let Some(time) = time.strip_suffix(['Z', 'z']).or(time.strip_suffix(" UTC")) {
-        return Some((time, 0));
-    }
-    let Some(place) = time.find(['+', '-']) else { return Some((time, 0)) };
-    let (time, zone) = time.split_at(place);
-    let digits: String = zone[1..].chars().filter(|c| *c != ':').collect();
-    let number = digits.parse::<i64>().ok().filter(|_| digits.len() == 4)?;
-    let seconds = number / 100 * 3_600 + number % 100 * 60;
-    Some((time.trim_end(), if zone.starts_with('-') { -seconds } else { seconds }))
+/// The whole number with which `text` begins.
+pub(crate) fn leading(text: &str) -> Option<u64> {
+    digits(text).0.parse().ok()
 }
 
-/// After Howard Hinnant, *chrono-compatible low-level date algorithms*, `days_from_civil`: years
-/// begin in March, so that the leap day is the last.
-pub(super) fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
-    let year = if month <= 2 { year - 1 } else { year };
-    let (era, of_era) = (year / 400, year % 400);
-    let of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    era * 146_097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year - 719_468
+/// The nearest time for which differences and sums with a round trip do not overflow. As Unix
+/// times, these are the years 1964 to 2103.
+pub(crate) fn bounded(ns: i128) -> i64 {
+    ns.clamp(-200_000_000_000_000_000, 4_200_000_000_000_000_000) as i64
+}
+
+pub(crate) fn median(mut values: Vec<i64>) -> Option<i64> {
+    let middle = values.len() / 2;
+    (!values.is_empty()).then(|| *values.select_nth_unstable(middle).1)
 }
 
 #[cfg(test)]
@@ -290,24 +272,6 @@ mod tests {
             ("1790000000000000000", None),
         ] {
             assert_eq!(exponent(cell), wanted, "{cell}");
-        }
-    }
-
-    #[test]
-    fn dates_are_times_since_1970() {
-        for (text, wanted_ms) in [
-            ("1970-01-01T00:00:00Z", Some(0)),
-            ("2024-02-29 12:00:00.25", Some(1_709_208_000_250)),
-            ("2024-03-01T00:00:00,5+01:00", Some(1_709_247_600_500)),
-            ("2024-03-01T00:00:00-0530", Some(1_709_271_000_000)),
-            ("2024-13-01T00:00:00", None),
-            ("2024/03/01 00:00:00", Some(1_709_251_200_000)),
-            ("1.3.2024 00:00:00", Some(1_709_251_200_000)),
-            ("01/02/2024 00:00:00", None),
-            ("2024-03-01-05 00:00:00", None),
-            ("2024-03-01", None),
-        ] {
-            assert_eq!(date_and_time(text).map(|ns| ns / 1_000_000), wanted_ms, "{text}");
         }
     }
 

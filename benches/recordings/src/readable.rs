@@ -1,4 +1,7 @@
-//! Formats numbers for people.
+//! Formats numbers and quotations for people.
+
+/// How much of an offending cell or line an error quotes.
+const QUOTED_CHARS_MAX: usize = 100;
 
 /// Separates thousands: 10,000.
 pub fn grouped(number: usize) -> String {
@@ -31,4 +34,23 @@ pub fn seconds(value: f64) -> String {
         v if v < 48.0 * 3600.0 => format!("{} h", short(v / 3600.0)),
         v => format!("{} days", short(v / 86_400.0)),
     }
+}
+
+/// Like [`seconds`], for nanoseconds.
+pub(crate) fn duration(ns: i64) -> String {
+    seconds(ns as f64 / 1e9)
+}
+
+/// The start of `text`, safe to print: characters that a terminal would obey are escaped.
+pub(crate) fn quoted(text: &str) -> String {
+    let mut quoted = String::new();
+    for c in text.chars().take(QUOTED_CHARS_MAX) {
+        let sets_direction = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if c.is_control() || sets_direction {
+            quoted.extend(c.escape_default());
+        } else {
+            quoted.push(c);
+        }
+    }
+    quoted
 }

@@ -1,50 +1,44 @@
 //! Timestamps as `ping`, `ts`, `date`, PowerShell and loggers write them, anywhere in a line.
 
-use super::number::{Style, Unit, days_since_1970};
+use jiff::civil;
+use jiff::fmt::strtime::BrokenDownTime;
 
-const SECOND_NS: i64 = 1_000_000_000;
-const DAY_NS: i64 = 86_400 * SECOND_NS;
-/// The first letters of the months in English, German and French.
-const MONTHS: [(&str, i64); 24] = [
-    ("jan", 1),
-    ("feb", 2),
-    ("fév", 2),
-    ("mar", 3),
-    ("mär", 3),
-    ("mrz", 3),
-    ("apr", 4),
-    ("avr", 4),
-    ("may", 5),
-    ("mai", 5),
-    ("jun", 6),
-    ("juin", 6),
-    ("jul", 7),
-    ("juil", 7),
-    ("aug", 8),
-    ("août", 8),
-    ("aout", 8),
-    ("sep", 9),
-    ("oct", 10),
-    ("okt", 10),
-    ("nov", 11),
-    ("dec", 12),
-    ("dez", 12),
-    ("déc", 12),
+use crate::number::{DAY_NS, SECOND_NS, Style, Unit, bounded, digits};
+
+/// The first letters of each month in English, German and French.
+const MONTHS: [&[&str]; 12] = [
+    &["jan"],
+    &["feb", "fév"],
+    &["mar", "mär", "mrz"],
+    &["apr", "avr"],
+    &["may", "mai"],
+    &["jun", "juin"],
+    &["jul", "juil"],
+    &["aug", "août", "aout"],
+    &["sep"],
+    &["oct", "okt"],
+    &["nov"],
+    &["dec", "dez", "déc"],
+];
+/// The abbreviated days of the week in those languages.
+const WEEKDAYS: [&str; 21] = [
+    "mon", "tue", "wed", "thu", "fri", "sat", "sun", "mo", "di", "mi", "do", "fr", "sa", "so",
+    "lun", "mar", "mer", "jeu", "ven", "sam", "dim",
 ];
 
 /// A timestamp, which may need those before it to be understood: see [`Clock`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Stamp {
+pub(crate) enum Stamp {
     /// Nanoseconds since any origin.
     Absolute(i64),
-    /// Nanoseconds since midnight, less the offset from UTC.
-    OfDay(i64, Option<Date>),
+    /// Nanoseconds since midnight, less the offset from UTC if that is known.
+    OfDay { ns: i64, date: Option<Date>, is_utc: bool },
 }
 
 /// A date in days since 1970, in two readings. They differ for `01/02/2026`, and for a date without
 /// a year, which may be a leap year.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Date {
+pub(crate) struct Date {
     readings: [Option<i64>; 2],
     has_year: bool,
 }
@@ -52,140 +46,180 @@ pub(super) struct Date {
 impl Stamp {
     /// The timestamp in a line of a log: seconds in brackets at its start, a time of day with or
     /// without a date, or a Unix timestamp.
-    pub(super) fn in_line(line: &str) -> Option<Self> {
-        let style = |text: &str| if text.contains(',') { Style::COMMA } else { Style::PLAIN };
+    pub(crate) fn in_line(line: &str) -> Option<Self> {
         let in_brackets = || {
             let (seconds, _) = line.trim_start().strip_prefix('[')?.split_once(']')?;
             let seconds = Some(seconds.trim()).filter(|seconds| seconds.contains(['.', ',']))?;
-            style(seconds).scaled(seconds, SECOND_NS).map(Self::Absolute)
+            Style::of(seconds).scaled(seconds, SECOND_NS).map(Self::Absolute)
         };
-        let unix = |word: &str| {
-            let unit = Unit::of_time_since_1970(word, style(word))?;
-            style(word).scaled(word, unit.ns()).map(Self::Absolute)
-        };
-        in_brackets()
-            .or_else(|| Self::of_day(line))
-            .or_else(|| words(line).filter(|word| word.len() >= 10).find_map(unix))
+        in_brackets().or_else(|| Some(Self::split(line)?.0))
+    }
+
+    /// The time of day or the Unix timestamp in a line, and the line's other words.
+    pub(crate) fn split(line: &str) -> Option<(Self, Vec<&str>)> {
+        let mut words = words(line);
+        let stamp =
+            Self::take_of_day(&mut words).or_else(|| words.iter_mut().find_map(Self::take_unix))?;
+        words.retain(|word| !word.is_empty());
+        Some((stamp, words))
     }
 
     /// The time of day in `text`, with the date if there is one.
-    pub(super) fn of_day(text: &str) -> Option<Self> {
-        let words: Vec<&str> = words(text).collect();
+    pub(crate) fn of_day(text: &str) -> Option<Self> {
+        Self::take_of_day(&mut words(text))
+    }
+
+    /// Whether it has a date that can be read in just one way.
+    pub(crate) fn is_certain(self) -> bool {
+        matches!(self, Self::OfDay { date: Some(date), .. } if date.certain().is_some())
+    }
+
+    /// Like all functions here that take something, it empties the words that it has used.
+    fn take_unix(word: &mut &str) -> Option<Self> {
+        if digits(word).0.len() < 10 {
+            return None;
+        }
+        let style = Style::of(word);
+        let ns = style.scaled(word, Unit::of_time_since_1970(word, style)?.ns())?;
+        *word = "";
+        Some(Self::Absolute(ns))
+    }
+
+    fn take_of_day(words: &mut [&str]) -> Option<Self> {
         let mut date = None;
-        for (place, word) in words.iter().enumerate() {
-            let mut word = *word;
-            if let Some((found, rest)) = Date::in_digits(word) {
-                date = Some(found);
-                word = rest.trim_start_matches(['T', 't', '_', '-', ',', ':']);
-            }
-            // Without a date, `12.30.00` could be many things.
-            let marks: &[char] = if date.is_some() { &[':', '.', '-'] } else { &[':'] };
-            if let Some((ns, rest)) = time_of_day(word, marks) {
-                let after = words[place + 1..].iter().copied().take(2);
-                let ns = [rest].into_iter().chain(after).fold(ns, adjusted);
+        for place in 0..words.len() {
+            date = Date::take_digits(&mut words[place]).or(date);
+            if let Some(ns) = take_time(&mut words[place], date.is_some()) {
+                let (ns, is_utc) = take_suffixes(ns, &mut words[place..]);
                 let date = date
-                    .or_else(|| Date::in_words(&words))
-                    .or_else(|| words.iter().find_map(|word| Some(Date::in_digits(word)?.0)));
-                return Some(Self::OfDay(ns, date));
+                    .or_else(|| Date::take_words(words))
+                    .or_else(|| words.iter_mut().find_map(Date::take_digits));
+                return Some(Self::OfDay { ns, date, is_utc });
             }
         }
         None
     }
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| c.is_whitespace() || "[]()|;\"".contains(c))
+fn words(text: &str) -> Vec<&str> {
+    text.split(|c: char| c.is_whitespace() || matches!(c, '[' | ']' | '(' | ')' | '|' | ';' | '"'))
         .map(|word| word.trim_end_matches([':', ',', '-']))
         .filter(|word| !word.is_empty())
+        .collect()
 }
 
-/// The digits with which `text` begins, and the rest.
-fn digits(text: &str) -> (&str, &str) {
-    text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
+/// What the start of `word` says in `format`, and the rest.
+fn prefix<'a>(format: &str, word: &'a str) -> Option<(BrokenDownTime, &'a str)> {
+    let (parsed, length) = BrokenDownTime::parse_prefix(format, word).ok()?;
+    Some((parsed, word.get(length..)?)).filter(|(_, rest)| digits(rest).0.is_empty())
 }
 
-/// The time of day with which `word` begins, and the rest. Seconds are optional.
-fn time_of_day<'a>(word: &'a str, marks: &[char]) -> Option<(i64, &'a str)> {
-    let (hours, rest) = digits(word);
-    let mark = rest.chars().next().filter(|mark| marks.contains(mark))?;
-    let (minutes, rest) = digits(&rest[1..]);
-    let (seconds, rest) = match rest.strip_prefix(mark) {
-        Some(rest) => digits(rest),
-        None if mark == ':' => ("00", rest),
-        None => return None,
+/// Takes the time of day with which `word` begins. Seconds are optional.
+fn take_time(word: &mut &str, follows_date: bool) -> Option<i64> {
+    let format = match digits(word).1.as_bytes() {
+        [b':', _, _, b':', _, b'0'..=b'9', ..] => "%H:%M:%S",
+        [b':', _, b'0'..=b'9', ..] => "%H:%M",
+        // Without a date, `12.30.00` could be many things.
+        [b'.', _, _, b'.', ..] if follows_date => "%H.%M.%S",
+        [b'-', _, _, b'-', ..] if follows_date => "%H-%M-%S",
+        _ => return None,
     };
-    let (fraction, rest) = rest.strip_prefix(['.', ',']).map_or(("", rest), digits);
-    let is_address = rest
+    let (parsed, rest) = prefix(format, word)?;
+    let whole = parsed.to_time().ok()?.duration_since(civil::Time::midnight());
+    let after = rest.strip_prefix(['.', ',']).map_or(rest, |rest| digits(rest).1);
+    let fraction = &rest[..rest.len() - after.len()];
+    let is_address = after
         .strip_prefix(':')
         .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_hexdigit() || c == ':'));
-    if is_address || hours.len() > 2 || minutes.len() != 2 || seconds.len() != 2 {
+    if is_address {
         return None;
     }
-    let up_to = |most: i64, text: &str| text.parse::<i64>().ok().filter(|number| *number <= most);
-    let whole = up_to(23, hours)? * 3_600 + up_to(59, minutes)? * 60 + up_to(60, seconds)?;
-    let fraction_ns: i64 = format!("{fraction:0<9.9}").parse().ok()?;
-    Some((whole * SECOND_NS + fraction_ns, rest))
+    *word = after;
+    Some(whole.as_secs() * SECOND_NS + Style::of(fraction).scaled(fraction, SECOND_NS).unwrap_or(0))
 }
 
-/// Applies a word that follows a time of day: `AM`, `PM`, or an offset from UTC.
-fn adjusted(ns: i64, word: &str) -> i64 {
+/// Takes `AM`, `PM` and a zone that follow a time of day. Returns the time, and whether it is UTC.
+fn take_suffixes(mut ns: i64, words: &mut [&str]) -> (i64, bool) {
     let noon_ns = DAY_NS / 2;
-    let first = word.split(',').next().unwrap_or(word);
-    if first.eq_ignore_ascii_case("am") {
-        return ns % noon_ns;
+    let mut is_utc = false;
+    for word in words.iter_mut().take(3) {
+        let (suffix, rest) = word.split_once(',').unwrap_or((word, ""));
+        if suffix.eq_ignore_ascii_case("am") {
+            ns %= noon_ns;
+        } else if suffix.eq_ignore_ascii_case("pm") {
+            ns = ns % noon_ns + noon_ns;
+        } else if let Some(offset_s) = offset_s(suffix) {
+            ns -= offset_s * SECOND_NS;
+            is_utc = true;
+        } else {
+            continue;
+        }
+        *word = rest;
     }
-    if first.eq_ignore_ascii_case("pm") {
-        return ns % noon_ns + noon_ns;
-    }
-    let Some(offset) = first.strip_prefix(['+', '-']) else { return ns };
-    let offset = offset.replace(':', "");
-    let hhmm = match (offset.len(), offset.parse::<u16>()) {
-        (2, Ok(hours)) => i64::from(hours) * 100,
-        (4, Ok(hhmm)) => i64::from(hhmm),
-        _ => return ns,
+    (ns, is_utc)
+}
+
+/// The offset of a zone from UTC. Other names than these are ambiguous, as `CST` is.
+fn offset_s(zone: &str) -> Option<i64> {
+    let format = match zone.as_bytes() {
+        b"Z" | b"z" | b"UTC" | b"GMT" => return Some(0),
+        [b'+' | b'-', _, _, _, _] => "%z",
+        [b'+' | b'-', _, _] | [b'+' | b'-', _, _, b':', _, _] => "%:::z",
+        _ => return None,
     };
-    let offset_ns = (hhmm / 100 * 3_600 + hhmm % 100 * 60) * SECOND_NS;
-    if first.starts_with('-') { ns + offset_ns } else { ns - offset_ns }
+    Some(prefix(format, zone)?.0.offset()?.seconds().into())
 }
 
 impl Date {
-    /// The date with which `word` begins, and the rest.
-    fn in_digits(word: &str) -> Option<(Self, &str)> {
+    /// Takes the date with which `word` begins.
+    fn take_digits(word: &mut &str) -> Option<Self> {
         let (first, rest) = digits(word);
-        let mark = rest.chars().next().filter(|mark| ['-', '/', '.'].contains(mark))?;
-        let (second, rest) = digits(&rest[1..]);
-        let (third, rest) = digits(rest.strip_prefix(mark)?);
-        let (a, b, c) = (first.parse().ok()?, second.parse().ok()?, third.parse().ok()?);
-        let readings = match mark {
-            _ if first.len() == 4 => [day(a, b, c); 2],
-            '.' => [day(c, b, a); 2],
-            _ => [day(c, a, b), day(c, b, a)],
+        let formats: &[&str] = match (first.len(), rest.bytes().next()?) {
+            (4, b'-') => &["%Y-%m-%d"],
+            (4, b'/') => &["%Y/%m/%d"],
+            (4, b'.') => &["%Y.%m.%d"],
+            (1 | 2, b'.') => &["%d.%m.%Y"],
+            (1 | 2, b'-') => &["%m-%d-%Y", "%d-%m-%Y"],
+            (1 | 2, b'/') => &["%m/%d/%Y", "%d/%m/%Y"],
+            _ => return None,
         };
-        (readings != [None; 2]).then_some((Self { readings, has_year: true }, rest))
+        let read = |format: &&str| {
+            let (parsed, rest) = prefix(format, word)?;
+            Some((day(parsed.to_date().ok()?)?, rest))
+        };
+        let one = read(&formats[0]);
+        let other = formats.get(1).map_or(one, read);
+        let rest = one.or(other)?.1.trim_start_matches(['T', 't', '_', '-', ',', ':']);
+        // Four numbers are no date.
+        if rest.parse::<u8>().is_ok() {
+            return None;
+        }
+        *word = rest;
+        Some(Self { readings: [one, other].map(|reading| Some(reading?.0)), has_year: true })
     }
 
-    /// A date with the name of its month, as in `Sun Mar 1 12:00:00 UTC 2026`.
-    fn in_words(words: &[&str]) -> Option<Self> {
-        let month = |word: &str| {
-            let word = word.to_lowercase();
-            let is_name = word.trim_end_matches('.').chars().all(char::is_alphabetic);
-            let known = MONTHS.iter().find(|(start, _)| is_name && word.starts_with(start));
-            known.map(|(_, month)| *month)
-        };
+    /// Takes a date with the name of its month, as in `Sun Mar 1 12:00:00 CET 2026`.
+    fn take_words(words: &mut [&str]) -> Option<Self> {
+        let number = |place: usize| words.get(place)?.trim_end_matches('.').parse::<i16>().ok();
+        let is_day = |place: &usize| matches!(number(*place), Some(1..=31));
         // The last, since a French Tuesday is `mar.`.
-        let (place, month) =
-            words.iter().enumerate().rev().find_map(|(place, word)| Some((place, month(word)?)))?;
-        let number = |place: usize| words.get(place)?.trim_end_matches('.').parse::<i64>().ok();
-        let of_month = |place: usize| number(place).filter(|day| (1..=31).contains(day));
-        let of_month = of_month(place + 1).or_else(|| of_month(place.checked_sub(1)?))?;
-        let dated = (place..place + 5).find_map(|place| day(number(place)?, month, of_month));
-        Some(match dated {
-            Some(day) => Self { readings: [Some(day); 2], has_year: true },
-            None => Self {
-                readings: [2000, 2001].map(|year| day(year, month, of_month)),
-                has_year: false,
-            },
-        })
+        let (month_place, day_place, month) = (0..words.len()).rev().find_map(|place| {
+            let day_place = [place + 1, place.saturating_sub(1)].into_iter().find(is_day)?;
+            Some((place, day_place, month(words[place])?))
+        })?;
+        let in_year = |year| day(civil::Date::new(year, month, number(day_place)? as i8).ok()?);
+        let dated = (month_place..month_place + 6)
+            .find_map(|place| Some((place, in_year(number(place)?)?)));
+        let (last, readings) = match dated {
+            Some((year_place, day)) => (year_place, [Some(day); 2]),
+            None => (month_place.max(day_place), [2000, 2001].map(in_year)),
+        };
+        let mut first = month_place.min(day_place);
+        if first > 0 && is_weekday(words[first - 1]) {
+            first -= 1;
+        }
+        words[first..=last].fill("");
+        Some(Self { readings, has_year: dated.is_some() })
     }
 
     /// The day, if there is no doubt about it.
@@ -204,25 +238,51 @@ impl Date {
     }
 }
 
-fn day(year: i64, month: i64, day: i64) -> Option<i64> {
-    let is_valid =
-        (1970..=2090).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-    is_valid.then(|| days_since_1970(year, month, day))
+fn month(word: &str) -> Option<i8> {
+    let word = word.trim_end_matches('.').to_lowercase();
+    let place =
+        MONTHS.iter().position(|starts| starts.iter().any(|start| word.starts_with(start)))?;
+    i8::try_from(place + 1).ok().filter(|_| word.chars().all(char::is_alphabetic))
+}
+
+fn is_weekday(word: &str) -> bool {
+    word.ends_with("day")
+        || WEEKDAYS.iter().any(|day| word.trim_end_matches('.').eq_ignore_ascii_case(day))
+}
+
+/// The days since 1970, for the years that a recording may be from.
+fn day(date: civil::Date) -> Option<i64> {
+    let since = date.duration_since(civil::date(1970, 1, 1));
+    (1970..=2090).contains(&date.year()).then_some(since.as_hours() / 24)
 }
 
 /// Turns the timestamps of a file, in their order, into nanoseconds. These count from 1970 if the
 /// first has a date that is certain, and otherwise from the first midnight.
 #[derive(Debug, Default)]
-pub(super) struct Clock {
+pub(crate) struct Clock {
     day: i64,
     last: Option<(i64, Option<Date>)>,
+    is_local: bool,
 }
 
 impl Clock {
-    pub(super) fn ns(&mut self, stamp: Stamp) -> i64 {
+    /// Whether `stamp` has a date, if the last one had.
+    pub(crate) fn is_like_last(&self, stamp: Stamp) -> bool {
+        !matches!((self.last, stamp), (Some((_, Some(_))), Stamp::OfDay { date: None, .. }))
+    }
+
+    /// Whether a timestamp had no known offset from UTC.
+    pub(crate) fn is_local(&self) -> bool {
+        self.is_local
+    }
+
+    pub(crate) fn ns(&mut self, stamp: Stamp) -> i64 {
         let (ns, date) = match stamp {
-            Stamp::Absolute(ns) => return ns,
-            Stamp::OfDay(ns, date) => (ns, date),
+            Stamp::Absolute(ns) => return bounded(ns.into()),
+            Stamp::OfDay { ns, date, is_utc } => {
+                self.is_local |= !is_utc;
+                (ns, date)
+            }
         };
         self.day += match self.last {
             None => date.and_then(Date::certain).unwrap_or(0),
@@ -233,7 +293,7 @@ impl Clock {
             }
         };
         self.last = Some((ns, date));
-        self.day.saturating_mul(DAY_NS).saturating_add(ns)
+        bounded(i128::from(self.day) * i128::from(DAY_NS) + i128::from(ns))
     }
 }
 
@@ -279,6 +339,30 @@ mod tests {
         ] {
             let found = ms(&lines);
             assert!(found[0] < 86_400_000 && found[1] - found[0] == 1_000, "{lines:?}: {found:?}");
+        }
+    }
+
+    #[test]
+    fn dates_are_times_since_1970() {
+        for (text, wanted_ms) in [
+            ("1970-01-01T00:00:00Z", Some(0)),
+            ("2024-02-29 12:00:00.25", Some(1_709_208_000_250)),
+            ("2024-03-01T00:00:00,5+01:00", Some(1_709_247_600_500)),
+            ("2024-03-01T00:00:00-0530", Some(1_709_271_000_000)),
+            ("2024-13-01T00:00:00", None),
+            ("2024/03/01 00:00:00", Some(1_709_251_200_000)),
+            ("1.3.2024 00:00:00", Some(1_709_251_200_000)),
+            ("01/02/2024 00:00:00", None),
+            ("2024-03-01-05 00:00:00", None),
+            ("2024-03-01", None),
+            ("2023-02-29 00:00:00", None),
+        ] {
+            let stamp = Stamp::of_day(text).filter(|stamp| stamp.is_certain());
+            assert_eq!(
+                stamp.map(|stamp| Clock::default().ns(stamp) / 1_000_000),
+                wanted_ms,
+                "{text}"
+            );
         }
     }
 

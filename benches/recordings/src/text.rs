@@ -2,17 +2,21 @@
 //! endings.
 
 use std::collections::VecDeque;
-use std::io::{self, BufRead, BufReader, Cursor, Read};
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Cursor, Read, Seek};
 
 use flate2::read::MultiGzDecoder;
 
-use super::notes::Notes;
-use super::{Fault, ParseError};
+use crate::error::{Fault, ParseError};
 
 /// The largest accepted size of an unpacked file. A million heartbeats take about 30 MiB.
-pub(super) const FILE_MIB_MAX: u64 = 2048;
+pub(crate) const FILE_MIB_MAX: u64 = 2048;
 /// The longest accepted line. `fping -C` writes all round trips on one.
 const LINE_BYTES_MAX: usize = 1 << 20;
+/// No more lines are read ahead once they take this much memory.
+const AHEAD_BYTES_MAX: usize = 4 << 20;
+/// Gzip cannot pack data by a larger factor.
+const GZIP_RATIO_MAX: u64 = 1_032;
 /// How many leading bytes identify the file type.
 const MAGIC_BYTES: usize = 6;
 const GZIP: &[u8] = &[0x1f, 0x8b];
@@ -34,7 +38,7 @@ const CAPTURE: &str =
     "a capture of packets; print it with `tcpdump -tt -n -r FILE icmp`, and give that";
 
 /// The lines of a file that are not blank, each with its number, counted from one.
-pub(super) struct Lines {
+pub(crate) struct Lines {
     input: BufReader<Box<dyn Read>>,
     /// Lines that were read ahead.
     ahead: VecDeque<(u64, String)>,
@@ -49,7 +53,7 @@ pub(super) struct Lines {
 
 impl Lines {
     /// Detects the compression and the encoding of a file.
-    pub(super) fn new(file: impl Read + 'static) -> Result<Self, ParseError> {
+    pub(crate) fn new(file: impl Read + 'static) -> Result<Self, ParseError> {
         let (magic, mut text) = peek(Box::new(file))?;
         let mut start = magic;
         if start.starts_with(GZIP) {
@@ -76,7 +80,7 @@ impl Lines {
     }
 
     /// The next line, or none at the end.
-    pub(super) fn next(&mut self) -> Result<Option<(u64, &str)>, ParseError> {
+    pub(crate) fn next(&mut self) -> Result<Option<(u64, &str)>, ParseError> {
         let number = match self.ahead.pop_front() {
             Some((number, text)) => {
                 self.text = text;
@@ -88,37 +92,26 @@ impl Lines {
     }
 
     /// The next `count` lines, or as many as there are. [`next`](Self::next) gives them again.
-    pub(super) fn ahead(&mut self, count: usize) -> Result<Vec<(u64, &str)>, ParseError> {
+    pub(crate) fn ahead(&mut self, count: usize) -> Result<Vec<(u64, &str)>, ParseError> {
+        let mut bytes: usize = self.ahead.iter().map(|(_, text)| text.len()).sum();
         while self.ahead.len() < count
+            && bytes < AHEAD_BYTES_MAX
             && let Some(number) = self.read()?
         {
+            bytes += self.text.len();
             self.ahead.push_back((number, self.text.clone()));
         }
         Ok(self.ahead.iter().take(count).map(|(number, text)| (*number, text.as_str())).collect())
     }
 
     /// The number of the line that was read last.
-    pub(super) fn number(&self) -> u64 {
+    pub(crate) fn number(&self) -> u64 {
         self.number.max(1)
-    }
-
-    /// Passes over the header row of a table at `header_line`, and the title above it.
-    pub(super) fn skip_header(
-        &mut self,
-        header_line: u64,
-        notes: &mut Notes,
-    ) -> Result<(), ParseError> {
-        while self.ahead(1)?.first().is_some_and(|&(line, _)| line <= header_line) {
-            if let Some((line, text)) = self.next()?.filter(|(line, _)| *line < header_line) {
-                notes.skip(line, text);
-            }
-        }
-        Ok(())
     }
 
     /// Whether the line that was given last ends the file without a line end. Then it may be
     /// incomplete, as when a recorder is killed.
-    pub(super) fn may_be_cut(&self) -> bool {
+    pub(crate) fn may_be_cut(&self) -> bool {
         self.cut && self.ahead.is_empty()
     }
 
@@ -175,6 +168,20 @@ impl Lines {
     }
 }
 
+/// Fails with [`io::ErrorKind::FileTooLarge`] if a file unpacks to more than `limit` bytes.
+/// Unpacking alone shows that many times sooner than parsing, and needs no memory.
+pub(crate) fn check_size(mut file: &File, limit: u64) -> io::Result<()> {
+    let mut size = file.metadata()?.len();
+    if (limit / GZIP_RATIO_MAX..=limit).contains(&size) {
+        let mut unpacked =
+            BufReader::with_capacity(1 << 20, MultiGzDecoder::new(file).take(limit + 1));
+        // A file that is not packed, or is damaged, is left to the reader.
+        size = io::copy(&mut unpacked, &mut io::sink()).unwrap_or(size);
+        file.rewind()?;
+    }
+    if size > limit { Err(io::ErrorKind::FileTooLarge.into()) } else { Ok(()) }
+}
+
 /// The first bytes of a file, and the whole file.
 fn peek(mut file: Box<dyn Read>) -> Result<(Vec<u8>, Box<dyn Read>), ParseError> {
     let mut start = Vec::new();
@@ -215,9 +222,11 @@ impl Utf16 {
 impl Read for Utf16 {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while self.ready.len() < buffer.len().min(1 << 12) {
-            let mut pair = Vec::with_capacity(2);
-            self.text.by_ref().take(2).read_to_end(&mut pair)?;
-            let Ok(pair) = <[u8; 2]>::try_from(pair) else { break };
+            let mut pair = [0; 2];
+            match self.text.read_exact(&mut pair) {
+                Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => break,
+                result => result?,
+            }
             // Surrogate pairs do not matter here.
             let character =
                 char::from_u32((self.unit)(pair).into()).unwrap_or(char::REPLACEMENT_CHARACTER);

@@ -3,7 +3,7 @@
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
-use super::{EPOCH_S, Hints, hints, logs, original, read, round_trips};
+use super::{EPOCH_S, Hints, events, hints, hosts, logs, original, read_all, round_trips};
 
 const ROUNDS: usize = 4_000;
 const PIECES: [&str; 24] = [
@@ -48,7 +48,11 @@ fn seeds() -> Vec<(String, Hints)> {
             .fold("seq,received\n".into(), |text, seq| format!("{text}{seq},{}\n", EPOCH_S + seq)),
     ];
     let logs = logs::forms().into_iter().map(|(text, _)| text);
-    let with_interval = logs.chain(others).map(|text| (text, hints(1_000, None)));
+    let with_interval = logs
+        .chain(others)
+        .chain(events::forms())
+        .chain(hosts::forms())
+        .map(|text| (text, hints(1_000, None)));
     with_interval.chain(round_trips::forms()).collect()
 }
 
@@ -73,15 +77,20 @@ fn corrupt_files_give_a_valid_trace_or_an_error() {
             damage(&mut bytes, &mut random);
         }
         let text = String::from_utf8_lossy(&bytes);
-        let said = match read(&bytes, hints) {
-            Ok((rows, how)) => {
+        let said = match read_all(&bytes, hints) {
+            Ok(recordings) => {
                 read_well += 1;
-                assert!(rows.is_sorted_by(|a, b| a.seq < b.seq && a.sent_ns < b.sent_ns), "{text}");
-                assert!(
-                    rows.iter().all(|row| row.received_ns.is_none_or(|ns| ns >= row.sent_ns)),
-                    "{text}"
-                );
-                how
+                for rows in recordings.iter().map(|one| &one.trace.rows) {
+                    assert!(
+                        rows.is_sorted_by(|a, b| a.seq < b.seq && a.sent_ns < b.sent_ns),
+                        "{text}"
+                    );
+                    assert!(
+                        rows.iter().all(|row| row.received_ns.is_none_or(|ns| ns >= row.sent_ns)),
+                        "{text}"
+                    );
+                }
+                recordings.into_iter().map(|one| one.how + &one.trace.name).collect()
             }
             Err((_, message)) => message,
         };

@@ -18,7 +18,7 @@ fn log(start: &str, first: u64, reply: &str, loss: &str, end: &str) -> String {
     format!("{start}\n{}\n{end}\n", (0..).zip(RTTS_MS).map(line).collect::<Vec<_>>().join("\n"))
 }
 
-const START: &str = "PING db (192.0.2.7) 56(84) bytes of data.";
+pub(super) const START: &str = "PING db (192.0.2.7) 56(84) bytes of data.";
 const REPLY: &str = "64 bytes from db (192.0.2.7): icmp_seq={n} ttl=57 time={ms}.0 ms";
 const END: &str = "--- db ping statistics ---\n6 packets transmitted, 4 received, 33% packet loss, \
                    time 5000ms\nrtt min/avg/max/mdev = 20.0/24.5/35.0/6.1 ms";
@@ -146,7 +146,7 @@ fn windows_is_read_in_its_encodings() {
 }
 
 /// A reply of `ping -D` to a probe that was sent `sent_ms` after the start.
-fn reply(number: u64, sent_ms: u64, rtt_ms: u64) -> String {
+pub(super) fn reply(number: u64, sent_ms: u64, rtt_ms: u64) -> String {
     let at_ms = EPOCH_S * 1_000 + sent_ms + rtt_ms;
     let (seconds, ms) = (at_ms / 1_000, at_ms % 1_000);
     format!("[{seconds}.{ms:03}] 64 bytes from db: icmp_seq={number} ttl=57 time={rtt_ms} ms\n")
@@ -185,7 +185,9 @@ fn runs_are_joined_without_the_time_between_them() {
         let (found, how) =
             timing(format!("{start}{}{start}{}", run(0), run(3_600_000)), &hints(0, None));
         assert_eq!(found, each_second(&[5; 6]));
-        assert_eq!(how, "log of ping; runs joined: 2; the time between runs is left out");
+        let remark =
+            "runs joined: 2; gaps between runs, which are left out: 1, the longest 60.0 min";
+        assert!(how.contains(remark), "{how}");
     }
 }
 
@@ -226,8 +228,21 @@ fn what_is_left_out_or_doubtful_is_reported() {
             "hello\u{7}\n[1772366409.0] 64 bytes from db: icmp_seq=9 ttl=57 ti",
             r"skipped: 2, first line 4, `hello\u{7}`",
         ),
-        ("9 packets transmitted, 8 received", "lines may be missing: 1"),
-        (&reply(4, 603_000, 5), "count as silences: 1, the longest 10.0 min before line 4"),
+        (
+            "9 packets transmitted, 8 received",
+            "lines may be missing: 1, first line 4, `9 packets transmitted, 8 received`",
+        ),
+        (&reply(4, 33_000, 5), "count as silences: 1, the longest 30.0 s before line 4"),
+        (&reply(4, 603_000, 5), "stops of the logger: 1, the longest 9.98 min before line 4"),
+        (&reply(4, 4_000, 5).replace('\n', " (odd)"), "ignored: 1, first line 4, `(odd)`"),
+        (
+            &reply(4, 4_000, 5).replace('\n', " (BAD CHECKSUM!)"),
+            "read as losses: 1, first line 4, `(BAD CHECKSUM!)`",
+        ),
+        ("icmp_seq=4 what", "skipped: 1, first line 4, `icmp_seq=4 what`"),
+        ("12:00:05 link down", "skipped: 1, first line 4, `12:00:05 link down`"),
+        ("Packets: Sent = 4", "may be missing: 1, first line 4, `Packets: Sent = 4`"),
+        ("db : [4], timed out", "-t), read as losses: 1, first line 4, `db : [4], timed out`"),
     ] {
         let (_, how) = timing(format!("{replies}{more}"), &hints(0, None));
         assert!(how.ends_with(remark), "{how}");
@@ -251,8 +266,15 @@ fn a_refusal_names_the_cause() {
             2,
             "about `web`, and earlier lines about `db`",
         ),
+        (first.clone() + "seq=2 what\nseq=3 what\n", 2, "neither a reply nor a loss"),
         (first + &reply(2, 0, 5), 2, "the time goes back by 8.99 s"),
     ] {
         assert_refused(&text, &hints(1_000, None), line, complaint);
     }
+}
+
+#[test]
+fn a_round_trip_in_another_unit_is_no_loss() {
+    let text = "seq=0 rtt=2ms rd=1ms\nseq=1 rtt=1000µs rd=500µs\nseq=3 rtt=1.2s rd=600ms\n";
+    assert_eq!(timing(text, &hints(1_000, None)).0, each_second(&[2, 1, 0, 1_200]));
 }

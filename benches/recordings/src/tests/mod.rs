@@ -1,15 +1,19 @@
 //! One small recording, in all the formats in which users, programs and spreadsheets save such
 //! files. Each format must give the same trace, or be rejected with the line and what to do.
 
+mod events;
 mod fuzz;
+mod gaps;
+mod hosts;
 mod logs;
 mod round_trips;
+mod tcpdump;
 
 use std::io::{Cursor, Write};
 use std::time::Duration;
 
-use super::parse::parse;
-use super::{Hints, Nature, ParseError, Row, Trace, Unit};
+use crate::error::ParseError;
+use crate::{Hints, Nature, Recording, Row, Trace, Unit, formats, series};
 
 const HEARTBEATS: u64 = 2_200;
 const INTERVAL_US: u64 = 100_000;
@@ -51,11 +55,26 @@ fn grouped(number: u64, mark: &str) -> String {
 }
 
 fn read(bytes: &[u8], hints: &Hints) -> Result<(Vec<Row>, String), (u64, String)> {
-    let parsed = parse(Cursor::new(bytes.to_vec()), hints).map(|parsed| (parsed.rows, parsed.how));
-    parsed.map_err(|error| match error {
+    let contents = formats::read(Cursor::new(bytes.to_vec()), hints).map_err(refusal)?;
+    let recording = series::only_recording(contents, "link", hints).map_err(refusal)?;
+    Ok((recording.trace.rows, recording.how))
+}
+
+fn read_all(bytes: &[u8], hints: &Hints) -> Result<Vec<Recording>, (u64, String)> {
+    let contents = formats::read(Cursor::new(bytes.to_vec()), hints).map_err(refusal)?;
+    series::recordings(contents, "link", hints).map_err(refusal)
+}
+
+/// The places of the lost heartbeats.
+fn losses(rows: &[Row]) -> Vec<usize> {
+    (0..rows.len()).filter(|place| rows[*place].received_ns.is_none()).collect()
+}
+
+fn refusal(error: ParseError) -> (u64, String) {
+    match error {
         ParseError::Malformed(line, fault) => (line, fault.to_string()),
         ParseError::Unreadable(error) => (0, error.to_string()),
-    })
+    }
 }
 
 /// Hints of an interval in milliseconds, or none for 0, and of a unit.
@@ -368,13 +387,9 @@ fn ambiguous_input_is_rejected_with_its_line() {
         (
             "colour,size\n1,2\n".into(),
             1,
-            "no line names the columns, and the first is `colour,size`; write a line such as seq,",
+            "`colour,size` begins no known log, and no table with a column named for round trips",
         ),
-        (
-            "seq,send_ns\n0,5\n1,10\n".into(),
-            1,
-            "no line names the columns, and the first is `seq,send_ns`",
-        ),
+        ("seq,send_ns\n0,5\n1,10\n".into(), 1, "`seq,send_ns` begins no known log"),
         ("0,5\n1,10\n".into(), 1, "the table begins with `0,5`"),
         (
             "seq,sent,received\n0,01/02/2026 12:00:00,\n".into(),
@@ -430,7 +445,7 @@ fn interval_of_a_lone_heartbeat_can_still_divide() {
 
 #[test]
 fn time_zero_has_a_date_if_the_file_has() {
-    let zero = |text: String| parse(Cursor::new(text), &Hints::default()).unwrap().zero_unix_ns;
+    let zero = |text: String| read_all(text.as_bytes(), &Hints::default()).unwrap()[0].zero_unix_ns;
     let unix = table("seq,sent,received", |us| (EPOCH_S * 1_000_000 + us).to_string());
     assert_eq!(zero(unix), Some(EPOCH_S * 1_000_000_000));
     assert_eq!(zero(original()), None);
@@ -462,4 +477,65 @@ fn only_the_last_line_may_be_incomplete() {
     assert_refused(text, &hints(0, None), 3, r"send_ms is `x\u{1b}[2J`");
     let (_, how) = timing("My link\nseq,send_ms,recv_ms\n0,0,5\n1,10,15\n2,2", &hints(0, None));
     assert!(how.ends_with("; lines skipped: 2, first line 1, `My link`"), "{how}");
+}
+
+#[test]
+fn other_formats_are_refused_with_the_table_to_convert_them_to() {
+    for (text, cause) in [
+        ("{\n\"rtt\": 5,\n\"seq\": 1\n}\n", "this is JSON"),
+        ("No.,Time,Info\n1,0.5,Echo (ping) reply seq=1/256 ttl=57\n", "from Wireshark"),
+        ("Time,db-2\n12:00:00,5 ms\n12:00:01,6 ms\n", "no table with a column named for"),
+        ("12:00:00 user logged in\n12:00:01 user logged in\n", "begins no known log"),
+        ("12:00:00 up\n12:10:00 down\n12:10:09 up\n15:00:00 down\n", "a list of the changes"),
+    ] {
+        assert_refused(text, &hints(1_000, None), 1, cause);
+        assert_refused(text, &hints(1_000, None), 1, "with the header timestamp,rtt_ms");
+    }
+    let text = "time,ttl,rtt\n12:00:00,ttl=58,time=5\n";
+    assert_refused(text, &hints(0, None), 2, "rtt is `time=5`; write a round-trip time");
+}
+
+#[test]
+fn totals_are_skipped_only_below_a_table() {
+    let given = hints(1_000, None);
+    for rows in [
+        "seq,send_ms,recv_ms\n0,0,5\n1,1000,1006\n2,2000,2005\n",
+        "time_s,rtt_ms\n0,5\n1,6\n2,5\n",
+        "rtt_ms\n5\n6\n5\n",
+    ] {
+        let text = format!("{rows}Lost: 0\nMean,5.3\n");
+        let (found, how) = timing(&text, &given);
+        assert_eq!(found, each_second(&[5, 6, 5]));
+        assert!(how.ends_with("lines skipped: 2, first line 5, `Lost: 0`"), "{how}");
+        assert_refused(&(text + rows.lines().last().unwrap()), &given, 5, "`Lost: 0`");
+    }
+}
+
+#[test]
+fn unused_columns_and_unknown_outcomes_are_reported() {
+    for (text, remark) in [
+        ("seq,send_ms,recv_ms,crc\n0,0,5,a\n1,10,15,b\n", "columns not used: crc"),
+        ("seq rtt_ms note\n0 5 a\n1 6 failed\n", "names a failure: 1, first line 3"),
+        ("1772366400,5ms,a\n1772366401,6ms,b\n", "columns not used: column 3"),
+        ("seq,rtt_ms,status\n0,5,503\n1,6,503\n", "outcome `503`, read as replies: 2"),
+        ("seq,rtt_ms\n0,5\n1,deferred\n", "read as a loss: 1, first line 3"),
+    ] {
+        let (_, how) = timing(text, &hints(1_000, None));
+        assert!(how.contains(remark), "{how}");
+    }
+}
+
+#[test]
+fn only_times_with_a_known_offset_are_dated_as_utc() {
+    for (time, wanted) in [
+        ("2026-03-01 12:00:0#", "2026-03-01 12:00:01"),
+        ("Sun Mar 1 12:00:0# CET 2026", "2026-03-01 12:00:01"),
+        ("Sun Mar 1 12:00:0# UTC 2026", "2026-03-01T12:00:01Z"),
+        ("2026-03-01T12:00:0#+01", "2026-03-01T11:00:01Z"),
+        ("177236640#", "2026-03-01T12:00:01Z"),
+    ] {
+        let rows = ["0", "1", "2"].map(|second| time.replace('#', second) + ",5\n").concat();
+        let all = read_all(format!("time,rtt_ms\n{rows}").as_bytes(), &hints(0, None)).unwrap();
+        assert_eq!(all[0].calendar.as_ref().unwrap().date(1_000_000_000), wanted);
+    }
 }

@@ -66,6 +66,14 @@ pub(super) fn forms() -> Vec<(String, Hints)> {
             ),
             ms,
         ),
+        (
+            table(
+                "Room 9 at 11:59:59",
+                "Sun Mar 1 12:00:{s} 2026\t{ms}",
+                "Sun Mar 1 12:00:{s} 2026\tNone",
+            ),
+            ms,
+        ),
         (table("", "{n} {ms}", "{n} -1"), both),
         (table("", "{ms}", "timeout"), both),
         (table("rtt_ms", "{ms},0", "-"), interval),

@@ -1,63 +1,64 @@
 //! Infers send times from arrival times alone.
 
-use super::series::{LOST, Sample, extend, median, sort};
-use super::{Fault, ParseError};
+use super::samples::{Sample, extend};
+use crate::error::{Fault, ParseError};
+use crate::number::median;
+use crate::records::Record;
 
 /// How much a sender's real interval may differ from the given one because of clock drift.
 const DRIFT: f64 = 1e-3;
 
-/// Sets the send times of the heartbeats, and their sequence numbers unless they are already
+/// Finds the send times of the heartbeats, and their sequence numbers unless they are already
 /// `numbered`.
 ///
 /// Each was sent no later than it arrived, and at least an interval before the next. After a
 /// silence, heartbeats that arrive together were therefore late, and those that never arrive were
 /// lost.
-pub(super) fn reconstruct(
-    samples: &mut Vec<Sample>,
+pub(crate) fn reconstruct(
+    records: &[Record],
     numbered: bool,
     interval_ns: i64,
-) -> Result<(), ParseError> {
+) -> Result<Vec<Sample>, ParseError> {
+    let arrived = records.iter().filter(|record| record.delay_ns.is_some());
+    let mut samples: Vec<Sample> =
+        arrived.filter_map(|record| Some(Sample::new(record, record.at_ns?))).collect();
     // Rows for lost heartbeats matter only at the ends, where no arrival reveals the loss.
-    let numbers = || samples.iter().map(|sample| sample.seq);
-    let (first_seq, last_seq) = (numbers().min().unwrap_or(0), numbers().max().unwrap_or(0));
-    let is_lost = |sample: &&Sample| sample.received_ns == LOST;
-    let lost_first = samples.iter().take_while(is_lost).count() as u64;
-    let lost_last = samples.iter().rev().take_while(is_lost).count() as u64;
-    samples.retain(|sample| sample.received_ns != LOST);
+    let is_lost = |record: &&Record| record.delay_ns.is_none();
     if !numbered {
-        samples.sort_by_key(|sample| sample.received_ns);
-        (lost_first..).zip(samples.iter_mut()).for_each(|(seq, sample)| sample.seq = seq);
+        let lost_first = records.iter().take_while(is_lost).count() as u64;
+        samples.sort_by_key(|sample| sample.sent_ns);
+        (lost_first..).zip(&mut samples).for_each(|(seq, sample)| sample.seq = seq);
     }
-    sort(samples, |_, _| true);
-    check_interval(samples, interval_ns)?;
+    check_interval(&samples, interval_ns)?;
     let least_ns = interval_ns as f64 * (1.0 - DRIFT);
     for place in (1..samples.len()).rev() {
         let (next, this) = (samples[place], &mut samples[place - 1]);
         let apart_ns = ((next.seq - this.seq) as f64 * least_ns) as i64;
         // Far beyond the range of a trace, but small enough that differences do not overflow.
         let latest_ns = next.sent_ns.saturating_sub(apart_ns.max(1)).max(i64::MIN / 2);
-        this.sent_ns = this.received_ns.min(latest_ns);
+        this.send_by(latest_ns);
     }
     for place in (1..samples.len()).filter(|_| !numbered) {
         let (before, this) = (samples[place - 1], &mut samples[place]);
         let steps = ((this.sent_ns - before.sent_ns) as f64 / interval_ns as f64).round();
         this.seq = before.seq.saturating_add((steps as u64).max(1));
     }
-    let last_seq = match samples.last() {
-        Some(last) if !numbered => last.seq.saturating_add(lost_last),
-        _ => last_seq,
-    };
-    extend(samples, first_seq, last_seq, interval_ns);
-    Ok(())
+    if let Some(last) = samples.last().filter(|_| !numbered) {
+        let lost_last = records.iter().rev().take_while(is_lost).count() as u64;
+        let last_seq = last.seq.saturating_add(lost_last);
+        extend(&mut samples, 0, last_seq, interval_ns);
+    } else if let [first, .., last] = records {
+        extend(&mut samples, first.seq, last.seq, interval_ns);
+    }
+    Ok(samples)
 }
 
 /// Rejects an interval that contradicts the arrivals: most gaps are longer, or the overall rate is
 /// higher.
 fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError> {
     let [first, .., last] = samples else { return Ok(()) };
-    let gap_ns = |a: &Sample, b: &Sample| {
-        (b.received_ns - a.received_ns) as f64 / (b.seq - a.seq).max(1) as f64
-    };
+    let gap_ns =
+        |a: &Sample, b: &Sample| (b.sent_ns - a.sent_ns) as f64 / (b.seq - a.seq).max(1) as f64;
     let gaps = samples.windows(2).map(|pair| gap_ns(&pair[0], &pair[1]) as i64).collect();
     let (mean_ns, median_ns) = (gap_ns(first, last), median(gaps).unwrap_or(interval_ns));
     let found_ns = match interval_ns as f64 {
@@ -65,8 +66,5 @@ fn check_interval(samples: &[Sample], interval_ns: i64) -> Result<(), ParseError
         given if median_ns as f64 > 1.5 * given => median_ns,
         _ => return Ok(()),
     };
-    Err(ParseError::Malformed(
-        last.line.into(),
-        Fault::IntervalWrong { found_ns, given_ns: interval_ns },
-    ))
+    Err(Fault::IntervalWrong { found_ns, given_ns: interval_ns }.at(last.line))
 }

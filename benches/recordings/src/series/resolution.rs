@@ -1,13 +1,13 @@
 //! Send times from timestamps that are too coarse to be used as they are, such as whole seconds.
 
-use super::super::series::{LOST, Sample, median};
+use super::samples::Sample;
+use crate::number::{SECOND_NS, median};
 
-const SECOND_NS: i64 = 1_000_000_000;
 /// How many probes a straight line spans at most, which bounds the work.
 const LINE_MAX: usize = 4_096;
 
 /// The resolution of these timestamps, or 0 if they are fine enough to be used as they are.
-pub(super) fn of(stamps_ns: &[i64]) -> i64 {
+pub(crate) fn of(stamps_ns: &[i64]) -> i64 {
     let [first, .., last] = stamps_ns else { return 0 };
     let mean_gap_ns = (last - first) / ((stamps_ns.len() as u64).cast_signed() - 1);
     let is_coarse = |step_ns: i64| step_ns == SECOND_NS || mean_gap_ns < step_ns / 3 * 2;
@@ -21,24 +21,21 @@ pub(super) fn of(stamps_ns: &[i64]) -> i64 {
 
 /// The usual time from one probe to the next: the median, or for coarse timestamps the mean of the
 /// gaps that only rounding sets apart from it.
-pub(super) fn usual_gap_ns(gaps_ns: Vec<i64>, resolution_ns: i64) -> i64 {
+pub(crate) fn usual_gap_ns(gaps_ns: Vec<i64>, resolution_ns: i64) -> i64 {
     let median_ns = median(gaps_ns.clone()).unwrap_or(1);
     let is_near =
         |gap_ns: &i64| gap_ns.abs_diff(median_ns) <= resolution_ns.cast_unsigned() * 3 / 2;
-    let near: Vec<i128> = gaps_ns.into_iter().filter(is_near).map(i128::from).collect();
-    ((near.iter().sum::<i128>() / near.len().max(1) as i128) as i64).max(1)
+    let near: Vec<i64> = gaps_ns.into_iter().filter(is_near).collect();
+    ((near.iter().copied().map(i128::from).sum::<i128>() / near.len().max(1) as i128) as i64).max(1)
 }
 
 /// Moves each probe later by less than `resolution_ns`, so that they are sent as evenly as their
 /// timestamps allow: along the shortest path between the earliest and the latest times.
-pub(super) fn spread(samples: &mut [Sample], resolution_ns: i64, usual_ns: i64) {
+pub(crate) fn spread(samples: &mut [Sample], resolution_ns: i64, usual_ns: i64) {
     let Some(last) = samples.len().checked_sub(1) else { return };
     let delay = |sample: &mut Sample, by_ns: f64| {
         let by_ns = (by_ns.round() as i64).clamp(0, resolution_ns - 1);
         sample.sent_ns += by_ns;
-        if sample.received_ns != LOST {
-            sample.received_ns += by_ns;
-        }
     };
     let first_ns = end_delay_ns(samples.iter(), resolution_ns, usual_ns);
     let last_ns = end_delay_ns(samples.iter().rev(), resolution_ns, usual_ns);

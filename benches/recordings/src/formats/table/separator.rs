@@ -1,16 +1,8 @@
-//! The shape of a table: what separates its cells, and where it begins.
-
-use super::columns::Columns;
-
-/// The header row must be among this many first lines.
-pub(super) const HEADER_LINES_MAX: usize = 100;
-/// How many lines are sampled to detect the format of cells. A thousands separator may first appear
-/// in the thousandth row.
-pub(super) const SAMPLE_ROWS: usize = 2_100;
+//! Splits the lines of a table into cells.
 
 /// The separator between cells.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Separator {
+pub(crate) enum Separator {
     Mark(char),
     /// Any number of spaces and tabs.
     Space,
@@ -19,13 +11,13 @@ pub(super) enum Separator {
 }
 
 impl Separator {
-    pub(super) const MARKS: [Self; 4] =
+    pub(crate) const MARKS: [Self; 4] =
         [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|')];
-    pub(super) const ALL: [Self; 5] =
+    pub(crate) const ALL: [Self; 5] =
         [Self::Mark(','), Self::Mark(';'), Self::Mark('\t'), Self::Mark('|'), Self::Space];
 
     /// The separator's name, for the line that reports how a file was read.
-    pub(super) fn words(self) -> &'static str {
+    pub(crate) fn words(self) -> &'static str {
         match self {
             Self::Mark(',') => "commas",
             Self::Mark(';') => "semicolons",
@@ -37,7 +29,7 @@ impl Separator {
     }
 
     /// The cells of a line, without the spaces and quotes around them.
-    pub(super) fn cells(self, line: &str) -> Cells<'_> {
+    pub(crate) fn cells(self, line: &str) -> Cells<'_> {
         let line = match self {
             Self::Space => line.trim(),
             // As in a table of Markdown.
@@ -50,7 +42,7 @@ impl Separator {
 
 /// The cells of a line.
 #[derive(Debug, Clone)]
-pub(super) struct Cells<'a> {
+pub(crate) struct Cells<'a> {
     rest: Option<&'a str>,
     separator: Separator,
 }
@@ -97,37 +89,6 @@ impl<'a> Cells<'a> {
     }
 }
 
-/// Where the table begins.
-#[derive(Debug)]
-pub(super) struct Header {
-    pub(super) separator: Separator,
-    pub(super) columns: Columns,
-    pub(super) line: u64,
-}
-
-impl Header {
-    /// The first of `lines` that names the columns. Lines above it are a title.
-    ///
-    /// A row that names both times takes precedence over one that names only arrivals, since a
-    /// title may be `Received`.
-    pub(super) fn find(lines: &[(u64, &str)]) -> Option<Self> {
-        let find = |complete: bool| {
-            lines.iter().find_map(|&(line, text)| {
-                let names = text.trim_start_matches(['#', '%']);
-                Separator::ALL.into_iter().find_map(|separator| {
-                    let columns = Columns::named(separator.cells(names))?;
-                    (columns.sent.is_some() || !complete).then_some(Self {
-                        separator,
-                        columns,
-                        line,
-                    })
-                })
-            })
-        };
-        find(true).or_else(|| find(false))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -145,23 +106,5 @@ mod tests {
         assert_eq!(cells(Separator::Mark('|'), "| 1 | 2 |"), ["1", "2"]);
         assert_eq!(cells(Separator::Space, "  1   2\t3 "), ["1", "2", "3"]);
         assert_eq!(cells(Separator::None, "1,5"), ["1,5"]);
-    }
-
-    #[test]
-    fn the_header_is_found_below_a_title() {
-        let found = |lines: &[&str]| {
-            let lines: Vec<_> = (1..).zip(lines.iter().copied()).collect();
-            Header::find(&lines).map(|header| (header.line, header.separator))
-        };
-        assert_eq!(
-            found(&["sep=;", "My link;;", "seq;sent;received"]),
-            Some((3, Separator::Mark(';')))
-        );
-        assert_eq!(
-            found(&["Received,,", "seq,sent,received", "1,2,3"]),
-            Some((2, Separator::Mark(',')))
-        );
-        assert_eq!(found(&["# seq send_ns recv_ns", "1 2 3"]), Some((1, Separator::Space)));
-        assert_eq!(found(&["time,rtt", "1,2"]), None);
     }
 }

@@ -1,7 +1,7 @@
 //! Numbers the probes of a file in one increasing series, although the file's own numbers wrap at
 //! 16 bits, begin again with each run, and are out of order where a reply is late.
 
-use std::collections::HashSet;
+use std::collections::VecDeque;
 
 /// The sequence numbers of ping have 16 bits.
 pub(crate) const NUMBERS: u64 = 1 << 16;
@@ -28,8 +28,8 @@ struct Run {
     newest_number: u64,
     /// The first and the newest probe with a time.
     timed: Option<[(u64, i64); 2]>,
-    /// The probes whose outcome is known.
-    settled: HashSet<u64>,
+    /// The latest probes whose outcome is known, in order.
+    settled: VecDeque<u64>,
 }
 
 impl Numbering {
@@ -50,7 +50,7 @@ impl Numbering {
             newest_seq: seq,
             newest_number: number,
             timed: None,
-            settled: HashSet::new(),
+            settled: VecDeque::new(),
         });
         if seq >= run.newest_seq {
             (run.newest_seq, run.newest_number) = (seq, number);
@@ -59,8 +59,11 @@ impl Numbering {
                 run.timed.get_or_insert([(seq, sent_ns); 2])[1] = (seq, sent_ns);
             }
         }
-        if settled {
-            run.settled.insert(seq);
+        if settled && let Err(place) = run.settled.binary_search(&seq) {
+            run.settled.insert(place, seq);
+            if run.settled.len() as u64 > NUMBERS / 2 {
+                run.settled.pop_front();
+            }
         }
         seq
     }
@@ -91,8 +94,8 @@ impl Numbering {
     }
 
     /// The place of the first probe of each run.
-    pub(crate) fn run_starts(self) -> Vec<u64> {
-        self.run_starts
+    pub(crate) fn run_starts(&self) -> &[u64] {
+        &self.run_starts
     }
 }
 
@@ -112,7 +115,7 @@ impl Run {
             return Some(self.newest_seq.saturating_add(steps));
         }
         if let Some(seq) = self.newest_seq.checked_sub(behind) {
-            let is_earlier_probe = if settled && self.settled.contains(&seq) {
+            let is_earlier_probe = if settled && self.settled.binary_search(&seq).is_ok() {
                 number > FIRST_MAX && behind <= BEHIND_MAX || number > 1 && behind == 0
             } else {
                 behind <= BEHIND_MAX || seq >= self.first_seq && behind < NUMBERS / 2

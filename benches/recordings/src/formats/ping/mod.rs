@@ -1,0 +1,280 @@
+//! Reads a log of ping or fping: any number of runs and hosts, with or without timestamps.
+
+mod line;
+mod run;
+
+pub(crate) use self::line::is_from;
+use self::line::{Line, Totals};
+use self::run::Run;
+use super::reader::Reader;
+use super::words::{is_among, is_up};
+use crate::error::{Fault, ParseError};
+use crate::readable::quoted;
+use crate::records::{Contents, Format, Numbers, Record, Stamped, Timing};
+use crate::stamp::Stamp;
+
+const DISAGREE: &str = "runs whose statistics disagree with the log, so that lines may be missing";
+const FPING_TIMEOUTS: &str =
+    "timeouts of fping, which discards slower replies (give it a long -t), read as losses";
+
+/// What has been read of a log.
+#[derive(Debug, Default)]
+pub(crate) struct Ping {
+    /// The present run to each host, and the address from which the host replies.
+    runs: Vec<Run>,
+    addresses: Vec<String>,
+    /// The place of the host that the last line was about.
+    host: usize,
+    /// Whether the replies of several hosts are mixed.
+    is_mixed: bool,
+    /// Whether probes have numbers. Then errors without one only accompany a loss.
+    is_numbered: bool,
+    has_start: bool,
+    /// A timestamp on a line of its own, or on the first line of a run, for the next probe.
+    pending_ns: Option<i64>,
+    /// The first line that is a loss, or is not understood.
+    first_other: Option<(u64, String)>,
+    first_unusable: Option<ParseError>,
+    unusable: usize,
+    duplicates: usize,
+}
+
+impl Ping {
+    pub(crate) fn new(sample: &[(u64, &str)]) -> Self {
+        let is_numbered = sample.iter().find_map(|(_, text)| match Line::parse(text) {
+            Line::Reply { number, .. } => Some(number.is_some()),
+            Line::Start { .. } => Some(text.contains("PING")),
+            Line::Loss { number: Some(_), .. } | Line::Totals { .. } | Line::List { .. } => {
+                Some(true)
+            }
+            _ => None,
+        });
+        Self { is_numbered: is_numbered.unwrap_or(true), ..Self::default() }
+    }
+
+    fn read_line(&mut self, line: u64, text: &str, contents: &mut Contents) -> Result<(), Fault> {
+        let loss = Record { seq: 0, at_ns: None, delay_ns: None, line: line as u32 };
+        match Line::parse(text) {
+            Line::Start { host, address, first_number } => {
+                self.select(host, text, contents)?;
+                self.runs[self.host] = Run::new(self.host, Some(first_number), contents);
+                self.addresses[self.host] = address.into();
+                self.has_start = true;
+                self.pending_ns = stamp_ns(text, contents).or(self.pending_ns);
+            }
+            Line::NoStart { host } => {
+                if host.is_empty() && self.runs.len() > 1 {
+                    return Err(Fault::HostUnclear { found: quoted(text) });
+                }
+                self.select(host, text, contents)?;
+                self.end_run(contents);
+                let seq = self.add(None, loss, text, contents)?;
+                self.end_run(contents);
+                contents.hosts[self.host].failed_starts.push(seq);
+                contents.notes.line("runs that could not start, read as one loss each", line, text);
+            }
+            Line::Reply { address, number, rtt_ns, mark } => {
+                self.select_by_address(address, text, contents)?;
+                self.is_numbered = number.is_some();
+                let is_damaged = mark.contains("BAD CHECKSUM");
+                if is_damaged {
+                    contents.notes.line("damaged replies, read as losses", line, mark);
+                } else if !mark.is_empty() && !is_date(mark) {
+                    contents.notes.line("marks behind replies, which are ignored", line, mark);
+                }
+                self.add(
+                    number,
+                    Record { delay_ns: (!is_damaged).then_some(rtt_ns), ..loss },
+                    text,
+                    contents,
+                )?;
+            }
+            // The missing numbers show these losses.
+            Line::Loss { host: "", number }
+                if self.is_numbered && (number.is_none() || self.is_mixed) =>
+            {
+                self.skip(line, text, contents);
+            }
+            Line::Loss { host: "", .. } if self.is_mixed => {
+                return Err(Fault::HostUnclear { found: quoted(text) });
+            }
+            Line::Loss { host, number } => {
+                self.first_other.get_or_insert_with(|| (line, quoted(text)));
+                self.select(host, text, contents)?;
+                self.add(number, loss, text, contents)?;
+                if !host.is_empty() {
+                    contents.notes.line(FPING_TIMEOUTS, line, text);
+                }
+            }
+            Line::Duplicate => self.duplicates += 1,
+            Line::Totals { host, totals } => {
+                self.select(host, text, contents)?;
+                self.add_totals(totals, loss, text, contents)?;
+            }
+            Line::Sent(sent) => {
+                if self.runs.get(self.host).is_none_or(|run| run.sent() != sent) {
+                    contents.notes.line(DISAGREE, line, text.trim());
+                }
+            }
+            Line::List { host, rtts_ns } => {
+                self.select(host, text, contents)?;
+                let (sent, received) =
+                    (rtts_ns.len() as u64, rtts_ns.iter().flatten().count() as u64);
+                let run = &mut self.runs[self.host];
+                // Without `-q`, each reply has had its own line.
+                if run.sent() == 0 {
+                    for (number, delay_ns) in (0..).zip(rtts_ns) {
+                        run.add(Some(number), Record { delay_ns, ..loss }, text, contents)?;
+                        if delay_ns.is_none() {
+                            contents.notes.line(FPING_TIMEOUTS, line, text);
+                        }
+                    }
+                }
+                let totals = Totals { sent, received, first_number: Some(0), took_ns: None };
+                self.add_totals(totals, loss, text, contents)?;
+            }
+            Line::Summary => {
+                let name = text.split_once("--- ").and_then(|(_, rest)| rest.split(' ').next());
+                self.host = name.and_then(|name| contents.find_host(name)).unwrap_or(self.host);
+            }
+            Line::Unusable(advice) => {
+                self.unusable += 1;
+                self.first_unusable.get_or_insert_with(|| {
+                    Fault::PingReply { found: quoted(text), advice }.at(line)
+                });
+                self.skip(line, text, contents);
+            }
+            Line::Other if is_date(text) => self.pending_ns = stamp_ns(text, contents),
+            Line::Other => {
+                // A date among other words is still that of the next run.
+                if self.runs.get(self.host).is_none_or(|run| run.sent() == 0) {
+                    self.pending_ns = stamp_ns(text, contents).or(self.pending_ns);
+                }
+                self.skip(line, text, contents);
+            }
+        }
+        Ok(())
+    }
+
+    fn skip(&mut self, line: u64, text: &str, contents: &mut Contents) {
+        self.first_other.get_or_insert_with(|| (line, quoted(text)));
+        contents.notes.skip(line, text);
+    }
+
+    /// Turns to the host with this name. Without a name, the host stays the same.
+    fn select(&mut self, name: &str, text: &str, contents: &mut Contents) -> Result<(), Fault> {
+        if !name.is_empty() || self.runs.is_empty() {
+            self.host = contents.host(name, text)?;
+        }
+        if self.host == self.runs.len() {
+            self.runs.push(Run::new(self.host, None, contents));
+            self.addresses.push(name.into());
+        }
+        Ok(())
+    }
+
+    fn select_by_address(
+        &mut self,
+        address: &str,
+        text: &str,
+        contents: &mut Contents,
+    ) -> Result<(), Fault> {
+        let before = self.host;
+        if self.addresses.get(before).is_some_and(|known| known == address) {
+            return Ok(());
+        }
+        if let Some(host) = self.addresses.iter().position(|known| known == address) {
+            self.host = host;
+        } else if !self.runs.get(before).is_some_and(Run::awaits_first_reply) {
+            self.select(address, text, contents)?;
+        }
+        address.clone_into(&mut self.addresses[self.host]);
+        self.is_mixed |= self.host != before;
+        Ok(())
+    }
+
+    /// Gives a probe its timestamp, and adds it to the present run.
+    fn add(
+        &mut self,
+        number: Option<u64>,
+        record: Record,
+        text: &str,
+        contents: &mut Contents,
+    ) -> Result<u64, Fault> {
+        let pending_ns =
+            self.pending_ns.take().map(|sent_ns| sent_ns + record.delay_ns.unwrap_or(0));
+        let at_ns = stamp_ns(text, contents).or(pending_ns);
+        self.runs[self.host].add(number, Record { at_ns, ..record }, text, contents)
+    }
+
+    fn add_totals(
+        &mut self,
+        totals: Totals,
+        mut loss: Record,
+        text: &str,
+        contents: &mut Contents,
+    ) -> Result<(), Fault> {
+        let run = &mut self.runs[self.host];
+        if run.sent() == 0 {
+            loss.at_ns = self.pending_ns.take();
+        }
+        let agree = run.add_totals(totals, loss, contents)?;
+        if !agree {
+            contents.notes.line(DISAGREE, loss.line.into(), text);
+        }
+        self.end_run(contents);
+        Ok(())
+    }
+
+    fn end_run(&mut self, contents: &mut Contents) {
+        self.runs[self.host] = Run::new(self.host, None, contents);
+    }
+}
+
+impl Reader for Ping {
+    fn read(&mut self, line: u64, text: &str, contents: &mut Contents) -> Result<(), ParseError> {
+        self.read_line(line, text, contents).map_err(|fault| fault.at(line))
+    }
+
+    fn finish(&mut self, _: bool, contents: &mut Contents) -> Result<Format, ParseError> {
+        let records = contents.hosts.iter().flat_map(|host| &host.records);
+        let replies = records.filter(|record| record.delay_ns.is_some()).count();
+        // A few damaged lines are skipped, such as a last one that is incomplete.
+        if let Some(error) = self.first_unusable.take()
+            && (replies == 0 || self.unusable > 1 + replies / 100)
+        {
+            return Err(error);
+        }
+        if let Some((line, found)) = self.first_other.take()
+            && replies == 0
+        {
+            let advice = "is no reply with a round-trip time, nor is any other line; record with \
+                          `LC_ALL=C ping -D`, to a host that answers";
+            return Err(Fault::PingReply { found, advice }.at(line));
+        }
+        contents.notes.count("damaged lines, whose probes may count as lost", self.unusable);
+        contents.notes.count("replies marked as duplicates", self.duplicates);
+        Ok(Format {
+            name: "log of ping".into(),
+            timing: Timing::RoundTrips(Some(Stamped::OnArrival)),
+            numbers: Numbers::Placed,
+            // A log of Windows that lacks its first line may have been filtered for replies.
+            shows_losses: self.is_numbered || self.has_start,
+            waits_after_loss: !self.is_numbered,
+        })
+    }
+}
+
+fn stamp_ns(text: &str, contents: &mut Contents) -> Option<i64> {
+    Stamp::in_line(text).map(|stamp| contents.clock.ns(stamp))
+}
+
+/// Whether `text` is a timestamp, with at most a label and a zone.
+fn is_date(text: &str) -> bool {
+    let Some((_, mut words)) = Stamp::split(text) else { return false };
+    words.retain(|word| word.contains(char::is_alphabetic));
+    let is_label = |word: &&str| is_among(word, &["date", "time"]);
+    let is_zone =
+        |word: &&str| word.len() <= 4 && word.ends_with(['T', 'Z']) && is_up(word).is_none();
+    words.iter().all(|word| is_label(word) || is_zone(word))
+}

@@ -1,0 +1,129 @@
+//! Turns the records of each host into a recording: puts them in `order`, finds their
+//! `send_times`, and checks the resulting `samples`.
+
+mod arrivals;
+mod gaps;
+mod order;
+mod resolution;
+mod samples;
+mod send_times;
+
+use self::send_times::Timed;
+use crate::calendar::Calendar;
+use crate::error::{Fault, ParseError};
+use crate::hints::Hints;
+use crate::number::is_unix_time;
+use crate::readable::quoted;
+use crate::records::{Contents, HEARTBEATS_MAX, Host, Numbers, Timing};
+use crate::trace::{Nature, Recording, Trace};
+
+/// A recording for each host that replied. There is at least one.
+pub(crate) fn recordings(
+    mut contents: Contents,
+    name: &str,
+    hints: &Hints,
+) -> Result<Vec<Recording>, ParseError> {
+    let mut hosts = std::mem::take(&mut contents.hosts);
+    let has_several = hosts.len() > 1;
+    let mut room = HEARTBEATS_MAX as u64;
+    for host in &mut hosts {
+        host.records.shrink_to_fit();
+        room -= host.records.len() as u64;
+    }
+    let silent: Vec<String> =
+        hosts.extract_if(.., |host| host.first_arrival.is_none()).map(|host| host.name).collect();
+    if hosts.is_empty() {
+        return Err(Fault::NoArrivals.at(contents.last_line));
+    }
+    let what = format!("hosts left out, as they never replied ({})", quoted(&silent.join(", ")));
+    contents.notes.count(&what, silent.len());
+    let mut recordings: Vec<Recording> = Vec::new();
+    for host in hosts {
+        let mut name = name.to_owned();
+        if has_several {
+            // The name may become that of a file.
+            let is_unsafe = |c: char| !c.is_alphanumeric() && c != '.' && c != '-';
+            name = format!("{name}-{}", quoted(&host.name).replace(is_unsafe, "_"));
+        }
+        while recordings.iter().any(|other| other.trace.name == name) {
+            name.push('_');
+        }
+        recordings.push(recording(host, name, &contents, hints, &mut room)?);
+    }
+    Ok(recordings)
+}
+
+/// The recording of a file in which just one host replied.
+pub(crate) fn only_recording(
+    contents: Contents,
+    name: &str,
+    hints: &Hints,
+) -> Result<Recording, ParseError> {
+    let mut replied = contents
+        .hosts
+        .iter()
+        .filter_map(|host| Some((quoted(&host.name), host.first_arrival.as_ref()?.0)));
+    if let (Some((first, _)), Some((found, line))) = (replied.next(), replied.next()) {
+        return Err(Fault::OtherHost { first, found }.at(line));
+    }
+    Ok(recordings(contents, name, hints)?.swap_remove(0))
+}
+
+fn recording(
+    mut host: Host,
+    name: String,
+    contents: &Contents,
+    hints: &Hints,
+    room: &mut u64,
+) -> Result<Recording, ParseError> {
+    let format = &contents.format;
+    let mut notes = contents.notes.clone();
+    let stamped = order::number(&mut host, format, hints, &mut notes)?;
+    order::sort(&mut host.records, format.timing, &mut notes);
+    let runs = host.numbering.run_starts().len() - host.failed_starts.len();
+    if runs > 1 {
+        notes.count("runs joined", runs);
+    }
+    let Timed { mut samples, nominal_ns, left_out } =
+        send_times::find(&host, format, stamped, hints, &mut notes)?;
+    samples::check(&samples)?;
+
+    // Records without a send time are filled in too, and have been counted before.
+    *room += host.records.len().saturating_sub(samples.len()) as u64;
+    // Numbers that never count in steps of one do not show what is missing.
+    let counts = samples.windows(2).any(|pair| pair[0].seq + 1 == pair[1].seq);
+    if format.timing != Timing::Exact {
+        samples = samples::fill(samples, room)?;
+    } else if counts && format.numbers == Numbers::AsWritten {
+        samples = samples::fill(samples, room)?;
+        notes.count("missing numbers that count as losses", samples.len() - host.records.len());
+    }
+    // Replies without a timestamp have been filled in as lost.
+    for record in
+        host.records.into_iter().filter(|one| one.at_ns.is_none() && one.delay_ns.is_some())
+    {
+        let place = (record.seq - samples[0].seq) as usize;
+        samples[place].delay_ns = record.delay_ns;
+    }
+    samples::check(&samples)?;
+
+    let zero_ns = samples
+        .first()
+        .map(|first| first.sent_ns)
+        .filter(|ns| is_unix_time(*ns))
+        .map(i64::cast_unsigned);
+    let rows = samples::rows(samples, &mut notes)?;
+    let sent_ns = |seq| rows[rows.partition_point(|row| row.seq < seq)].sent_ns;
+    let calendar = zero_ns.map(|zero_ns| Calendar {
+        zero_ns,
+        is_utc: !contents.clock.is_local(),
+        left_out: left_out.iter().map(|&(seq, length_ns)| (sent_ns(seq), length_ns)).collect(),
+    });
+    let nominal_ns = nominal_ns.map(i64::cast_unsigned);
+    Ok(Recording {
+        trace: Trace { name, nature: Nature::Recorded, rows, nominal_ns },
+        how: format!("{}{notes}", format.name),
+        zero_unix_ns: zero_ns.filter(|_| left_out.is_empty()),
+        calendar,
+    })
+}

@@ -1,0 +1,104 @@
+//! Heartbeats as they are replayed.
+
+use crate::calendar::Calendar;
+use crate::readable::{grouped, seconds};
+
+/// Where the timing of a trace comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Nature {
+    /// Read from a file.
+    Recorded,
+    /// Drawn from a random generator. Never mix these with recorded ones.
+    Synthetic,
+}
+
+impl Nature {
+    /// The word used in tables.
+    pub fn word(self) -> &'static str {
+        match self {
+            Nature::Recorded => "recorded",
+            Nature::Synthetic => "synthetic",
+        }
+    }
+}
+
+/// One heartbeat as the sender and the receiver saw it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Row {
+    /// The sequence number, strictly increasing from row to row.
+    pub seq: u64,
+    /// The send time in nanoseconds, strictly increasing from row to row.
+    pub sent_ns: u64,
+    /// The arrival time in nanoseconds. `None` if the heartbeat was lost.
+    pub received_ns: Option<u64>,
+}
+
+/// A named series of heartbeats in send order.
+#[derive(Debug, Clone)]
+pub struct Trace {
+    /// The name of the file without its extensions, or the name of the scenario.
+    pub name: String,
+    /// Recorded or synthetic.
+    pub nature: Nature,
+    /// The heartbeats, in send order.
+    pub rows: Vec<Row>,
+    /// The interval that the sender was configured with, if known.
+    pub nominal_ns: Option<u64>,
+}
+
+impl Trace {
+    /// The nominal heartbeat interval in nanoseconds. If it is not known, the median time between
+    /// sends.
+    ///
+    /// At least 1, as callers divide by it.
+    pub fn interval_ns(&self) -> u64 {
+        if let Some(nominal) = self.nominal_ns {
+            return nominal.max(1);
+        }
+        let mut gaps: Vec<u64> =
+            self.rows.windows(2).map(|pair| pair[1].sent_ns - pair[0].sent_ns).collect();
+        if gaps.is_empty() {
+            return 1;
+        }
+        let middle = gaps.len() / 2;
+        (*gaps.select_nth_unstable(middle).1).max(1)
+    }
+
+    /// How many of the heartbeats never arrived.
+    pub fn lost(&self) -> usize {
+        self.rows.iter().filter(|row| row.received_ns.is_none()).count()
+    }
+
+    /// A short description of the trace.
+    pub fn outline(&self) -> String {
+        let (rows, lost) = (self.rows.len(), self.lost());
+        let interval = seconds(self.interval_ns() as f64 / 1e9);
+        let delays = self.rows.iter().filter_map(|row| Some(row.received_ns? - row.sent_ns));
+        let least = seconds(delays.min().unwrap_or(0) as f64 / 1e9);
+        format!(
+            "{} heartbeats, one every {interval}, {} lost, at least {least} on the way",
+            grouped(rows),
+            grouped(lost)
+        )
+    }
+
+    /// Keeps the first `rows` heartbeats only.
+    pub fn truncate(&mut self, rows: usize) {
+        self.rows.truncate(rows);
+    }
+}
+
+/// A trace, and what else its file tells.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Recording {
+    /// The heartbeats.
+    pub trace: Trace,
+    /// How the file was read, in one line.
+    pub how: String,
+    /// The Unix time of the trace's time zero, in nanoseconds, if the file has dates or Unix
+    /// timestamps and no time was left out. Dates without an offset from UTC count as UTC.
+    pub zero_unix_ns: Option<u64>,
+    /// Formats the times of the trace, if the file has dates or Unix timestamps.
+    pub calendar: Option<Calendar>,
+}
