@@ -12,6 +12,7 @@ use self::send_times::Timed;
 use crate::calendar::Calendar;
 use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
+use crate::notes::Notes;
 use crate::number::is_unix_time;
 use crate::readable::quoted;
 use crate::records::{Contents, HEARTBEATS_MAX, Host, Numbers, Timing};
@@ -40,7 +41,9 @@ pub(crate) fn recordings(
     let mut recordings: Vec<Recording> = Vec::new();
     for host in hosts {
         let mut name = name.to_owned();
+        let mut notes = contents.notes.clone();
         if has_several {
+            notes.add(format!("host `{}`", quoted(&host.name)));
             // The name may become that of a file.
             let is_unsafe = |c: char| !c.is_alphanumeric() && c != '.' && c != '-';
             name = format!("{name}-{}", quoted(&host.name).replace(is_unsafe, "_"));
@@ -48,7 +51,7 @@ pub(crate) fn recordings(
         while recordings.iter().any(|other| other.trace.name == name) {
             name.push('_');
         }
-        recordings.push(recording(host, name, &contents, hints, &mut room)?);
+        recordings.push(recording(host, name, notes, &contents, hints, &mut room)?);
     }
     Ok(recordings)
 }
@@ -72,12 +75,12 @@ pub(crate) fn only_recording(
 fn recording(
     mut host: Host,
     name: String,
+    mut notes: Notes,
     contents: &Contents,
     hints: &Hints,
     room: &mut u64,
 ) -> Result<Recording, ParseError> {
     let format = &contents.format;
-    let mut notes = contents.notes.clone();
     let stamped = order::number(&mut host, format, hints, &mut notes)?;
     order::sort(&mut host.records, format.timing, &mut notes);
     let runs = host.numbering.run_starts().len() - host.failed_starts.len();

@@ -49,6 +49,7 @@ fn each_host_is_one_recording() {
             .map(|one| (&*one.trace.name, one.trace.rows.len(), losses(&one.trace.rows)))
             .collect();
         assert_eq!(found, [("link-db", 5, vec![]), ("link-web", 5, vec![2])], "{text}");
+        assert!(all[1].how.contains("; host `web`"), "{}", all[1].how);
     }
 }
 
