@@ -4,7 +4,7 @@
 //! to every detector of the [registry], whose knob is [swept](sweep) and [tuned](tune). This yields
 //! [quality of service](qos) with [block-bootstrap](bootstrap) intervals, and a check of
 //! [calibration]. A [study] puts it all together. Each recording also gets an [answer], which
-//! compares φ with a fixed timeout there. The [report] writes both as Markdown, HTML, CSV and SVG.
+//! advises settings for it. The [report] writes both as Markdown, HTML, CSV and SVG.
 //!
 //! To compare a detector of your own, implement [`detector::Detector`] and call [`main_with`], as
 //! `benches/examples/own_detector.rs` does.

@@ -15,13 +15,12 @@ pub const THRESHOLD: f64 = 5.0;
 /// Registry entry of `PhiDetector` with its default settings.
 pub const SPEC: Spec =
     spec("ours", "phi-detector (ours)", "this repository: docs/design/detector.md", |link, _| {
-        bounded(link, None)
+        bounded(Duration::from_nanos(link.interval_ns as u64), None)
     });
 
-/// A `PhiDetector` for the link, without a longest timeout or with one above the interval.
-pub(super) fn bounded(link: &Link, timeout_max: Option<Duration>) -> Box<dyn Detector> {
-    let interval = Duration::from_nanos(link.interval_ns as u64).max(Duration::from_micros(1));
-    let config = Config::new(interval);
+/// A `PhiDetector` without a longest timeout or with one above the interval.
+pub(super) fn bounded(interval: Duration, timeout_max: Option<Duration>) -> Box<dyn Detector> {
+    let config = Config::new(interval.max(Duration::from_micros(1)));
     calibrated(timeout_max.map_or(config, |max| config.timeout_max(max.min(TIMEOUT_LIMIT))))
 }
 

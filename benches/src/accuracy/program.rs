@@ -3,23 +3,24 @@
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use anyhow::{Context as _, bail};
 use clap::Parser;
 use indicatif::{ProgressBar, ProgressStyle};
 use rayon::prelude::*;
 
-use super::answer::{Answer, Question};
+use super::answer::budget::Budget;
+use super::answer::{Advice, Answer, Question, advice};
 use super::asking;
 use super::bootstrap::Draws;
 use super::detector::Spec;
-use super::registry::{ABLATIONS, DETECTORS};
+use super::registry::{self, ABLATIONS, DETECTORS};
 use super::replay::Replay;
 use super::report;
-use super::study::{Effort, Study};
+use super::study::{BUDGETS, Effort, Study};
 use super::synthetic;
-use super::trace::{self, Hints, Nature, Trace, Unit};
+use super::trace::{self, Calendar, Hints, Nature, Trace, Unit};
 use crate::command_line::{command_line, exit_status};
 
 /// Heartbeats of each trace in a quick run.
@@ -49,7 +50,8 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     trace: Vec<PathBuf>,
 
-    /// How far apart the heartbeats of a --trace were sent, if the file does not show it, such as 1s
+    /// How far apart the heartbeats of a --trace were sent, if the file does not show it, such as
+    /// 1s. The advice uses it if the file shows about the same
     #[arg(long, value_name = "TIME", value_parser = interval)]
     interval: Option<Duration>,
 
@@ -57,8 +59,8 @@ pub struct Arguments {
     #[arg(long, value_name = "UNIT")]
     unit: Option<Unit>,
 
-    /// Compare only these detectors, by name, separated by commas. An unknown name prints the list
-    /// [default: all]
+    /// Compare only these detectors, by name, separated by commas. A name includes its tuned form.
+    /// An unknown name prints the list [default: all]
     #[arg(long, value_name = "LIST", value_delimiter = ',')]
     detectors: Vec<String>,
 
@@ -66,12 +68,13 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR", default_value = "accuracy-report")]
     out: PathBuf,
 
-    /// The rate of false suspicions that you accept, per heartbeat, from 1e-9 to 0.5. The report
-    /// recommends a threshold for it
-    #[arg(long, value_name = "RATE", default_value = "1e-3", value_parser = budget)]
-    budget: f64,
+    /// The rate of false suspicions that you accept: per time, such as 1/hour or 1/day, or per
+    /// heartbeat, from 1e-9 to 0.5. The report advises settings for it [default: keep the default
+    /// threshold, 5, which stands for 1e-5]
+    #[arg(long, value_name = "RATE")]
+    budget: Option<Budget>,
 
-    /// The longest timeout with which φ is also shown, such as 30s [default: 50 intervals, but at
+    /// The longest timeout of the advised settings, such as 30s [default: 50 intervals, but at
     /// least 5s]
     #[arg(long, value_name = "TIME", value_parser = timeout)]
     timeout_max: Option<Duration>,
@@ -95,6 +98,12 @@ pub struct Arguments {
     /// Writes asking.md
     #[arg(long, conflicts_with_all = ["ablations", "budget", "timeout_max"])]
     asking: bool,
+}
+
+impl Arguments {
+    fn question(&self) -> Question {
+        Question { budget: self.budget, timeout_max: self.timeout_max, interval: self.interval }
+    }
 }
 
 /// The whole program `accuracy`, with more detectors beside those of the registry. It takes its
@@ -125,25 +134,35 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
         command: command(added),
         seed: arguments.seed,
         quick_rows: arguments.quick.then_some(QUICK_ROWS),
-        budget: arguments.budget,
+        advice_first: !arguments.trace.is_empty(),
         added: added.iter().map(|spec| spec.name).collect(),
     };
 
-    // The answers are printed first, because the comparison of all detectors takes longer.
     let draws = Draws::new(arguments.seed);
-    let question = Question { budget: arguments.budget, timeout_max: arguments.timeout_max };
-    let recorded = replays.par_iter().enumerate().filter(|(_, r)| r.nature == Nature::Recorded);
-    let answers: Vec<(usize, Answer)> =
-        recorded.map(|(trace, replay)| (trace, Answer::new(replay, &question, &draws))).collect();
-    print(&report::answers(&replays, &answers, &context, !arguments.trace.is_empty()))?;
+    let budget = match arguments.budget {
+        Some(Budget::PerHeartbeat(rate)) => rate,
+        // A rate per time is another rate per heartbeat on each link, so the tables get no column.
+        _ => BUDGETS[0],
+    };
+    let mut study = Study::new(replays, Effort { budget, grid_points, draws });
 
-    let effort = Effort { budget: arguments.budget, grid_points, draws };
-    let bar = progress_bar(Study::steps(specs.len(), replays.len()));
-    let study = Study::run(&specs, replays, effort, &|| bar.inc(1));
-    bar.finish_and_clear();
+    // Each part is printed as soon as it is known, because all detectors together take long.
+    let title = report::title(&context);
+    let answers = if context.advice_first {
+        print(&title)?;
+        print_answers(&study, &arguments.question())?
+    } else {
+        let known: Vec<Spec> = specs.iter().copied().filter(registry::is_known).collect();
+        compare(&mut study, &known);
+        print(&(title + &report::known_detectors(&study)))?;
+        answers(&study, &arguments.question())
+    };
+    if context.advice_first || arguments.budget.is_some() || arguments.timeout_max.is_some() {
+        print(&report::recordings(&study.replays, &answers))?;
+    }
+    compare(&mut study, &specs);
     report::write(&study, &answers, &context, &arguments.out)?;
-    // The answer for a single recording stays on the screen, unless other detectors are the point.
-    if answers.len() > 1 || !added.is_empty() || !arguments.detectors.is_empty() {
+    if arguments.ablations || !added.is_empty() || !arguments.detectors.is_empty() {
         print(&report::comparison(&study))?;
     }
     print(&format!(
@@ -151,6 +170,35 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
          every figure as CSV.\n",
         arguments.out.join("report.html").display()
     ))
+}
+
+/// Prints the answer for each trace, the advice first. With `--trace`, all traces are recorded.
+fn print_answers(study: &Study, question: &Question) -> anyhow::Result<Vec<(usize, Answer)>> {
+    let mut answers = Vec::new();
+    for (trace, replay) in study.replays.iter().enumerate() {
+        let advice = Advice::new(replay, question, &study.effort.draws);
+        print(&report::advised(replay, &advice))?;
+        let answer = Answer::new(replay, advice, &study.effort.draws);
+        print(&report::details(replay, &answer))?;
+        answers.push((trace, answer));
+    }
+    Ok(answers)
+}
+
+/// The answer for each recorded trace.
+fn answers(study: &Study, question: &Question) -> Vec<(usize, Answer)> {
+    let draws = &study.effort.draws;
+    let answer = |replay| Answer::new(replay, Advice::new(replay, question, draws), draws);
+    let recorded =
+        study.replays.par_iter().enumerate().filter(|(_, r)| r.nature == Nature::Recorded);
+    recorded.map(|(trace, replay)| (trace, answer(replay))).collect()
+}
+
+/// Extends the study to `specs`, which include the detectors that it has already.
+fn compare(study: &mut Study, specs: &[Spec]) {
+    let bar = progress_bar(Study::steps(specs.len() - study.outcomes.len(), study.replays.len()));
+    study.extend(specs, &|| bar.inc(1));
+    bar.finish_and_clear();
 }
 
 /// Writes to standard output. Its reader may have gone, as `head` does; the files are still wanted.
@@ -221,17 +269,17 @@ struct Source {
     trace: Trace,
     /// How its file was read, if the user has named it with `--trace`.
     read_as: Option<String>,
-    time_zero: Option<SystemTime>,
+    calendar: Option<Calendar>,
 }
 
 /// Prepares a trace, and checks that it can be judged.
 fn replay(source: Source, arguments: &Arguments, crashes: usize) -> anyhow::Result<Replay> {
-    let Source { trace, read_as, time_zero } = source;
+    let Source { trace, read_as, calendar } = source;
     let prepare = if read_as.is_some() { Replay::of_recording } else { Replay::new };
     let mut replay = prepare(&trace, crashes, arguments.seed)?;
-    (replay.read_as, replay.time_zero) = (read_as, time_zero);
+    (replay.read_as, replay.calendar) = (read_as, calendar);
     let name = &replay.name;
-    let interval = Duration::from_nanos(trace.interval_ns()).max(Duration::from_micros(1));
+    let interval = arguments.question().interval_for(&replay);
     if let Some(max) = arguments.timeout_max.filter(|max| *max <= interval) {
         bail!(
             "--timeout-max {max:?}: {name} has a heartbeat only every {interval:?}; give a longer time"
@@ -243,33 +291,37 @@ fn replay(source: Source, arguments: &Arguments, crashes: usize) -> anyhow::Resu
     Ok(replay)
 }
 
-fn read(file: &Path, arguments: &Arguments) -> anyhow::Result<Source> {
+/// Reads a recording for each host in the file.
+fn read(file: &Path, arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
     let hints = Hints { interval: arguments.interval, unit: arguments.unit };
-    let trace::Recording { mut trace, mut how, zero_unix_ns, .. } = trace::recording(file, &hints)?;
-    let found = Duration::from_nanos(trace.interval_ns());
-    if let Some(given) = hints.interval.filter(|given| given.abs_diff(found) > found / 4) {
-        how += &format!("; --interval {given:?} is not used, as the file shows another");
-    }
     let has_namesake =
         arguments.trace.iter().any(|other| other != file && other.file_name() == file.file_name());
-    if let Some(folder) = file.parent().and_then(Path::file_name).filter(|_| has_namesake) {
-        trace.name = format!("{}/{}", folder.to_string_lossy(), trace.name);
+    let mut sources = Vec::new();
+    for trace::Recording { mut trace, mut how, calendar, .. } in trace::recordings(file, &hints)? {
+        if let Some(given) = hints.interval
+            && !advice::is_close(given, Duration::from_nanos(trace.interval_ns()))
+        {
+            how += &format!("; --interval {given:?} is not used, as the file shows another");
+        }
+        if let Some(folder) = file.parent().and_then(Path::file_name).filter(|_| has_namesake) {
+            trace.name = format!("{}/{}", folder.to_string_lossy(), trace.name);
+        }
+        let line = format!("{}: {how}; {}", file.display(), trace.outline());
+        // The report repeats this, so it does not matter if nobody reads it.
+        let _ = writeln!(io::stderr(), "{}", line.replace(char::is_control, "\u{fffd}"));
+        sources.push(Source { trace, read_as: Some(how), calendar });
     }
-    let path = file.to_string_lossy().replace(char::is_control, "\u{fffd}");
-    // The report repeats this, so it does not matter if nobody reads it.
-    let _ = writeln!(io::stderr(), "{path}: {how}; {}", trace.outline());
-    let time_zero = zero_unix_ns.map(|ns| SystemTime::UNIX_EPOCH + Duration::from_nanos(ns));
-    Ok(Source { trace, read_as: Some(how), time_zero })
+    Ok(sources)
 }
 
 fn sources(arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
-    let unnamed = |trace| Source { trace, read_as: None, time_zero: None };
+    let unnamed = |trace| Source { trace, read_as: None, calendar: None };
     let mut sources = Vec::new();
     for directory in &arguments.traces {
         sources.extend(trace::directory(directory)?.into_iter().map(unnamed));
     }
     for file in &arguments.trace {
-        sources.push(read(file, arguments)?);
+        sources.extend(read(file, arguments)?);
     }
     if sources.is_empty() {
         sources.extend(trace::own().into_iter().map(unnamed));
@@ -295,7 +347,8 @@ fn choose(names: &[String], ablations: bool, added: &[Spec]) -> anyhow::Result<V
         }
         if !(knob.min > 0.0 && knob.min < knob.max && knob.max.is_finite()) {
             bail!(
-                "the knob of `{name}` ranges from {} to {}; give a rising range of positive numbers",
+                "the knob of `{name}` ranges from {} to {}; give a rising range of positive \
+                 numbers",
                 knob.min,
                 knob.max
             );
@@ -307,6 +360,7 @@ fn choose(names: &[String], ablations: bool, added: &[Spec]) -> anyhow::Result<V
             let known: Vec<&str> = all().map(|spec| spec.name).collect();
             bail!("--detectors: no detector is named `{name}`; choose from {}", known.join(","));
         };
+        wanted.extend(DETECTORS.iter().filter(|other| registry::shipped_name(other) == name));
         wanted.push(spec);
     }
     if names.is_empty() {
@@ -322,13 +376,6 @@ fn choose(names: &[String], ablations: bool, added: &[Spec]) -> anyhow::Result<V
         }
     }
     Ok(chosen)
-}
-
-fn budget(text: &str) -> Result<f64, String> {
-    match text.parse::<f64>() {
-        Ok(rate) if (1e-9..=0.5).contains(&rate) => Ok(rate),
-        _ => Err("give false suspicions per heartbeat between 1e-9 and 0.5, such as 1e-4".into()),
-    }
 }
 
 fn interval(text: &str) -> Result<Duration, String> {
@@ -369,12 +416,15 @@ mod tests {
     fn the_error_for_an_unknown_detector_lists_the_known_ones() {
         let error = choose(&["phi".into()], false, &[]).unwrap_err().to_string();
         assert!(
-            error.starts_with("--detectors: no detector is named `phi`; choose from fixed,chen,"),
+            error.starts_with("--detectors: no detector is named `phi`; choose from fixed,chen"),
             "{error}"
         );
         let chosen =
             choose(&["normal".into(), " fixed".into(), "normal".into()], false, &[]).unwrap();
-        assert_eq!(chosen.iter().map(|spec| spec.name).collect::<Vec<_>>(), ["normal", "fixed"]);
+        assert_eq!(
+            chosen.iter().map(|spec| spec.name).collect::<Vec<_>>(),
+            ["normal-tuned", "normal", "fixed"]
+        );
     }
 
     #[test]
@@ -390,11 +440,7 @@ mod tests {
     }
 
     #[test]
-    fn budgets_out_of_range_are_refused() {
-        assert_eq!(budget("1e-4"), Ok(1e-4));
-        for text in ["0", "-1", "1", "nan", "x"] {
-            assert!(budget(text).unwrap_err().contains("between 1e-9 and 0.5"), "{text}");
-        }
+    fn intervals_out_of_range_are_refused() {
         assert_eq!(interval("100ms"), Ok(Duration::from_millis(100)));
         for text in ["0s", "100", "1ns", "2years", "x"] {
             assert!(interval(text).unwrap_err().contains("such as 100ms"), "{text}");

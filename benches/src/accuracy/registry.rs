@@ -10,22 +10,60 @@ use crate::accuracy::{ablation, baselines as b, ours};
 /// The detectors that run by default.
 pub const DETECTORS: &[Spec] = &[
     b::fixed::SPEC,
+    b::tuned::CHEN,
     b::chen::SPEC,
+    b::tuned::BERTIER,
     b::bertier::SPEC,
+    b::tuned::TWO_WINDOW,
     b::two_window::SPEC,
+    b::tuned::NORMAL,
     b::normal::SPEC,
+    b::tuned::AKKA,
     b::akka::SPEC,
     b::akka::WITHOUT_PAUSE,
     b::akka::IN_LOGARITHMS,
+    b::tuned::CASSANDRA,
     b::cassandra::SPEC,
+    b::tuned::CHITCHAT,
     b::chitchat::SPEC,
+    b::tuned::WEIBULL,
     b::weibull::SPEC,
+    b::tuned::EMPIRICAL,
     b::empirical::SPEC,
+    b::longest::SPEC,
     b::cantelli::SPEC,
     b::published_phi_accrual::SPEC,
     b::published_phi_detector::SPEC,
     ours::SPEC,
 ];
+
+/// The detectors with which a report begins, by name, and what it calls them there.
+pub const KNOWN: [(&str, &str); 6] = [
+    ("ours", "phi-detector (ours)"),
+    ("fixed", "fixed timeout"),
+    ("normal", "original φ"),
+    ("akka", "Akka"),
+    ("cassandra", "Cassandra"),
+    ("longest-silence", "multiple of longest silence"),
+];
+
+/// The name of a detector as it is shipped: `akka` for both `akka` and `akka-tuned`.
+pub fn shipped_name(spec: &Spec) -> &'static str {
+    spec.name.strip_suffix(b::tuned::SUFFIX).unwrap_or(spec.name)
+}
+
+/// Whether a detector is one of the [`KNOWN`], tuned or not.
+pub fn is_known(spec: &Spec) -> bool {
+    KNOWN.iter().any(|(name, _)| *name == shipped_name(spec))
+}
+
+/// The points of a detector's sweep, if `usual` is their number. The variants of Akka and the two
+/// crates get half, because they would take nearly as long to replay as all others together.
+pub fn grid(spec: &Spec, usual: usize) -> Vec<f64> {
+    let is_slow =
+        matches!(spec.name, "akka-0" | "akka-log" | "crate-phi-accrual" | "crate-phi-detector");
+    spec.knob.grid(if is_slow { usual / 2 } else { usual })
+}
 
 /// The detectors that `--ablations` adds: the estimator with one part changed in each, and the
 /// detector that is not told the interval.
@@ -54,6 +92,19 @@ mod tests {
         let count = names.len();
         names.dedup();
         assert_eq!(names.len(), count);
+    }
+
+    #[test]
+    fn the_tuned_settings_are_the_winners_of_the_published_search() {
+        let search = include_str!("../../results/accuracy/rivals.md");
+        let tuned: Vec<_> =
+            DETECTORS.iter().filter(|spec| spec.name != shipped_name(spec)).collect();
+        assert_eq!(tuned.len(), 9);
+        for spec in tuned {
+            let title = spec.label.replace(", tuned", "\n");
+            let section = search.split("## ").find(|section| section.starts_with(&title)).unwrap();
+            assert!(section.contains(&format!("| all budgets | {} |", spec.source)), "{section}");
+        }
     }
 
     #[test]

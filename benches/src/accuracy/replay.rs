@@ -5,13 +5,13 @@
 //! next, and a sample of moments at which the peer might have crashed.
 
 use std::ops::Range;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
 use crate::accuracy::detector::{Heartbeat, Link};
-use crate::accuracy::trace::{Nature, Trace};
+use crate::accuracy::trace::{Calendar, Nature, Trace};
 
 /// How many fresh heartbeats every detector learns from before it is judged.
 pub const WARM_UP: usize = 2_000;
@@ -50,8 +50,8 @@ pub struct Replay {
     pub lost: usize,
     /// From the first send to the last send or arrival.
     pub span_ns: Range<u64>,
-    /// The date of the trace's time zero, if the file had dates.
-    pub time_zero: Option<SystemTime>,
+    /// Dates the trace's times, if the file had dates.
+    pub calendar: Option<Calendar>,
     /// How the file was read, if the user has named it.
     pub read_as: Option<String>,
     /// Fresh arrivals in order.
@@ -97,8 +97,9 @@ impl Replay {
     ///
     /// [`TooFewFresh`] if fewer than [`RECORDING_MIN`] arrivals are fresh.
     pub fn of_recording(trace: &Trace, crashes: usize, seed: u64) -> Result<Self, TooFewFresh> {
-        let warm_up = WARM_UP.min(fresh_arrivals(trace).len() / WARM_UP_ONE_IN);
-        Self::with_warm_up(trace, warm_up, RECORDING_MIN, crashes, seed)
+        let arrivals = fresh_arrivals(trace);
+        let warm_up = WARM_UP.min(arrivals.len() / WARM_UP_ONE_IN);
+        Self::of_arrivals(trace, arrivals, warm_up, RECORDING_MIN, crashes, seed)
     }
 
     /// Like [`new`](Self::new) with another length of the warm-up, for traces made by hand.
@@ -114,7 +115,17 @@ impl Replay {
         crashes: usize,
         seed: u64,
     ) -> Result<Self, TooFewFresh> {
-        let arrivals = fresh_arrivals(trace);
+        Self::of_arrivals(trace, fresh_arrivals(trace), warm_up, fresh_min, crashes, seed)
+    }
+
+    fn of_arrivals(
+        trace: &Trace,
+        arrivals: Vec<Heartbeat>,
+        warm_up: usize,
+        fresh_min: usize,
+        crashes: usize,
+        seed: u64,
+    ) -> Result<Self, TooFewFresh> {
         let name = trace.name.replace(char::is_control, "\u{fffd}");
         let needed = fresh_min.max(warm_up + 2);
         if arrivals.len() < needed {
@@ -130,7 +141,7 @@ impl Replay {
         Ok(Self {
             name,
             span_ns: trace.rows[0].sent_ns..end_ns,
-            time_zero: None,
+            calendar: None,
             read_as: None,
             nature: trace.nature,
             link: Link { interval_ns: trace.interval_ns() as f64 },
@@ -156,8 +167,15 @@ impl Replay {
     }
 
     /// The interval as one would configure it: the roundest number of microseconds within 1 %.
+    /// A number with one significant digit may be 5 % shorter, because senders oversleep: on a
+    /// local network, `ping -i 0.1` sends every 104 ms.
     pub fn nominal_interval(&self) -> Duration {
         let micros = self.link.interval_ns / 1e3;
+        let decade = 10f64.powi(micros.log10() as i32);
+        let one_digit = (micros / decade).floor() * decade;
+        if micros <= 1.05 * one_digit {
+            return Duration::from_micros(one_digit as u64);
+        }
         let units = (0..=micros.log10() as i32).rev().map(|exponent| 10f64.powi(exponent));
         let mut rounded = units.map(|unit| (micros / unit).round() * unit);
         let close = rounded.find(|rounded| (rounded / micros - 1.0).abs() <= 0.01);
@@ -174,6 +192,11 @@ impl Replay {
         let gaps = self.gaps();
         let [from, to] = [gaps.start, gaps.end].map(|arrival| self.arrivals[arrival].received_ns);
         (to - from).max(1) as f64 / 1e9
+    }
+
+    /// The length of a gap.
+    pub fn silence(&self, gap: usize) -> Duration {
+        Duration::from_nanos(self.arrivals[gap + 1].received_ns - self.arrivals[gap].received_ns)
     }
 
     /// Converts a number of events in the judged time to a rate per hour.
@@ -217,7 +240,8 @@ fn fresh_arrivals(trace: &Trace) -> Vec<Heartbeat> {
             })
         })
         .collect();
-    received.sort_unstable_by_key(|heartbeat| (heartbeat.received_ns, heartbeat.seq));
+    // They are nearly in order, which the stable sort makes use of.
+    received.sort_by_key(|heartbeat| (heartbeat.received_ns, heartbeat.seq));
     let mut newest = None;
     received.retain(|heartbeat| {
         let fresh = newest < Some(heartbeat.seq);
@@ -341,7 +365,8 @@ mod tests {
 
     #[test]
     fn the_nominal_interval_is_round() {
-        for (measured_us, nominal_us) in [(201_000, 200_000), (125_010, 125_000), (16_667, 16_700)]
+        for (measured_us, nominal_us) in
+            [(104_000, 100_000), (201_000, 200_000), (125_010, 125_000), (16_667, 16_700)]
         {
             let rows: Vec<_> = (0..5).map(|i| (i * measured_us * 1_000, Some(1 << 40))).collect();
             let replay = Replay::with_warm_up(&trace(&rows), 1, 2, 0, 1).unwrap();

@@ -11,9 +11,9 @@ use crate::accuracy::calibration::{self, Counts, Level};
 use crate::accuracy::detector::{Claim, Spec};
 use crate::accuracy::qos::{Qos, Segment, Tally, geometric_mean};
 use crate::accuracy::replay::Replay;
-use crate::accuracy::sweep;
 use crate::accuracy::trace::Nature;
 use crate::accuracy::tune::Tuning;
+use crate::accuracy::{registry, sweep};
 
 /// The budgets of the headline table, in mistakes per gap.
 pub const BUDGETS: [f64; 3] = [1e-2, 1e-3, 1e-4];
@@ -25,7 +25,7 @@ const HALF_MISTAKES_MIN: f64 = 3.0;
 /// How much work to do.
 #[derive(Debug, Clone)]
 pub struct Effort {
-    /// The accepted rate that the advice is for, in mistakes per gap.
+    /// A budget that the tables show beside the usual ones, in mistakes per gap.
     pub budget: f64,
     /// Points of each detector's sweep.
     pub grid_points: usize,
@@ -44,6 +44,8 @@ pub enum Origin {
     Tuned(f64),
     /// The knob that keeps the first half of this trace within the budget.
     TunedOnFirst(f64),
+    /// The default of the knob.
+    Default,
 }
 
 /// One measurement.
@@ -110,17 +112,28 @@ pub struct Study {
 }
 
 impl Study {
-    /// Runs every detector on every trace; `progress` is called after each of the
-    /// [`steps`](Self::steps).
-    pub fn run(
-        specs: &[Spec],
-        replays: Vec<Replay>,
-        effort: Effort,
-        progress: &(dyn Fn() + Sync),
-    ) -> Self {
-        let outcomes =
-            specs.par_iter().map(|spec| outcome(spec, &replays, &effort, progress)).collect();
-        Self { replays, outcomes, effort }
+    /// A study in which no detector has run yet.
+    pub fn new(replays: Vec<Replay>, effort: Effort) -> Self {
+        Self { replays, outcomes: Vec::new(), effort }
+    }
+
+    /// Runs those of `specs` that have not been run yet, and puts the outcomes into their order.
+    /// `progress` is called after each of the [`steps`](Self::steps).
+    pub fn extend(&mut self, specs: &[Spec], progress: &(dyn Fn() + Sync)) {
+        let missing: Vec<&Spec> =
+            specs.iter().filter(|spec| self.outcome(spec.name).is_none()).collect();
+        // Detectors differ widely in cost, so each is a job of its own.
+        let jobs = missing.par_iter().with_max_len(1);
+        let outcomes: Vec<Outcome> =
+            jobs.map(|spec| outcome(spec, &self.replays, &self.effort, progress)).collect();
+        self.outcomes.extend(outcomes);
+        self.outcomes
+            .sort_by_key(|outcome| specs.iter().position(|spec| spec.name == outcome.spec.name));
+    }
+
+    /// The results of the detector with this name, if it was run.
+    pub fn outcome(&self, name: &str) -> Option<&Outcome> {
+        self.outcomes.iter().find(|outcome| outcome.spec.name == name)
     }
 
     /// How often `progress` will be called.
@@ -247,7 +260,7 @@ fn learn(spec: &Spec, replay: &Replay, effort: &Effort, levels_max: usize) -> Le
         Vec::new()
     };
     let counts = claims.then(|| Counts::of(replay, &scores, levels_max));
-    let knobs = spec.knob.grid(effort.grid_points);
+    let knobs = registry::grid(spec, effort.grid_points);
     let grid = spec.feedback.then(|| sweep::run(spec, replay, &knobs));
     let tuning = match &grid {
         Some(tallies) => Tuning::from_grid(replay, &knobs, tallies),
@@ -286,13 +299,23 @@ fn measure(
     one_for_all: &[OneForAll],
     effort: &Effort,
 ) -> Vec<Point> {
-    let grid = spec.knob.grid(effort.grid_points).into_iter().map(|knob| (Origin::Grid, knob));
-    let knobs: Vec<(Origin, f64)> = grid.chain(chosen(replay, learnt, one_for_all)).collect();
+    let grid =
+        registry::grid(spec, effort.grid_points).into_iter().map(|knob| (Origin::Grid, knob));
+    let knobs: Vec<(Origin, f64)> = grid
+        .chain(chosen(replay, learnt, one_for_all))
+        .chain([(Origin::Default, spec.knob.default)])
+        .collect();
     let known = learnt.grid.as_deref().unwrap_or_default();
-    let values: Vec<f64> = knobs[known.len()..].iter().map(|(_, knob)| *knob).collect();
+    let mut values: Vec<f64> = knobs[known.len()..].iter().map(|(_, knob)| *knob).collect();
+    // Several budgets often have the same knob.
+    values.sort_by(f64::total_cmp);
+    values.dedup();
     let tallies = sweep::run(spec, replay, &values);
     let mut points = Vec::with_capacity(knobs.len());
-    for ((origin, knob), tally) in knobs.iter().zip(known.iter().chain(&tallies)) {
+    for (place, (origin, knob)) in knobs.iter().enumerate() {
+        let tally = known
+            .get(place)
+            .unwrap_or_else(|| &tallies[values.partition_point(|value| value < knob)]);
         let segments: &[Segment] = match origin {
             Origin::TunedOnFirst(_) => &[Segment::First, Segment::Second],
             _ => &[Segment::All],

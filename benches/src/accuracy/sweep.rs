@@ -20,7 +20,11 @@ pub fn run(spec: &Spec, replay: &Replay, knobs: &[f64]) -> Vec<Tally> {
 
 /// The score at each judged arrival, for a detector built with `knob`.
 pub fn scores(spec: &Spec, replay: &Replay, knob: f64) -> Vec<f64> {
-    let mut detector = (spec.build)(&replay.link, knob);
+    scores_of(&mut *(spec.build)(&replay.link, knob), replay)
+}
+
+/// The score of a new detector at each judged arrival.
+pub fn scores_of(detector: &mut dyn Detector, replay: &Replay) -> Vec<f64> {
     let gaps = replay.gaps();
     for arrival in &replay.arrivals[..gaps.start] {
         detector.arrive(arrival);
@@ -47,9 +51,33 @@ pub fn mistakes(spec: &Spec, replay: &Replay, knob: f64) -> Vec<bool> {
     .collect()
 }
 
+/// Whether a new detector makes at most `allowed` mistakes in the first `gaps` judged gaps. The
+/// replay ends as soon as that is known.
+pub fn is_within(
+    detector: &mut dyn Detector,
+    replay: &Replay,
+    level: f64,
+    gaps: usize,
+    allowed: usize,
+) -> bool {
+    for arrival in &replay.arrivals[..replay.first_gap] {
+        detector.arrive(arrival);
+    }
+    let mut mistakes = 0;
+    for gap in replay.gaps().take(gaps) {
+        detector.arrive(&replay.arrivals[gap]);
+        if detector.deadline(level) < replay.arrivals[gap + 1].received_ns as f64 {
+            mistakes += 1;
+        }
+        if mistakes > allowed {
+            return false;
+        }
+    }
+    true
+}
+
 /// One setting during a run.
 struct Setting {
-    level: f64,
     tally: Tally,
     /// When the detector last began to suspect, or will begin if nothing more arrives.
     suspected_from_ns: f64,
@@ -71,10 +99,24 @@ impl Setting {
 
 /// Replays the trace once to a new detector, and returns the results at each of the `levels`.
 pub fn at_levels(detector: &mut dyn Detector, replay: &Replay, levels: &[f64]) -> Vec<Tally> {
-    let mut settings: Vec<Setting> = levels
-        .iter()
-        .map(|level| Setting {
-            level: *level,
+    with_deadlines(detector, replay, levels.len(), |detector, _, deadlines| {
+        for (deadline, level) in deadlines.iter_mut().zip(levels) {
+            *deadline = detector.deadline(*level);
+        }
+    })
+}
+
+/// Like [`at_levels`] for `count` settings of any kind. After each judged arrival, `fill` gets the
+/// detector and the time, and writes the deadline of each setting.
+pub(super) fn with_deadlines(
+    detector: &mut dyn Detector,
+    replay: &Replay,
+    count: usize,
+    mut fill: impl FnMut(&dyn Detector, f64, &mut [f64]),
+) -> Vec<Tally> {
+    let mut deadlines = vec![0.0; count];
+    let mut settings: Vec<Setting> = (0..count)
+        .map(|_| Setting {
             tally: Tally::new(replay.crashes.len()),
             suspected_from_ns: 0.0,
             suspecting: false,
@@ -94,8 +136,8 @@ pub fn at_levels(detector: &mut dyn Detector, replay: &Replay, levels: &[f64]) -
             to_ns: replay.arrivals[index + 1].received_ns as f64,
             block: replay.block(index),
         };
-        for setting in &mut settings {
-            let deadline = detector.deadline(setting.level);
+        fill(detector, from_ns, &mut deadlines);
+        for (setting, &deadline) in settings.iter_mut().zip(&deadlines) {
             setting.arrived(from_ns, deadline);
             setting.tally.gap(gap, deadline);
             setting.suspecting = deadline < gap.to_ns;

@@ -7,9 +7,10 @@ pub const BINS: usize = 512;
 
 /// The bin of `at_ns` in a timeline of `span_ns`. Times outside fall into the nearest bin.
 pub fn bin(span_ns: &Range<u64>, at_ns: u64) -> usize {
-    let length = u128::from(span_ns.end.saturating_sub(span_ns.start)).max(1);
-    let bin = u128::from(at_ns.saturating_sub(span_ns.start)) * BINS as u128 / length;
-    bin.min(BINS as u128 - 1) as usize
+    let length = span_ns.end.saturating_sub(span_ns.start).max(1);
+    // Traces end before 2^53 ns, so only a time outside can saturate.
+    let bin = at_ns.saturating_sub(span_ns.start).saturating_mul(BINS as u64) / length;
+    bin.min(BINS as u64 - 1) as usize
 }
 
 /// A set of bins.

@@ -53,7 +53,8 @@ impl Tuning {
             Segment::First | Segment::Second => (&self.first, replay.middle_gap - replay.first_gap),
         };
         let within = |knob: f64, allowed: usize| {
-            count(&sweep::mistakes(spec, replay, knob)[..gaps]) <= allowed
+            let mut detector = (spec.build)(&replay.link, knob);
+            sweep::is_within(&mut *detector, replay, (spec.knob.level)(knob), gaps, allowed)
         };
         curve.knob(budget, within)
     }
@@ -92,12 +93,8 @@ impl Curve {
 
 /// The number of whole mistakes that a rate allows, rounded down. The small addition keeps the
 /// rounding error of the product from losing one.
-fn allowed(budget: f64, gaps: usize) -> usize {
+pub fn allowed(budget: f64, gaps: usize) -> usize {
     (budget * gaps as f64 + 1e-9) as usize
-}
-
-fn count(mistakes: &[bool]) -> usize {
-    mistakes.iter().filter(|mistake| **mistake).count()
 }
 
 #[cfg(test)]

@@ -48,9 +48,9 @@ fn a_users_trace_becomes_a_report() {
     let wanted = "mine.csv: table (commas): `seq`, `send_ns` in ns, `recv_ns` in ns; 6,000 \
                   heartbeats, one every 100 ms";
     assert!(said.contains(wanted) && said.lines().count() == 1, "how it was read: {said}");
-    assert!(told.contains("`--interval 100ms --threshold 2`"), "gossip's own settings: {told}");
+    assert!(told.contains(" --silence-max 5s --lease-length 1s`"), "gossip's own settings: {told}");
     let answer = told.split("\n## mine\n\n").nth(1).unwrap();
-    assert!(answer.starts_with("**At the default threshold of 5, "), "the answer is first: {told}");
+    assert!(answer.starts_with("**With threshold 2"), "the answer is first: {told}");
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words.contains("6,000 heartbeats in 10.0 min"), "{told}");
 
@@ -123,7 +123,12 @@ fn the_report_names_what_it_has_not_used_of_a_file() {
         .output()
         .unwrap();
     let told = String::from_utf8_lossy(&output.stdout).replace('\n', " ");
-    for wanted in ["## east/ping", "'200' (196), '503' (4)", "columns not used: jitter"] {
+    for wanted in [
+        "## east/ping",
+        "'200', read as replies: 196",
+        "'503', read as replies: 4",
+        "columns not used: jitter",
+    ] {
         assert!(told.contains(wanted), "{wanted}: {output:?}");
     }
 }
@@ -165,6 +170,7 @@ fn its_own_traces_are_built_in() {
         .unwrap();
     let told = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success() && told.contains("all 8 recorded links"), "{told}");
+    assert!(told.split("\n## ").nth(1).unwrap().starts_with("One setting for all links"), "{told}");
     std::fs::remove_dir_all(directory).unwrap();
 }
 
@@ -222,7 +228,56 @@ fn the_command_of_the_manual_advises_a_threshold_for_a_ping_log() {
         .output()
         .unwrap();
     let told = String::from_utf8_lossy(&output.stdout);
-    assert!(told.contains("`--interval 100ms --threshold 3"), "{output:?}");
+    assert!(told.contains("`--interval 100ms --threshold 5 "), "{output:?}");
     assert!(directory.join("accuracy-report/summary.md").exists());
     std::fs::remove_dir_all(directory).unwrap();
+}
+
+/// Runs the program on a table of 3,000 round trips, one a second, with an outage after 1,000.
+fn report_on_dated_table(directory: &Path, name: &str, zone: &str, options: &[&str]) -> String {
+    let mut table = String::from("timestamp,rtt_ms\n");
+    for at in 0..3_000 {
+        let rtt =
+            if (1_001..1_030).contains(&at) { String::new() } else { (20 + at % 7).to_string() };
+        table += &format!("2025-10-09T08:{:02}:{:02}{zone},{rtt}\n", at / 60, at % 60);
+    }
+    std::fs::write(directory.join(name), table).unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_accuracy"))
+        .args(["--trace", name, "--detectors", "normal", "--quick"])
+        .args(options)
+        .current_dir(directory)
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[test]
+fn only_a_time_with_a_zone_is_printed_as_utc() {
+    let directory = tempfile::tempdir().unwrap();
+    for (zone, date) in [("", "(2025-10-09 08:16:40)"), ("+02:00", "(2025-10-09T06:16:40Z)")] {
+        let told = report_on_dated_table(directory.path(), "link.csv", zone, &[]);
+        assert!(told.contains(date), "{told}");
+    }
+}
+
+#[test]
+fn a_name_is_no_formula_in_csv() {
+    let directory = tempfile::tempdir().unwrap();
+    report_on_dated_table(directory.path(), "=1+1.csv", "Z", &[]);
+    for name in ["everything", "1-per-link", "2-one-threshold", "4-calibration"] {
+        let text =
+            std::fs::read_to_string(directory.path().join(format!("accuracy-report/{name}.csv")))
+                .unwrap();
+        assert!(text.contains(",'=1+1,") && !text.contains(",="), "{name}");
+    }
+}
+
+#[test]
+fn the_advice_follows_the_options() {
+    let directory = tempfile::tempdir().unwrap();
+    let options = ["--budget", "10/hour", "--timeout-max", "90s"];
+    let told = report_on_dated_table(directory.path(), "link.csv", "Z", &options);
+    let wanted = "`--interval 1s --threshold 2.6 --silence-max 90s --lease-length 60s`";
+    assert!(told.contains(wanted), "{told}");
 }

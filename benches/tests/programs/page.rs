@@ -54,6 +54,25 @@ fn the_page_shows_what_a_setting_does() {
     assert!(text.contains("200 ms") && text.contains("0 (0)"), "{text}");
     assert_eq!(marks, 0);
 
+    let settings =
+        || browser.run("return document.getElementById('settings').innerText").to_string();
+    let advised = settings();
+    assert!(advised.contains("--threshold 5 --silence-max 5s"), "{advised}");
+    for (slider, wanted) in [
+        ("#threshold", "--threshold 4.5 --silence-max 5s"),
+        ("#limit", "--threshold 4.5 --silence-max 2500ms"),
+        ("#detectors input", "--threshold 4 --silence-max 2500ms"),
+    ] {
+        let _ = browser.run(&format!(
+            "const slider = document.querySelector('{slider}')
+             slider.stepDown()
+             slider.dispatchEvent(new Event('input', {{ bubbles: true }}))"
+        ));
+        assert!(settings().contains(wanted), "{}", settings());
+    }
+    let _ = browser.run("document.getElementById('reset').click()");
+    assert_eq!(settings(), advised);
+
     let shown = || {
         let row = row("φ as Cassandra");
         browser.run(&format!(

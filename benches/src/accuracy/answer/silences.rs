@@ -1,11 +1,10 @@
 //! The silences of a recording, and what a fixed timeout makes of them.
 
+use std::ops::Range;
+use std::time::Duration;
+
 use crate::accuracy::replay::Replay;
 use crate::accuracy::timeline::{self, BINS};
-
-/// One silence decides a fixed timeout if a false suspicion more or less changes the timeout by
-/// this factor.
-const DECISIVE: f64 = 2.0;
 
 /// Where in the recording a silence lies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -70,60 +69,16 @@ pub fn by_bin(replay: &Replay) -> Vec<f64> {
     bins
 }
 
-/// The shortest fixed timeout that makes at most a given number of false suspicions.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Needed {
-    /// The timeout in seconds.
-    pub timeout: f64,
-    /// The timeouts for one false suspicion more and one less, if either is very different.
-    pub uncertain: Option<(f64, f64)>,
-    /// How many silences of the warm-up, which is not judged, are longer than the timeout.
-    pub longer_in_warm_up: usize,
+/// The shortest timeout that at most `allowed` of these gaps outlast. There must be a gap.
+pub(super) fn timeout_for(replay: &Replay, gaps: Range<usize>, allowed: usize) -> Duration {
+    let mut lengths: Vec<Duration> = gaps.map(|gap| replay.silence(gap)).collect();
+    let place = lengths.len().saturating_sub(allowed.saturating_add(1));
+    *lengths.select_nth_unstable(place).1
 }
 
-/// The lengths of a recording's silences in seconds, the longest first.
-#[derive(Debug)]
-pub(super) struct Ranking {
-    /// There is at least one.
-    judged: Vec<f64>,
-    warm_up: Vec<f64>,
-    interval: f64,
-}
-
-impl Ranking {
-    pub(super) fn of(replay: &Replay) -> Self {
-        let ranked = |place| {
-            let silences = all(replay).filter(|silence| silence.place == place);
-            let mut lengths: Vec<f64> = silences.map(|silence| silence.length).collect();
-            lengths.sort_unstable_by(|a, b| b.total_cmp(a));
-            lengths
-        };
-        Self {
-            judged: ranked(Place::Judged),
-            warm_up: ranked(Place::WarmUp),
-            interval: replay.interval(),
-        }
-    }
-
-    /// How many false suspicions a fixed timeout of this many seconds makes.
-    pub(super) fn mistakes(&self, timeout: f64) -> u64 {
-        self.judged.partition_point(|length| *length > timeout) as u64
-    }
-
-    pub(super) fn needed(&self, mistakes: u64) -> Needed {
-        // Nobody sets a timeout below the interval, even if heartbeats arrive in bursts.
-        let at = |mistakes: u64| {
-            self.judged[(mistakes as usize).min(self.judged.len() - 1)].max(self.interval)
-        };
-        let timeout = at(mistakes);
-        let (shorter, longer) = (at(mistakes + 1), at(mistakes.saturating_sub(1)));
-        let decisive = timeout > DECISIVE * shorter || longer > DECISIVE * timeout;
-        Needed {
-            timeout,
-            uncertain: decisive.then_some((shorter, longer)),
-            longer_in_warm_up: self.warm_up.partition_point(|length| *length > timeout),
-        }
-    }
+/// How many judged silences are longer than `timeout`.
+pub fn longer_than(replay: &Replay, timeout: Duration) -> u64 {
+    replay.gaps().filter(|gap| replay.silence(*gap) > timeout).count() as u64
 }
 
 #[cfg(test)]
@@ -132,7 +87,7 @@ mod tests {
     use crate::accuracy::answer::tests::replay_losing;
 
     #[test]
-    fn silences_outside_the_judged_time_are_listed_but_not_ranked() {
+    fn silences_outside_the_judged_time_are_listed_but_not_counted() {
         let lost = |seq| matches!(seq, 0..=4 | 20..=39 | 500..=529 | 950..);
         let replay = replay_losing(1_000, lost);
         let listed: Vec<_> = longest(&replay, 4)
@@ -146,24 +101,8 @@ mod tests {
             (5.0, Place::WarmUp),
         ];
         assert_eq!(listed, wanted);
-        assert_eq!(Ranking::of(&replay).mistakes(0.2), 1);
+        assert_eq!(longer_than(&replay, Duration::from_millis(200)), 1);
         let bins = by_bin(&replay);
         assert!(bins[BINS - 1] > 4.9 && bins[BINS / 2 + 8] > 3.0 && bins[BINS / 4] < 0.2);
-    }
-
-    #[test]
-    fn a_timeout_that_one_silence_decides_is_uncertain() {
-        let judged = vec![0.7, 0.68, 0.67, 0.05, 0.04, 0.03, 0.0];
-        let ranking = Ranking { judged, warm_up: vec![0.5, 0.3], interval: 0.02 };
-        let needed = |mistakes| {
-            let needed = ranking.needed(mistakes);
-            (needed.timeout, needed.uncertain, needed.longer_in_warm_up)
-        };
-        assert_eq!(needed(1), (0.68, None, 0));
-        assert_eq!(needed(2), (0.67, Some((0.05, 0.68)), 0));
-        assert_eq!(needed(3), (0.05, Some((0.04, 0.67)), 2));
-        assert_eq!(needed(4), (0.04, None, 2));
-        assert_eq!(needed(99), (0.02, None, 2));
-        assert_eq!([0.05, 0.049].map(|timeout| ranking.mistakes(timeout)), [3, 4]);
     }
 }

@@ -1,4 +1,7 @@
+use super::budget::Budget;
+use super::holdout::Finding;
 use super::*;
+use crate::accuracy::timeline::Marks;
 use crate::accuracy::trace::{Nature, Row, Trace};
 
 const MS: u64 = 1_000_000;
@@ -19,7 +22,9 @@ pub(crate) fn replay_losing(heartbeats: u64, lost: impl Fn(u64) -> bool) -> Repl
 }
 
 pub(crate) fn answer(replay: &Replay, budget: f64) -> Answer {
-    Answer::new(replay, &Question { budget, timeout_max: None }, &Draws::new(1))
+    let question = Question { budget: Some(Budget::PerHeartbeat(budget)), ..Question::default() };
+    let draws = Draws::new(1);
+    Answer::new(replay, Advice::new(replay, &question, &draws), &draws)
 }
 
 /// Outages of 20 s, as on a satellite link.
@@ -29,52 +34,103 @@ pub(crate) fn with_outages() -> Replay {
 
 #[test]
 fn a_fixed_timeout_wins_where_outages_inflate_the_timeout_of_phi() {
-    let answer = answer(&with_outages(), 1e-3);
-    let (winner, factor) = answer.default.winner();
-    assert!(winner == Winner::Fixed && factor > 1.5, "{:?}", answer.default);
-    // Each outage after the warm-up is longer than the longest timeout.
-    assert_eq!(answer.timeout_max, 5.0);
-    assert_eq!(answer.default_bounded.phi.mistakes, 4);
-    let [bounded, unbounded] = [answer.default_bounded, answer.default].map(|at| at.phi.timeout);
-    assert!(bounded < answer.timeout_max && unbounded > answer.timeout_max, "{answer:?}");
+    // The losses come in spells, after which φ waits longer, but are too rare to break the budget.
+    let replay = replay_losing(40_000, |seq| seq % 4_000 >= 3_400 && seq % 40 > 0);
+    let holdout = answer(&replay, 1e-2).holdout;
+    assert_eq!(holdout.finding(), Finding::Fixed, "{holdout:?}");
 }
 
 #[test]
 fn phi_wins_where_the_link_changes() {
-    // Heartbeats are lost, four in a row, only in the last tenth.
-    let replay = replay_losing(20_000, |seq| seq > 18_000 && seq % 10 < 4);
-    let answer = answer(&replay, 1e-2);
-    let (winner, factor) = answer.advice.comparison.winner();
-    assert!(winner == Winner::Phi && factor > 2.0, "{:?}", answer.advice);
+    let replay = replay_losing(20_000, |seq| seq > 12_000 && seq % 10 < 4);
+    let holdout = answer(&replay, 1e-2).holdout;
+    assert_eq!(holdout.finding(), Finding::Phi, "{holdout:?}");
+    assert!(
+        holdout.splits.iter().all(|split| split.fixed.timeout < 0.11),
+        "it knows only the past"
+    );
+}
+
+#[test]
+fn nobody_wins_if_the_split_decides() {
+    let changing = replay_losing(20_000, |seq| seq > 3_000 && seq % 10 < 4);
+    let holdout = answer(&changing, 1e-2).holdout;
+    assert_eq!(holdout.finding(), Finding::DependsOnSplit, "{holdout:?}");
+}
+
+#[test]
+fn nobody_wins_without_events() {
+    let holdout = answer(&replay_losing(3_000, |_| false), 1e-5).holdout;
+    assert_eq!(holdout.finding(), Finding::TooFewEvents);
+    assert_eq!((holdout.length_needed / 3_600.0).round(), 56.0);
 }
 
 #[test]
 fn the_sweep_of_a_fixed_timeout_agrees_with_the_silences() {
     let replay = replay_losing(5_000, |seq| seq % 97 == 0 || seq % 970 < 6);
-    let (answer, ranking) = (answer(&replay, 1e-3), Ranking::of(&replay));
+    let answer = answer(&replay, 1e-3);
     assert!(answer.fixed.len() > 5);
     for trial in &answer.fixed {
-        assert_eq!(trial.mistakes, ranking.mistakes(trial.setting), "{trial:?}");
+        let longer = silences::longer_than(&replay, Duration::from_secs_f64(trial.setting));
+        assert_eq!(trial.mistakes, longer, "{trial:?}");
         assert_eq!(trial.marks == Marks::default(), trial.mistakes == 0);
     }
     assert_eq!(answer.fixed.last().unwrap().mistakes, 0);
 }
 
 #[test]
-fn the_advised_longest_timeout_leaves_room_for_the_budget() {
+fn every_position_of_the_sliders_is_what_a_detector_with_those_settings_does() {
+    let replay = replay_losing(2_000, |seq| seq % 700 > 620 || seq % 97 == 0);
+    let (answer, draws) = (answer(&replay, 3e-4), Draws::new(1));
+    let (row, column) = answer.advised_at;
+    assert_eq!(answer.bounded[row][column], answer.advice.advised);
+    for replayed in answer.bounded.iter().flatten() {
+        assert_eq!(*replayed, Replayed::new(replayed.settings, &replay, &draws));
+    }
+}
+
+#[test]
+fn outages_leave_the_longest_timeout_to_the_user() {
     let advice = answer(&with_outages(), 2e-4).advice;
-    assert!((20.0..20.3).contains(&advice.timeout_max), "{advice:?}");
+    assert_eq!((advice.advised.settings.timeout_max.as_secs(), advice.outages), (5, 4));
+    let way = advice.ways_out.last().unwrap();
+    assert_eq!(way.settings.timeout_max.as_secs(), 41);
+    assert!(way.trial.mistakes as f64 <= advice.allowed, "{advice:?}");
+}
+
+#[test]
+fn the_threshold_is_raised_for_a_budget_but_not_by_default() {
+    let replay = replay_losing(20_000, |seq| (19_000..19_040).contains(&seq));
+    let draws = Draws::new(1);
+    let default = Advice::new(&replay, &Question::default(), &draws).advised;
+    assert_eq!((default.settings.threshold, default.trial.mistakes), (5.0, 1));
+    let Advice { advised, basis, .. } = answer(&replay, 1e-5).advice;
+    assert_eq!((basis, advised.trial.mistakes), (Basis::Raised, 0));
+    let lower =
+        settings::Settings { threshold: advised.settings.threshold - 0.1, ..advised.settings };
+    assert_eq!(Replayed::new(lower, &replay, &draws).trial.mistakes, 1);
 }
 
 #[test]
 fn a_short_recording_gets_a_calculated_threshold() {
     let advice = answer(&replay_losing(60, |_| false), 1e-3).advice;
-    assert_eq!((advice.basis, advice.comparison.phi.setting), (Basis::TooShort, 3.0));
+    assert_eq!((advice.basis, advice.advised.settings.threshold), (Basis::Calculated, 3.0));
 }
 
 #[test]
 fn times_are_rounded_up() {
-    for (time, rounded) in [(0.12341, 0.124), (5.0, 5.0), (0.3, 0.3), (999.1, 1000.0), (0.0, 0.0)] {
-        assert!((round_up(time) - rounded).abs() < 1e-9, "{time}");
+    for (time, rounded) in [(121, 130), (5_000, 5_000), (991, 1_000)] {
+        assert_eq!(settings::round_up(Duration::from_millis(time)).as_millis(), rounded);
+    }
+}
+
+#[test]
+fn the_advised_interval_is_the_intended_one_or_whole_milliseconds() {
+    let mut replay = replay_losing(60, |_| false);
+    replay.link.interval_ns = 1e9 / 60.0;
+    for (given, advised) in [(None, 17), (Some(15), 15), (Some(100), 17)] {
+        let question =
+            Question { interval: given.map(Duration::from_millis), ..Question::default() };
+        assert_eq!(question.interval_for(&replay), Duration::from_millis(advised));
     }
 }

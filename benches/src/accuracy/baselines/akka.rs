@@ -7,19 +7,30 @@
 //! ends a suspicion is not recorded.
 //!
 //! The exponential of the logistic form underflows beyond some 21.6 deviations, where φ becomes
-//! infinite. No threshold gives a longer timeout than that, which is too short for some links. A
+//! infinite. No threshold gives a longer timeout than that, so some links need a longer pause. A
 //! third entry computes the same φ in logarithms, where nothing underflows, so that Akka's method
 //! is not penalised for its arithmetic alone. Akka counts whole milliseconds, but time is
 //! continuous here, so that fast links can be compared.
 
+use super::pause::ByPause;
 use super::window::Window;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
-const WINDOW: usize = 1_000;
-/// The minimum standard deviation, in intervals.
-const DEVIATION_MIN: f64 = 0.1;
-/// The acceptable heartbeat pause, in intervals.
-const PAUSE: f64 = 3.0;
+/// The settings of `akka.cluster.failure-detector`.
+#[derive(Debug, Clone, Copy)]
+pub struct Settings {
+    /// `threshold`.
+    pub threshold: f64,
+    /// `acceptable-heartbeat-pause`, in intervals.
+    pub pause: f64,
+    /// `max-sample-size`.
+    pub window: usize,
+    /// `min-std-deviation`, in intervals.
+    pub deviation_min: f64,
+}
+
+const SHIPPED: Settings =
+    Settings { threshold: 8.0, pause: 3.0, window: 1_000, deviation_min: 0.1 };
 /// Coefficients of the logistic approximation's exponent.
 const LINEAR: f64 = 1.5976;
 const CUBIC: f64 = 0.070566;
@@ -32,7 +43,9 @@ pub const SPEC: Spec = Spec {
     label: "φ as Akka",
     source: "Akka, PhiAccrualFailureDetector.scala; defaults scaled to the interval, pause 3 \
              intervals",
-    build: |link, threshold| Box::new(Akka::new(link, threshold, PAUSE, UNDERFLOW)),
+    build: |link, threshold| {
+        Box::new(Akka::new(link, Settings { threshold, ..SHIPPED }, UNDERFLOW))
+    },
     ..WITHOUT_PAUSE
 };
 
@@ -42,7 +55,9 @@ pub const IN_LOGARITHMS: Spec = Spec {
     label: "φ as Akka, no underflow",
     source: "the same as Akka's defaults, with φ computed in logarithms",
     knob: Knob { max: 1e6, level: |phi| deviations_at(phi, f64::INFINITY), ..WITHOUT_PAUSE.knob },
-    build: |link, threshold| Box::new(Akka::new(link, threshold, PAUSE, f64::INFINITY)),
+    build: |link, threshold| {
+        Box::new(Akka::new(link, Settings { threshold, ..SHIPPED }, f64::INFINITY))
+    },
     ..WITHOUT_PAUSE
 };
 
@@ -61,8 +76,21 @@ pub const WITHOUT_PAUSE: Spec = Spec {
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: true,
     ours: false,
-    build: |link, threshold| Box::new(Akka::new(link, threshold, 0.0, UNDERFLOW)),
+    build: |link, threshold| {
+        Box::new(Akka::new(link, Settings { threshold, pause: 0.0, ..SHIPPED }, UNDERFLOW))
+    },
 };
+
+/// The detector with these settings. Its knob is the [acceptable pause](super::pause).
+pub fn with(link: &Link, settings: Settings) -> Box<dyn Detector> {
+    let detector = Akka::new(link, settings, UNDERFLOW);
+    Box::new(ByPause {
+        level: detector.threshold,
+        detector,
+        pause: settings.pause,
+        interval_ns: link.interval_ns,
+    })
+}
 
 #[derive(Debug)]
 struct Akka {
@@ -81,8 +109,9 @@ struct Akka {
 }
 
 impl Akka {
-    fn new(link: &Link, threshold: f64, pause: f64, exponent_max: f64) -> Self {
-        let mut window = Window::new(WINDOW);
+    fn new(link: &Link, settings: Settings, exponent_max: f64) -> Self {
+        let Settings { threshold, pause, window, deviation_min } = settings;
+        let mut window = Window::new(window);
         for share in [0.75, 1.25] {
             window.push((share * link.interval_ns) as i64);
         }
@@ -90,7 +119,7 @@ impl Akka {
             window,
             last_ns: None,
             pause_ns: pause * link.interval_ns,
-            deviation_min_ns: DEVIATION_MIN * link.interval_ns,
+            deviation_min_ns: deviation_min * link.interval_ns,
             mean_ns: 0.0,
             deviation_ns: 0.0,
             threshold: deviations_at(threshold, exponent_max),

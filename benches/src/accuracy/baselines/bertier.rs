@@ -7,7 +7,7 @@
 //! margin shrinks to zero, and then no weight prevents a mistake at its first late heartbeat.
 
 use super::expectation::Expectation;
-use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};
+use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
 const WINDOW: usize = 1_000;
 const GAMMA: f64 = 0.1;
@@ -21,19 +21,26 @@ pub const SPEC: Spec = Spec {
     claim: Claim::None,
     feedback: false,
     ours: false,
-    build: |link, _| {
-        Box::new(Bertier {
-            expectation: Expectation::new(link, WINDOW),
-            started: false,
-            delay_ns: 0.0,
-            variation_ns: 0.0,
-        })
-    },
+    build: |link, _| with(link, WINDOW, GAMMA, 1.0),
 };
+
+/// The detector with another window, gain γ and weight β of the delay.
+pub fn with(link: &Link, window: usize, gamma: f64, beta: f64) -> Box<dyn Detector> {
+    Box::new(Bertier {
+        expectation: Expectation::new(link, window),
+        gamma,
+        beta,
+        started: false,
+        delay_ns: 0.0,
+        variation_ns: 0.0,
+    })
+}
 
 #[derive(Debug)]
 struct Bertier {
     expectation: Expectation,
+    gamma: f64,
+    beta: f64,
     started: bool,
     delay_ns: f64,
     variation_ns: f64,
@@ -43,19 +50,19 @@ impl Detector for Bertier {
     fn arrive(&mut self, heartbeat: &Heartbeat) {
         if self.started {
             let error = heartbeat.received_ns as f64 - self.expectation.next_ns() - self.delay_ns;
-            self.delay_ns += GAMMA * error;
-            self.variation_ns += GAMMA * (error.abs() - self.variation_ns);
+            self.delay_ns += self.gamma * error;
+            self.variation_ns += self.gamma * (error.abs() - self.variation_ns);
         }
         self.started = true;
         self.expectation.push(heartbeat);
     }
 
     fn deadline(&self, weight: f64) -> f64 {
-        self.expectation.next_ns() + self.delay_ns + weight * self.variation_ns
+        self.expectation.next_ns() + self.beta * self.delay_ns + weight * self.variation_ns
     }
 
     fn score(&self, now_ns: f64) -> f64 {
-        (now_ns - self.expectation.next_ns() - self.delay_ns) / self.variation_ns
+        (now_ns - self.expectation.next_ns() - self.beta * self.delay_ns) / self.variation_ns
     }
 }
 
@@ -63,7 +70,6 @@ impl Detector for Bertier {
 mod tests {
     use super::super::testing::{assert_score_meets_deadline, beat, show};
     use super::*;
-    use crate::accuracy::detector::Link;
 
     #[test]
     fn margin_follows_the_error_and_its_variation() {

@@ -28,12 +28,18 @@ pub const SPEC: Spec = Spec {
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: false,
     ours: false,
-    build: |link, _| Box::new(Cassandra::new(link)),
+    build: |link, _| with(link, RECORDED_MAX),
 };
+
+/// The detector with another `cassandra.fd_max_interval_ms`, in intervals.
+pub fn with(link: &Link, recorded_max: f64) -> Box<dyn Detector> {
+    Box::new(Cassandra { recorded_max_ns: recorded_max * link.interval_ns, ..Cassandra::new(link) })
+}
 
 #[derive(Debug)]
 struct Cassandra {
     window: Window,
+    first_ns: f64,
     recorded_max_ns: f64,
     last_ns: Option<u64>,
 }
@@ -41,7 +47,12 @@ struct Cassandra {
 impl Cassandra {
     fn new(link: &Link) -> Self {
         let recorded_max_ns = RECORDED_MAX * link.interval_ns;
-        Self { window: Window::new(WINDOW), recorded_max_ns, last_ns: None }
+        Self {
+            window: Window::new(WINDOW),
+            first_ns: recorded_max_ns,
+            recorded_max_ns,
+            last_ns: None,
+        }
     }
 
     /// The mean of the window, at least a nanosecond, as others are divided by it.
@@ -54,7 +65,7 @@ impl Detector for Cassandra {
     fn arrive(&mut self, heartbeat: &Heartbeat) {
         match self.last_ns {
             None => {
-                self.window.push(self.recorded_max_ns as i64);
+                self.window.push(self.first_ns as i64);
             }
             Some(last) => {
                 let interval = heartbeat.received_ns - last;

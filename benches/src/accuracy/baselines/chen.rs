@@ -1,15 +1,13 @@
 //! NFD-E: the expected arrival time, from a sliding window, plus a constant margin.
 //!
 //! Chen, Toueg and Aguilera, *On the Quality of Service of Failure Detectors*, IEEE Transactions on
-//! Computers 51(5), 2002, section 6.3. The length of the window is free. Of 32 and 1,000
-//! heartbeats, the first serves this detector far better on the recorded links, at every budget of
-//! mistakes, and is used.
+//! Computers 51(5), 2002, section 6.3. The length of the window is free, and 32 is our choice.
 //!
 //! The detector assumes a sender that keeps its schedule. If heartbeats wait for answers or for a
 //! paused process, the estimate lags behind by half a window.
 
 use super::expectation::Expectation;
-use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};
+use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
 const WINDOW: usize = 32;
 
@@ -22,13 +20,13 @@ pub const SPEC: Spec = Spec {
     claim: Claim::None,
     feedback: false,
     ours: false,
-    build: |link, _| {
-        Box::new(Chen {
-            expectation: Expectation::new(link, WINDOW),
-            interval_ns: link.interval_ns,
-        })
-    },
+    build: |link, _| with(link, WINDOW),
 };
+
+/// The detector with a window of this many heartbeats.
+pub fn with(link: &Link, window: usize) -> Box<dyn Detector> {
+    Box::new(Chen { expectation: Expectation::new(link, window), interval_ns: link.interval_ns })
+}
 
 #[derive(Debug)]
 struct Chen {
@@ -54,7 +52,6 @@ impl Detector for Chen {
 mod tests {
     use super::super::testing::{assert_score_meets_deadline, show};
     use super::*;
-    use crate::accuracy::detector::Link;
 
     #[test]
     fn margin_is_added_to_the_expected_arrival() {

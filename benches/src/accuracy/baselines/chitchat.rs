@@ -28,32 +28,42 @@ pub const SPEC: Spec = Spec {
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: true,
     ours: false,
-    build: |link, threshold| Box::new(Chitchat::new(link, threshold)),
+    build: |link, threshold| with(link, threshold, WINDOW, RECORDED_MAX, PRIOR_MEAN),
 };
+
+/// The detector with another `sampling_window_size`, `max_interval` and `initial_interval`. The
+/// last two are in intervals.
+pub fn with(
+    link: &Link,
+    threshold: f64,
+    window: usize,
+    recorded_max: f64,
+    prior_mean: f64,
+) -> Box<dyn Detector> {
+    Box::new(Chitchat {
+        window: Window::new(window),
+        threshold,
+        recorded_max_ns: recorded_max * link.interval_ns,
+        prior_ns: PRIOR_WEIGHT * prior_mean * link.interval_ns,
+        last_ns: None,
+    })
+}
 
 #[derive(Debug)]
 struct Chitchat {
     window: Window,
     threshold: f64,
-    interval_ns: f64,
+    recorded_max_ns: f64,
+    /// The sum of the extra intervals.
+    prior_ns: f64,
     last_ns: Option<u64>,
 }
 
 impl Chitchat {
-    fn new(link: &Link, threshold: f64) -> Self {
-        Self {
-            window: Window::new(WINDOW),
-            threshold,
-            interval_ns: link.interval_ns,
-            last_ns: None,
-        }
-    }
-
     /// The mean interval. `None` while no interval is recorded: the peer then counts as dead.
     fn mean_ns(&self) -> Option<f64> {
-        let prior = PRIOR_WEIGHT * PRIOR_MEAN * self.interval_ns;
         let samples = self.window.len();
-        (samples > 0).then(|| (self.window.sum() + prior) / (samples as f64 + PRIOR_WEIGHT))
+        (samples > 0).then(|| (self.window.sum() + self.prior_ns) / (samples as f64 + PRIOR_WEIGHT))
     }
 }
 
@@ -64,7 +74,7 @@ impl Detector for Chitchat {
                 self.window.clear();
             }
             let interval = heartbeat.received_ns - last;
-            if interval as f64 <= RECORDED_MAX * self.interval_ns {
+            if interval as f64 <= self.recorded_max_ns {
                 self.window.push(interval.cast_signed());
             }
         }

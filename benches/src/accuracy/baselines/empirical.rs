@@ -23,8 +23,13 @@ pub const SPEC: Spec = Spec {
     claim: Claim::Phi { phi_max: 3.0 },
     feedback: false,
     ours: false,
-    build: |link, _| Box::new(Empirical::new(link)),
+    build: |link, _| with(link, WINDOW),
 };
+
+/// The detector with a window of this many inter-arrival times.
+pub fn with(link: &Link, window: usize) -> Box<dyn Detector> {
+    Box::new(Empirical { window: Window::new(window), ..Empirical::new(link) })
+}
 
 #[derive(Debug)]
 struct Empirical {
@@ -38,6 +43,21 @@ impl Empirical {
     fn new(link: &Link) -> Self {
         let ascending = Vec::with_capacity(WINDOW + 1);
         Self { window: Window::new(WINDOW), ascending, last: None, interval_ns: link.interval_ns }
+    }
+
+    /// Replaces a sample in `ascending`, and moves only those between the old and the new one.
+    fn replace(&mut self, old: i64, new: i64) {
+        if new > old {
+            let from = self.ascending.partition_point(|x| *x <= old);
+            let to = self.ascending.partition_point(|x| *x < new);
+            self.ascending.copy_within(from..to, from - 1);
+            self.ascending[to - 1] = new;
+        } else if new < old {
+            let from = self.ascending.partition_point(|x| *x <= new);
+            let to = self.ascending.partition_point(|x| *x < old);
+            self.ascending.copy_within(from..to, from + 1);
+            self.ascending[from] = new;
+        }
     }
 
     fn last_ns(&self) -> f64 {
@@ -54,12 +74,12 @@ impl Detector for Empirical {
     fn arrive(&mut self, heartbeat: &Heartbeat) {
         if let Some(last) = self.last {
             let sample = (heartbeat.received_ns - last).cast_signed();
-            if let Some(left) = self.window.push(sample) {
-                let place = self.ascending.partition_point(|x| *x < left);
-                self.ascending.remove(place);
+            match self.window.push(sample) {
+                Some(left) => self.replace(left, sample),
+                None => {
+                    self.ascending.insert(self.ascending.partition_point(|x| *x <= sample), sample);
+                }
             }
-            let place = self.ascending.partition_point(|x| *x < sample);
-            self.ascending.insert(place, sample);
         }
         self.last = Some(heartbeat.received_ns);
     }

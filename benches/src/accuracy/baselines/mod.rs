@@ -13,9 +13,12 @@ pub mod chen;
 pub mod chitchat;
 pub mod empirical;
 pub mod fixed;
+pub mod longest;
 pub mod normal;
+pub mod pause;
 pub mod published_phi_accrual;
 pub mod published_phi_detector;
+pub mod tuned;
 pub mod two_window;
 pub mod weibull;
 

@@ -4,8 +4,7 @@
 //! the inter-arrival times in a window of 1,000 are assumed to be normally distributed. The paper
 //! does not say what to do when the window has no variance, as with a sender that is exactly on
 //! time; [`DEVIATION_MIN`] keeps φ finite there. On links with such phases, this minimum decides
-//! the result. Of 10^-4, 10^-3 and 10^-2 intervals, the last serves this detector best, and is
-//! used.
+//! the result, so the [tuned](super::tuned) entry has another.
 
 use std::f64::consts::{LN_10, PI, SQRT_2};
 
@@ -28,8 +27,14 @@ pub const SPEC: Spec = Spec {
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: false,
     ours: false,
-    build: |link, _| Box::new(Normal { arrivals: Arrivals::new(link, WINDOW) }),
+    build: |link, _| with(link, WINDOW, DEVIATION_MIN),
 };
+
+/// The detector with another window, and another least deviation in intervals.
+pub fn with(link: &Link, window: usize, deviation_min: f64) -> Box<dyn Detector> {
+    let deviation_min_ns = deviation_min * link.interval_ns;
+    Box::new(Normal { arrivals: Arrivals { deviation_min_ns, ..Arrivals::new(link, window) } })
+}
 
 #[derive(Debug)]
 struct Normal {

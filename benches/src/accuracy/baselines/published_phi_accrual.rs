@@ -14,14 +14,15 @@ use phi_accrual_failure_detector::{
     Clock, Detector as _, FailureDetector, UnsyncDetector, UnsyncState,
 };
 
+use super::akka::Settings;
+use super::pause::ByPause;
 use super::search::first_ms;
 use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
 /// The latest deadline that is searched for: one day.
 const END_MS: u64 = 86_400_000;
-/// The crate's defaults of 100 ms, 3 s and 1 s, in intervals.
-const DEVIATION_MIN: f64 = 0.1;
-const PAUSE: f64 = 3.0;
+/// The crate's defaults of 3 s, 100 ms and 1 s, in intervals.
+const SHIPPED: Settings = Settings { threshold: 8.0, pause: 3.0, window: 100, deviation_min: 0.1 };
 const FIRST_ESTIMATE: f64 = 1.0;
 
 /// Registry entry. The knob is φ.
@@ -34,8 +35,18 @@ pub const SPEC: Spec = Spec {
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: true,
     ours: false,
-    build: |link, threshold| Box::new(Published::new(link, threshold)),
+    build: |link, threshold| Box::new(Published::new(link, Settings { threshold, ..SHIPPED })),
 };
+
+/// The detector with these settings. Its knob is the [acceptable pause](super::pause).
+pub fn with(link: &Link, settings: Settings) -> Box<dyn Detector> {
+    Box::new(ByPause {
+        detector: Published::new(link, settings),
+        level: settings.threshold,
+        pause: settings.pause,
+        interval_ns: link.interval_ns,
+    })
+}
 
 /// The replay's clock, shared with the detector that reads it.
 #[derive(Clone, Default)]
@@ -62,16 +73,17 @@ struct Published {
 }
 
 impl Published {
-    fn new(link: &Link, threshold: f64) -> Self {
+    fn new(link: &Link, settings: Settings) -> Self {
         let scaled = |intervals: f64| {
             Duration::from_nanos((intervals * link.interval_ns) as u64)
                 .max(Duration::from_millis(1))
         };
         let now = Now::default();
         let inner = UnsyncDetector::builder()
-            .threshold(threshold)
-            .min_std_deviation(scaled(DEVIATION_MIN))
-            .acceptable_heartbeat_pause(scaled(PAUSE))
+            .threshold(settings.threshold)
+            .max_sample_size(settings.window)
+            .min_std_deviation(scaled(settings.deviation_min))
+            .acceptable_heartbeat_pause(scaled(settings.pause))
             .first_heartbeat_estimate(scaled(FIRST_ESTIMATE))
             .clock(now.clone())
             .build();
@@ -82,7 +94,7 @@ impl Published {
             reason = "the settings just above are what the builder checks"
         )]
         let inner = inner.expect("settings are positive");
-        let timeout_ms = Cell::new((PAUSE * link.interval_ns / 1e6) as u64);
+        let timeout_ms = Cell::new((settings.pause * link.interval_ns / 1e6) as u64);
         Self { inner, now, last_ns: 0, timeout_ms }
     }
 

@@ -86,8 +86,9 @@ impl Detector for Published {
 
     fn deadline(&self, phi: f64) -> f64 {
         let deviations = self.deviations.borrow_mut().at(phi);
-        let mean_ms = self.current.mu().as_millis() as f64;
-        let deviation_ms = (self.current.sigma().as_millis() as f64).max(1.0);
+        // Converting a `u128` to `f64` is slow.
+        let mean_ms = self.current.mu().as_millis() as u64 as f64;
+        let deviation_ms = (self.current.sigma().as_millis() as u64 as f64).max(1.0);
         let rough_ms = mean_ms + deviations * deviation_ms;
         let spread = 1.0 + deviations.abs();
         let guess_ms = (rough_ms + self.correction.get() * spread) as u64;

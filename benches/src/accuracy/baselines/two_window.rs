@@ -5,7 +5,7 @@
 //! 2015, section III, with the windows of 1 and 1,000 that the authors recommend.
 
 use super::expectation::Expectation;
-use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Spec};
+use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 
 const SHORT: usize = 1;
 const LONG: usize = 1_000;
@@ -19,14 +19,17 @@ pub const SPEC: Spec = Spec {
     claim: Claim::None,
     feedback: false,
     ours: false,
-    build: |link, _| {
-        Box::new(TwoWindow {
-            short: Expectation::new(link, SHORT),
-            long: Expectation::new(link, LONG),
-            interval_ns: link.interval_ns,
-        })
-    },
+    build: |link, _| with(link, SHORT, LONG),
 };
+
+/// The detector with windows of these many heartbeats.
+pub fn with(link: &Link, short: usize, long: usize) -> Box<dyn Detector> {
+    Box::new(TwoWindow {
+        short: Expectation::new(link, short),
+        long: Expectation::new(link, long),
+        interval_ns: link.interval_ns,
+    })
+}
 
 #[derive(Debug)]
 struct TwoWindow {
@@ -60,7 +63,6 @@ impl Detector for TwoWindow {
 mod tests {
     use super::super::testing::{assert_score_meets_deadline, beat, show};
     use super::*;
-    use crate::accuracy::detector::Link;
 
     #[test]
     fn the_later_of_the_two_expectations_counts() {

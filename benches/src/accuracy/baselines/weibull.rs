@@ -17,23 +17,34 @@ const WINDOW: usize = 1_000;
 /// The greatest shape. It gives a deviation of 1 % of the mean, the least that the normal
 /// distribution is allowed too.
 const SHAPE_MAX: f64 = 128.0;
-/// Shorter inter-arrival times count as this many intervals, because their logarithm is taken.
-const GAP_MIN: f64 = 1e-3;
+/// Shorter inter-arrival times count as this many intervals, because their logarithm is taken. With
+/// a much smaller value, heartbeats that arrive in a burst decide the fit.
+const GAP_MIN: f64 = 0.1;
+/// How many sums the fit keeps side by side, so that the compiler can use vector instructions.
+const LANES: usize = 4;
 
 /// Registry entry. The knob is φ.
 pub const SPEC: Spec = Spec {
     name: "weibull",
     label: "Weibull (Liu)",
-    source: "Liu et al., PLoS ONE 12(3), 2017; window 1,000, least squares",
+    source: "Liu et al., PLoS ONE 12(3), 2017; window 1,000, least squares, least gap 0.1",
     knob: Knob { unit: "φ", min: 0.3, max: 1e24, default: 8.0, level: |phi| (phi * LN_10).ln() },
     claim: Claim::Phi { phi_max: f64::INFINITY },
     feedback: false,
     ours: false,
-    build: |link, _| Box::new(Weibull::new(link)),
+    build: |link, _| with(link, WINDOW, GAP_MIN, SHAPE_MAX),
 };
+
+/// The detector with another window, least inter-arrival time in intervals, and greatest shape.
+pub fn with(link: &Link, window: usize, gap_min: f64, shape_max: f64) -> Box<dyn Detector> {
+    let gap_min_ns = gap_min * link.interval_ns;
+    Box::new(Weibull { capacity: window, gap_min_ns, shape_max, ..Weibull::new(link) })
+}
 
 #[derive(Debug)]
 struct Weibull {
+    capacity: usize,
+    shape_max: f64,
     gap_min_ns: f64,
     last_ns: Option<f64>,
     /// The logarithms of the inter-arrival times, the oldest first.
@@ -50,6 +61,8 @@ struct Weibull {
 impl Weibull {
     fn new(link: &Link) -> Self {
         Self {
+            capacity: WINDOW,
+            shape_max: SHAPE_MAX,
             gap_min_ns: GAP_MIN * link.interval_ns,
             last_ns: None,
             window: VecDeque::with_capacity(WINDOW),
@@ -62,7 +75,7 @@ impl Weibull {
     }
 
     fn push(&mut self, ln_gap: f64) {
-        if self.window.len() == WINDOW
+        if self.window.len() == self.capacity
             && let Some(oldest) = self.window.pop_front()
         {
             self.sorted.remove(self.sorted.partition_point(|other| *other < oldest));
@@ -89,16 +102,29 @@ impl Weibull {
         let count = self.sorted.len() as f64;
         // Distances from the median keep the sum of squares from cancelling.
         let median = self.sorted[self.sorted.len() / 2];
-        let (mut sum, mut squares, mut products) = (0.0, 0.0, 0.0);
-        for (ln_gap, ordinate) in self.sorted.iter().zip(&self.ordinates) {
-            let x = ln_gap - median;
-            sum += x;
-            squares += x * x;
-            products += x * ordinate;
+        let [mut sum, mut squares, mut products] = [[0.0; LANES]; 3];
+        let mut add = |ln_gaps: &[f64], ordinates: &[f64]| {
+            for (lane, (ln_gap, ordinate)) in ln_gaps.iter().zip(ordinates).enumerate() {
+                let x = ln_gap - median;
+                sum[lane] += x;
+                squares[lane] += x * x;
+                products[lane] += x * ordinate;
+            }
+        };
+        let (ln_gaps, last_ln_gaps) = self.sorted.as_chunks::<LANES>();
+        let (ordinates, last_ordinates) = self.ordinates.as_chunks::<LANES>();
+        for (ln_gaps, ordinates) in ln_gaps.iter().zip(ordinates) {
+            add(ln_gaps, ordinates);
         }
+        add(last_ln_gaps, last_ordinates);
+        let [sum, squares, products] =
+            [sum, squares, products].map(|lanes| lanes.iter().sum::<f64>());
         let variation = squares - sum * sum / count;
-        self.shape =
-            if variation > 0.0 { (products / variation).min(SHAPE_MAX) } else { SHAPE_MAX };
+        self.shape = if variation > 0.0 {
+            (products / variation).min(self.shape_max)
+        } else {
+            self.shape_max
+        };
         self.ln_scale = median + sum / count - self.ordinate_mean / self.shape;
     }
 }
@@ -131,7 +157,7 @@ mod tests {
 
     #[test]
     fn recovers_the_distribution_of_the_last_thousand_gaps() {
-        let mut detector = Weibull::new(&Link { interval_ns: 1e8 });
+        let mut detector = Weibull::new(&Link { interval_ns: 1e7 });
         let mut arrivals = vec![0];
         let law = distribution::Weibull::new(2.5, 1e8).unwrap();
         let forgotten = std::iter::repeat_n(5e9, 50);

@@ -25,7 +25,7 @@ impl Window {
             return None;
         }
         let left = std::mem::replace(&mut self.samples[self.oldest], sample);
-        self.oldest = (self.oldest + 1) % self.capacity;
+        self.oldest = if self.oldest + 1 == self.capacity { 0 } else { self.oldest + 1 };
         self.sum -= left;
         self.squares -= square(left);
         Some(left)
@@ -54,8 +54,15 @@ impl Window {
         let n = self.len().max(1) as i128;
         // n·Σx² − (Σx)² is exact and never negative (Cauchy–Schwarz).
         let scaled = n * self.squares - square(self.sum);
-        (scaled as f64).sqrt() / n as f64
+        to_f64(scaled).sqrt() / self.len().max(1) as f64
     }
+}
+
+/// Converts a number from 0 to 2^126 in two halves. `as f64` is a library call, which takes as long
+/// as the rest of a heartbeat.
+fn to_f64(x: i128) -> f64 {
+    let (high, low) = ((x >> 63) as i64, x as i64 & i64::MAX);
+    high as f64 * (1u64 << 63) as f64 + low as f64
 }
 
 fn square(x: i64) -> i128 {

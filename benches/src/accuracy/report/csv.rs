@@ -150,7 +150,7 @@ pub(super) fn one_threshold(study: &Study) -> Vec<u8> {
                     number(shared.knob),
                     unit.into(),
                     number(shared.worst_rate),
-                    study.replays[shared.worst_trace].name.clone(),
+                    text(&study.replays[shared.worst_trace].name),
                     number(shared.timeout),
                     number(shared.detection),
                 ]
@@ -195,7 +195,7 @@ pub(super) fn halves(study: &Study) -> Vec<u8> {
                 judged.traces.to_string(),
                 number(judged.mean_rate),
                 number(judged.worst_rate),
-                study.replays[judged.worst_trace].name.clone(),
+                text(&study.replays[judged.worst_trace].name),
                 number(judged.timeout),
                 number(judged.detection),
             ]
@@ -223,7 +223,7 @@ pub(super) fn calibration(study: &Study) -> Vec<u8> {
             let replay = trace.map(|trace| &study.replays[trace]);
             [
                 outcome.spec.name.into(),
-                replay.map_or("pooled", |replay| &replay.name).into(),
+                text(replay.map_or("pooled", |replay| &replay.name)),
                 replay.map_or(Nature::Recorded, |replay| replay.nature).word().into(),
                 level.phi.to_string(),
                 level.gaps.to_string(),
@@ -256,7 +256,7 @@ fn head(study: &Study, outcome: &Outcome, trace: usize) -> [String; 4] {
     let interval_s = replay.link.interval_ns * 1e-9;
     [
         outcome.spec.name.into(),
-        replay.name.clone(),
+        text(&replay.name),
         replay.nature.word().into(),
         interval_s.to_string(),
     ]
@@ -265,9 +265,19 @@ fn head(study: &Study, outcome: &Outcome, trace: usize) -> [String; 4] {
 fn origin(origin: Origin) -> (&'static str, Option<f64>) {
     match origin {
         Origin::Grid => ("sweep", None),
+        Origin::Default => ("default", None),
         Origin::OneForAll(budget) => ("one for all", Some(budget)),
         Origin::Tuned(budget) => ("tuned on this trace", Some(budget)),
         Origin::TunedOnFirst(budget) => ("tuned on first half", Some(budget)),
+    }
+}
+
+/// A name from outside, with an apostrophe before it if a spreadsheet would take it for a formula.
+fn text(name: &str) -> String {
+    if name.trim_start().starts_with(['=', '+', '-', '@']) {
+        format!("'{name}")
+    } else {
+        name.to_owned()
     }
 }
 

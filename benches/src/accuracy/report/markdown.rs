@@ -2,42 +2,59 @@
 
 use std::fmt::Write as _;
 
-use super::text::escaped;
-use super::{Context, aggregate, recording};
-use crate::accuracy::answer::Answer;
+use super::text::{escaped, markdown, paragraph};
+use super::{Context, advice, aggregate, holdout, overview, recording};
+use crate::accuracy::answer::{Advice, Answer};
 use crate::accuracy::calibration::Level;
 use crate::accuracy::replay::{ROWS_FOR_TABLE_MIN, Replay, WARM_UP};
 use crate::accuracy::study::{OneForAll, Outcome, Study};
 use crate::accuracy::trace::Nature;
 use crate::number::{rate, seconds, short};
 
-/// The start of the summary: a table of the recordings if there are several, and the section on
-/// each if there is one or `in_full` is set.
-pub fn answers(
-    replays: &[Replay],
-    answers: &[(usize, Answer)],
-    context: &Context,
-    in_full: bool,
-) -> String {
+/// The title of the summary.
+pub fn title(context: &Context) -> String {
     let mut text = String::from("# Accuracy of failure detectors against timeout length\n");
     if let Some(rows) = context.quick_rows {
-        let _ = writeln!(
-            text,
-            "\n**Quick run**: only the first {rows} heartbeats of each trace were used; rare \
+        text += &paragraph(&format!(
+            "**Quick run**: only the first {rows} heartbeats of each trace were used; rare \
              mistakes are beyond it, and the numbers differ from those of a full run."
-        );
-    }
-    let answers: Vec<_> =
-        answers.iter().map(|(trace, answer)| (&replays[*trace], answer)).collect();
-    if answers.len() > 1 {
-        text += &recording::overview(&answers);
-    }
-    if in_full || answers.len() == 1 {
-        for (replay, answer) in answers {
-            text += &recording::section(replay, answer, context.budget);
-        }
+        ));
     }
     text
+}
+
+/// The start of the section on a recording.
+pub fn advised(replay: &Replay, advice: &Advice) -> String {
+    let mut blocks = advice::settings(replay, advice, &advice.advised);
+    blocks.extend(advice::budget(replay, advice));
+    format!("\n## {}\n{}", escaped(&replay.name), markdown(&blocks, 3))
+}
+
+/// The rest of that section.
+pub fn details(replay: &Replay, answer: &Answer) -> String {
+    let mut blocks = holdout::section(&answer.holdout);
+    blocks.extend(recording::other_settings(replay, answer));
+    blocks.extend(recording::silences(replay, &answer.silences));
+    blocks.extend(recording::outline(replay));
+    let mut text = markdown(&blocks, 3);
+    if let Some(how) = &replay.read_as {
+        text += &paragraph(&format!("The file was read as a {}.", escaped(&how.replace('`', "'"))));
+    }
+    text
+}
+
+/// One setting for all recorded links, for the detectors that most readers know.
+pub fn known_detectors(study: &Study) -> String {
+    markdown(&overview::known_detectors(study), 2)
+}
+
+/// A table of the advice on each recording. Empty unless there are several.
+pub fn recordings(replays: &[Replay], answers: &[(usize, Answer)]) -> String {
+    if answers.len() > 1 {
+        markdown(&overview::recordings(replays, answers), 2)
+    } else {
+        String::new()
+    }
 }
 
 /// The table of all detectors on the recorded links.
@@ -48,17 +65,20 @@ pub fn comparison(study: &Study) -> String {
 }
 
 pub(super) fn summary(study: &Study, all: &[(usize, Answer)], context: &Context) -> String {
-    let mut text = answers(&study.replays, all, context, false);
-    for nature in [Nature::Recorded, Nature::Synthetic] {
-        if study.long(nature).next().is_some() {
-            headline(study, nature, &mut text);
-        }
+    let mut answers = recordings(&study.replays, all);
+    for (trace, answer) in all {
+        answers += &advised(&study.replays[*trace], &answer.advice);
+        answers += &details(&study.replays[*trace], answer);
     }
-    if all.len() > 1 {
-        for (trace, answer) in all {
-            text += &recording::section(&study.replays[*trace], answer, context.budget);
-        }
+    let mut tables = comparison(study) + &markdown(&overview::defaults(study), 2);
+    if study.long(Nature::Synthetic).next().is_some() {
+        headline(study, Nature::Synthetic, &mut tables);
     }
+    let mut text = if context.advice_first {
+        [title(context), answers, tables].concat()
+    } else {
+        [title(context), known_detectors(study), tables, answers].concat()
+    };
     calibration(study, &mut text);
     halves(study, &mut text);
     caveats(study, &mut text);
@@ -95,7 +115,9 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
         }
         text.push('\n');
     }
-    text.push_str("\n—: no finite setting keeps the worst link within the budget.\n");
+    text.push_str(
+        "\nEvery knob is chosen in hindsight. *Tuned*: so are the detector's other settings, on \
+         the built-in recordings. —: this knob alone cannot keep the worst link within the budget.\n");
     let short: Vec<String> = budgets
         .iter()
         .filter_map(|budget| {
@@ -179,7 +201,7 @@ fn halves(study: &Study, text: &mut String) {
         "\n## Tuned on the first half, judged on the second\n\nEach recorded link gets the knob \
          that kept its first half within the budget. Mistakes per gap on the second half (mean \
          over links; worst link in brackets) / mean detection time in intervals. —: most links \
-         are too short to be tuned for it, or no setting of the detector meets it on one of \
+         are too short to be tuned for it, or no value of the knob meets it on one of \
          them.\n\n",
     );
     let budgets = [1e-2, 1e-3, 1e-4];
@@ -215,8 +237,8 @@ fn caveats(study: &Study, text: &mut String) {
         text,
         "- Recorded means read from a file. Some such files hold recorded pauses, or a recorded \
          link, under a modelled sender: the README beside the traces says which.\n- The first \
-         {WARM_UP} heartbeats of each trace teach the detectors and are not judged; with `--trace`, \
-         at most a fifth of them.\n- Synthetic \
+         {WARM_UP} heartbeats of each trace teach the detectors and are not judged; with \
+         `--trace`, at most a fifth of them.\n- Synthetic \
          links are drawn from a random generator. They show one property each and prove nothing \
          about networks; they are never mixed with recorded ones in a number.\n- On one \
          stationary link a fixed timeout tuned with the recording at hand ties with everything; \
@@ -226,9 +248,9 @@ fn caveats(study: &Study, text: &mut String) {
          that presumes a strict sending schedule (Chen, Bertier, 2W-FD) is at a disadvantage on \
          senders that wait for answers or pause. That is what it presumes, not an error.\n- \
          Normal tail and Cantelli bound set the same deadlines at different knobs, so their lines \
-         coincide; they differ in what their φ promises.\n- The Weibull detector fits a very long tail \
-         where heartbeats arrive in bursts, so no one setting serves both such links and regular \
-         ones."
+         coincide; they differ in what their φ promises.\n- The Weibull detector fits a very long \
+         tail where heartbeats arrive in bursts. Its figures depend on two limits that we chose, \
+         the least gap and the greatest shape, so read its tuned row."
     );
     let in_tables =
         |trace: usize| study.long(study.replays[trace].nature).any(|long| long == trace);
@@ -259,7 +281,8 @@ fn traces(study: &Study, text: &mut String) {
 
 fn detectors(study: &Study, text: &mut String) {
     text.push_str(
-        "\n## Detectors\n\n| detector | name for `--detectors` | from |\n| --- | --- | --- |\n",
+        "\n## Detectors\n\n| detector | name for `--detectors` | source, or tuned settings |\n| \
+         --- | --- | --- |\n",
     );
     for outcome in &study.outcomes {
         let _ = writeln!(

@@ -3,9 +3,12 @@
 //! The input is a finished [`Study`] and an [`Answer`] for each recording, the output is files in
 //! one directory. Nothing is measured here, and no file contains a path of this machine.
 
+mod advice;
 mod aggregate;
 mod csv;
+mod holdout;
 mod markdown;
+mod overview;
 mod page;
 mod phrases;
 mod plot;
@@ -16,9 +19,9 @@ mod text;
 use std::path::{Path, PathBuf};
 
 use crate::accuracy::answer::Answer;
+pub use crate::accuracy::answer::settings::GOSSIP_INTERVALS;
 use crate::accuracy::study::Study;
-pub use markdown::{answers, comparison};
-pub use settings::GOSSIP_INTERVALS;
+pub use markdown::{advised, comparison, details, known_detectors, recordings, title};
 
 /// What the reader must know about the run beyond its numbers.
 #[derive(Debug, Clone)]
@@ -29,8 +32,8 @@ pub struct Context {
     pub seed: u64,
     /// How many heartbeats of each trace were used, if not all.
     pub quick_rows: Option<usize>,
-    /// The accepted rate of false suspicions, per heartbeat.
-    pub budget: f64,
+    /// Whether the report begins with the advice for each recording, or with all links together.
+    pub advice_first: bool,
     /// The names of the detectors that the caller has added. Charts and page always show them.
     pub added: Vec<&'static str>,
 }

@@ -1,7 +1,47 @@
-//! Markdown that reads well in a terminal too.
+//! The blocks of a report's text, and their form in Markdown that reads well in a terminal too.
 
 /// The width to which paragraphs are wrapped.
 const WIDTH: usize = 100;
+
+/// A part of the text, for both the summary and the page. Sentences may contain `` `code` ``.
+#[derive(Debug)]
+pub(super) enum Block {
+    Heading(String),
+    /// A conclusion, in bold.
+    Lead(String),
+    Paragraph(String),
+    List(Vec<String>),
+    Rust(String),
+    /// A sentence and the options that it introduces, which are never wrapped.
+    Options(&'static str, String),
+    /// The names of the columns, and then the rows. All are plain text.
+    Table(Vec<Vec<String>>),
+}
+
+impl Block {
+    pub(super) fn table<const N: usize>(
+        names: [&str; N],
+        rows: impl IntoIterator<Item = [String; N]>,
+    ) -> Self {
+        Self::Table([names.map(String::from)].into_iter().chain(rows).map(Vec::from).collect())
+    }
+}
+
+/// Writes blocks, with their headings at this level.
+pub(super) fn markdown(blocks: &[Block], level: usize) -> String {
+    let write = |block: &Block| match block {
+        Block::Heading(title) => format!("\n{} {title}\n", "#".repeat(level)),
+        Block::Lead(words) => paragraph(&format!("**{words}**")),
+        Block::Paragraph(words) => paragraph(words),
+        Block::List(items) => {
+            format!("\n{}", items.iter().map(|words| item(words)).collect::<String>())
+        }
+        Block::Rust(code) => format!("\n```rust\n{code}\n```\n"),
+        Block::Options(words, options) => format!("\n{words} `{options}`\n"),
+        Block::Table(rows) => table(rows),
+    };
+    blocks.iter().map(write).collect()
+}
 
 /// Makes a name from outside, such as that of a file, plain text in Markdown.
 pub(super) fn escaped(name: &str) -> String {
@@ -21,7 +61,7 @@ pub(super) fn paragraph(words: &str) -> String {
 }
 
 /// An item of a list, wrapped.
-pub(super) fn item(words: &str) -> String {
+fn item(words: &str) -> String {
     wrapped(words, "- ", "  ")
 }
 
@@ -31,31 +71,23 @@ fn wrapped(words: &str, first: &str, later: &str) -> String {
     textwrap::fill(words, options) + "\n"
 }
 
-/// A table with aligned columns, with an empty line before it.
-pub(super) fn table<const N: usize>(names: [&str; N], rows: &[[String; N]]) -> String {
-    let widths: [usize; N] = std::array::from_fn(|column| {
-        let cells = rows.iter().map(|row| row[column].as_str()).chain([names[column], "---"]);
-        cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
-    });
-    let line = |cells: [&str; N]| {
-        let padded = cells.iter().zip(widths).map(|(cell, width)| format!("| {cell:width$} "));
-        padded.collect::<String>() + "|\n"
-    };
-    let rules = widths.map(|width| "-".repeat(width));
-    let mut text = format!("\n{}{}", line(names), line(rules.each_ref().map(String::as_str)));
+/// A table with aligned columns, with an empty line before it. The first row has the names.
+fn table(rows: &[Vec<String>]) -> String {
+    let mut widths = vec!["---".len(); rows[0].len()];
     for row in rows {
-        text += &line(row.each_ref().map(String::as_str));
+        for (width, cell) in widths.iter_mut().zip(row) {
+            *width = escaped(cell).chars().count().max(*width);
+        }
+    }
+    let rules: Vec<String> = widths.iter().map(|width| "-".repeat(*width)).collect();
+    let mut text = String::from("\n");
+    for row in [&rows[0], &rules].into_iter().chain(&rows[1..]) {
+        for (cell, width) in row.iter().zip(&widths) {
+            text += &format!("| {:width$} ", escaped(cell));
+        }
+        text += "|\n";
     }
     text
-}
-
-/// Joins words as in "1, 2 and 3".
-pub(super) fn listed(words: &[String]) -> String {
-    match words {
-        [] => String::new(),
-        [one] => one.clone(),
-        [others @ .., last] => format!("{} and {last}", others.join(", ")),
-    }
 }
 
 #[cfg(test)]
@@ -66,7 +98,7 @@ mod tests {
     fn columns_are_aligned() {
         let rows = [["φ".to_owned(), "a long cell".to_owned()]];
         let wanted = "\n| name | b           |\n| ---- | ----------- |\n| φ    | a long cell |\n";
-        assert_eq!(table(["name", "b"], &rows), wanted);
+        assert_eq!(markdown(&[Block::table(["name", "b"], rows)], 2), wanted);
     }
 
     #[test]

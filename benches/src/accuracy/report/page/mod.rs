@@ -5,18 +5,19 @@
 
 use serde_json::{Value, json};
 
-use super::{Context, recording, settings};
-use crate::accuracy::answer::{Answer, Trial, silences};
-use crate::accuracy::ours;
+use super::text::Block;
+use super::{Context, advice, holdout, overview, recording};
+use crate::accuracy::answer::{Advice, Answer, Replayed, Trial, silences};
 use crate::accuracy::replay::Replay;
 use crate::accuracy::study::{Origin, Outcome, Study};
 use crate::accuracy::timeline::{self, BINS};
-use crate::number::seconds;
 
 pub(super) fn html(study: &Study, answers: &[(usize, Answer)], context: &Context) -> String {
     let recordings: Vec<Value> =
         answers.iter().map(|(trace, answer)| recording(study, *trace, answer, context)).collect();
+    let overview = if context.advice_first { Vec::new() } else { overview::known_detectors(study) };
     let data = json!({
+        "overview": blocks(&overview),
         "command": context.command,
         "quickRows": context.quick_rows,
         "bins": BINS,
@@ -27,19 +28,25 @@ pub(super) fn html(study: &Study, answers: &[(usize, Answer)], context: &Context
     format!(
         include_str!("page.html"),
         style = include_str!("page.css"),
-        script = concat!(include_str!("draw.js"), include_str!("page.js")),
+        script = concat!(include_str!("draw.js"), include_str!("text.js"), include_str!("page.js")),
         data = data,
     )
 }
 
 fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) -> Value {
     let replay = &study.replays[trace];
-    let bounded = format!("ours, waiting at most {}", seconds(answer.timeout_max));
-    // The fixed timeout starts where it makes no more false suspicions than φ.
+    let advice = &answer.advice;
+    // The fixed timeout starts at the one that was chosen on the first half.
+    let [.., half] = &answer.holdout.splits;
     let mut detectors = vec![
-        detector(ours::SPEC.label, "φ", ours::THRESHOLD, true, &answer.unbounded),
-        detector(&bounded, "φ", ours::THRESHOLD, true, &answer.bounded),
-        detector("fixed timeout", "s", answer.default.fixed.timeout, true, &answer.fixed),
+        detector(
+            "ours, without a longest timeout",
+            "φ",
+            advice.advised.settings.threshold,
+            true,
+            &answer.unbounded,
+        ),
+        detector("fixed timeout", "s", half.fixed.timeout, true, &answer.fixed),
     ];
     for outcome in &study.outcomes {
         let spec = &outcome.spec;
@@ -52,13 +59,12 @@ fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) ->
     let first_judged_ns = replay.arrivals[replay.first_gap].received_ns;
     json!({
         "name": replay.name,
-        "headline": recording::headline(answer),
-        "details": recording::qualifications(answer),
-        "outline": format!("{} {}", recording::TERMS, recording::outline(replay)),
+        "bounded": answer.bounded.iter().map(|row| bounded(replay, advice, row)).collect::<Value>(),
+        "advisedAt": answer.advised_at,
+        "budget": blocks(&advice::budget(replay, advice)),
+        "holdout": blocks(&holdout::section(&answer.holdout)),
+        "outline": blocks(&recording::outline(replay)),
         "readAs": replay.read_as,
-        "purpose": settings::purpose(replay, context.budget),
-        "code": settings::code(replay, &answer.advice),
-        "notes": settings::notes(replay, &answer.advice, context.budget),
         "length": replay.length(),
         "judgedLength": replay.judged_length(),
         "firstJudgedBin": timeline::bin(&replay.span_ns, first_judged_ns),
@@ -76,16 +82,6 @@ fn sweep(outcome: &Outcome, trace: usize, replay: &Replay) -> Vec<Trial> {
 /// A detector, whose slider starts at the first setting from `start` on.
 fn detector(label: &str, unit: &str, start: f64, shown: bool, trials: &[Trial]) -> Value {
     let start = trials.partition_point(|trial| trial.setting < start * (1.0 - 1e-9));
-    let trial = |trial: &Trial| {
-        json!({
-            "setting": rounded(trial.setting),
-            "timeout": rounded(trial.timeout),
-            "detection": rounded(trial.detection),
-            "p99": rounded(trial.detection_p99),
-            "mistakes": trial.mistakes,
-            "marks": trial.marks.hex(),
-        })
-    };
     json!({
         "label": label,
         "unit": unit,
@@ -95,7 +91,43 @@ fn detector(label: &str, unit: &str, start: f64, shown: bool, trials: &[Trial]) 
     })
 }
 
-/// Four significant digits keep the file small. JSON has `null` for an infinite time.
+/// Each threshold at one longest timeout, with its settings to copy.
+fn bounded(replay: &Replay, advice: &Advice, row: &[Replayed]) -> Value {
+    let position = |replayed: &Replayed| {
+        let mut position = trial(&replayed.trial);
+        position["timeoutMax"] = replayed.settings.timeout_max.as_secs_f64().into();
+        position["text"] = blocks(&advice::settings(replay, advice, replayed));
+        position
+    };
+    row.iter().map(position).collect()
+}
+
+fn trial(trial: &Trial) -> Value {
+    json!({
+        "setting": rounded(trial.setting),
+        "timeout": rounded(trial.timeout),
+        "detection": rounded(trial.detection),
+        "p99": rounded(trial.detection_p99),
+        "mistakes": trial.mistakes,
+        "marks": trial.marks.hex(),
+    })
+}
+
+/// Each block as its kind and its content, for `text.js`.
+fn blocks(blocks: &[Block]) -> Value {
+    let block = |block: &Block| match block {
+        Block::Heading(title) => json!(["heading", title]),
+        Block::Lead(words) => json!(["lead", words]),
+        Block::Paragraph(words) => json!(["paragraph", words]),
+        Block::List(items) => json!(["list", items]),
+        Block::Rust(code) => json!(["code", code]),
+        Block::Options(words, options) => json!(["paragraph", format!("{words} `{options}`")]),
+        Block::Table(rows) => json!(["table", rows]),
+    };
+    blocks.iter().map(block).collect()
+}
+
+/// Six significant digits keep the file small. JSON has `null` for an infinite time.
 fn rounded(value: f64) -> f64 {
-    format!("{value:.3e}").parse().unwrap_or(value)
+    format!("{value:.5e}").parse().unwrap_or(value)
 }

@@ -8,21 +8,10 @@ const COLOURS = ['#0072b2', '#009e73', '#d55e00', '#cc79a7', '#e69f00', '#56b4e9
 const colour = index => COLOURS[index] ?? `hsl(${index * 137 % 360} 55% 52%)`
 
 // Which detectors are shown. All recordings have the same detectors, in the same order.
-const shown = data.recordings[0].detectors.map(detector => detector.shown)
+// The first is ours, with the settings to copy.
+const shown = [true, ...data.recordings[0].detectors.map(detector => detector.shown)]
 let recording
 let lines
-
-function element(parent, name, properties = {}) {
-  return parent.appendChild(Object.assign(document.createElement(name), properties))
-}
-
-// Writes a sentence in which `this` is code.
-function writeSentence(parent, sentence) {
-  parent.replaceChildren()
-  sentence.split('`').forEach((part, index) => {
-    element(parent, index % 2 ? 'code' : 'span', { textContent: part })
-  })
-}
 
 function settingText(detector, setting) {
   if (detector.unit === 's') return time(setting)
@@ -31,7 +20,7 @@ function settingText(detector, setting) {
 
 // Adds a detector's row and its check box, and returns its line.
 function addDetector(detector, index) {
-  const line = { detector, colour: colour(index), trial: null }
+  const line = { detector, colour: colour(index), trial: null, moveTo: null }
   const row = element(byId('detectors'), 'tr', { hidden: !shown[index] })
   row.style.setProperty('--colour', line.colour)
   element(row, 'th', { scope: 'row', textContent: detector.label })
@@ -40,23 +29,25 @@ function addDetector(detector, index) {
     type: 'range', max: detector.trials.length - 1, value: detector.start, ariaLabel: detector.label,
   })
   const output = element(setting, 'output')
-  const cells = [...document.querySelectorAll('thead th')].slice(2).map(heading => {
+  const cells = [...document.querySelectorAll('.sliders thead th')].slice(2).map(heading => {
     const cell = element(row, 'td')
     cell.dataset.name = heading.textContent
     return cell
   })
 
-  const pick = () => {
+  line.moveTo = position => {
+    slider.value = position
     const trial = line.trial = detector.trials[slider.valueAsNumber]
     slider.ariaValueText = output.textContent = settingText(detector, trial.setting)
     cells[0].textContent = time(trial.timeout)
     cells[1].textContent = `${time(trial.detection)} / ${time(trial.p99)}`
     const rate = short(perHour(recording, trial.mistakes))
     cells[2].textContent = `${rate} (${trial.mistakes.toLocaleString('en')})`
+    if (index === 0) showSettings(trial, position)
   }
-  pick()
+  line.moveTo(detector.start)
   slider.addEventListener('input', () => {
-    pick()
+    line.moveTo(slider.valueAsNumber)
     draw()
   })
 
@@ -71,6 +62,24 @@ function addDetector(detector, index) {
   return line
 }
 
+// Shows the settings to copy for the threshold at this position of its slider.
+function showSettings(trial, position) {
+  const [threshold, limit] = [byId('threshold'), byId('limit')]
+  threshold.value = position
+  threshold.ariaValueText = threshold.nextElementSibling.textContent = short(trial.setting)
+  limit.ariaValueText = limit.nextElementSibling.textContent = time(trial.timeoutMax)
+  const [row, column] = recording.advisedAt
+  byId('reset').disabled = trial === recording.bounded[row][column]
+  writeBlocks(byId('settings'), trial.text)
+}
+
+function chooseSettings(row, column) {
+  byId('limit').value = row
+  lines[0].detector.trials = recording.bounded[row]
+  lines[0].moveTo(column)
+  draw()
+}
+
 function draw() {
   const visible = lines.filter((_, index) => shown[index])
   drawTimeline(byId('timeline'), recording, visible)
@@ -79,23 +88,26 @@ function draw() {
 
 function showRecording() {
   recording = data.recordings[byId('recording').selectedIndex]
-  byId('headline').textContent = recording.headline
-  byId('details').textContent = recording.details
-  const readAs = recording.readAs ? ` The file was read as a ${recording.readAs}.` : ''
-  writeSentence(byId('outline'), recording.outline + readAs)
-  byId('code').textContent = recording.code
-  writeSentence(byId('purpose'), recording.purpose)
-  byId('notes').replaceChildren()
-  for (const note of recording.notes) writeSentence(element(byId('notes'), 'li'), note)
+  for (const id of ['budget', 'holdout', 'outline']) writeBlocks(byId(id), recording[id])
+  writeSentence(byId('read-as'), recording.readAs ? `The file was read as a ${recording.readAs}.` : '')
   byId('detectors').replaceChildren()
   byId('choices').replaceChildren(byId('choices').querySelector('legend'))
-  lines = recording.detectors.map(addDetector)
-  draw()
+  const [row, column] = recording.advisedAt
+  const ours = { label: 'phi-detector (ours)', unit: 'φ', trials: recording.bounded[row], start: column }
+  byId('limit').max = recording.bounded.length - 1
+  byId('threshold').max = ours.trials.length - 1
+  lines = [ours, ...recording.detectors].map(addDetector)
+  chooseSettings(row, column)
 }
 
 for (const { name } of data.recordings) element(byId('recording'), 'option', { textContent: name })
 const quick = data.quickRows ? ` It used only the first ${short(data.quickRows)} heartbeats of each recording.` : ''
 byId('command').textContent = `Written by: ${data.command}.${quick}`
 byId('recording').addEventListener('change', showRecording)
+byId('controls').addEventListener('input', () => {
+  chooseSettings(byId('limit').valueAsNumber, byId('threshold').valueAsNumber)
+})
+byId('reset').addEventListener('click', () => chooseSettings(...recording.advisedAt))
+writeBlocks(byId('overview'), data.overview)
 addEventListener('resize', draw)
 showRecording()

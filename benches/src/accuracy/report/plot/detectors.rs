@@ -1,18 +1,12 @@
 //! Which detectors the charts show, and how. The page and the CSV files have all of them.
 
+use crate::accuracy::baselines::tuned;
 use crate::accuracy::qos::geometric_mean;
+use crate::accuracy::registry::{KNOWN, is_known};
 use crate::accuracy::study::{Outcome, Study};
 use crate::accuracy::trace::Nature;
 use crate::plot::style::Style;
 use crate::plot::{Area, Drawn, frame};
-
-/// The detectors that most readers know, by name, and what the charts call them.
-const KNOWN: [(&str, &str); 4] = [
-    ("ours", "phi-detector (ours)"),
-    ("fixed", "fixed timeout"),
-    ("akka", "Akka"),
-    ("cassandra", "Cassandra"),
-];
 
 /// A detector in a chart.
 pub(crate) struct Line<'a> {
@@ -21,18 +15,20 @@ pub(crate) struct Line<'a> {
     pub(super) style: Style,
 }
 
-/// The known detectors, those named in `added`, and the best of the rest. If few detectors were run,
-/// all of them.
+/// The known detectors as tuned, those named in `added`, and the best of the rest. If few detectors
+/// were run, all of them.
 pub(crate) fn lines<'a>(study: &'a Study, added: &[&str]) -> Vec<Line<'a>> {
-    let find = |name: &str| study.outcomes.iter().find(|outcome| outcome.spec.name == name);
     let mut named: Vec<(&Outcome, String)> = Vec::new();
     for (name, label) in KNOWN {
-        named.extend(find(name).map(|outcome| (outcome, label.to_owned())));
+        match study.outcome(&format!("{name}{}", tuned::SUFFIX)) {
+            Some(tuned) => named.push((tuned, format!("{label}, tuned"))),
+            None => named.extend(study.outcome(name).map(|outcome| (outcome, label.to_owned()))),
+        }
     }
     let mut rest: Vec<&Outcome> = Vec::new();
     for outcome in &study.outcomes {
         let spec = &outcome.spec;
-        if KNOWN.iter().any(|(name, _)| *name == spec.name) {
+        if is_known(spec) && !added.contains(&spec.name) {
             continue;
         }
         if added.contains(&spec.name) || study.outcomes.len() <= KNOWN.len() + 1 {
@@ -42,7 +38,7 @@ pub(crate) fn lines<'a>(study: &'a Study, added: &[&str]) -> Vec<Line<'a>> {
         }
     }
     let best = rest.into_iter().min_by(|a, b| detection(a).total_cmp(&detection(b)));
-    named.extend(best.map(|best| (best, format!("best of the rest: {}", best.spec.label))));
+    named.extend(best.map(|best| (best, best.spec.label.to_owned())));
 
     let mut colours = (0..).map(|index| Style::nth(index).bold());
     let mut lines = Vec::new();

@@ -29,8 +29,8 @@ pub(crate) fn draw(study: &Study, lines: &[Line<'_>]) -> Drawn<String> {
     {
         let area = SVGBackend::with_string(&mut svg, SIZE).into_drawing_area();
         let title = format!("False suspicions on {links}");
-        let reading = "Each line is a detector, from short timeouts to long ones. Lower and further \
-                       left is better.";
+        let reading = "Each line is a detector at all its thresholds, in hindsight. Lower and \
+                       further left is better.";
         let body = frame::sheet(&area, &title, reading)?;
         let times = curves.iter().flatten().map(|(time, _)| *time);
         let mut chart = ChartBuilder::on(&body)

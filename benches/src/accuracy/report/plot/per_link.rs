@@ -22,8 +22,8 @@ pub(crate) fn draw(study: &Study, lines: &[Line<'_>]) -> Drawn<String> {
     let mut svg = String::new();
     {
         let area = SVGBackend::with_string(&mut svg, size).into_drawing_area();
-        let reading = "Each panel is one link, and each line a detector from short timeouts to long \
-                       ones. Lower and further left is better.";
+        let reading = "Each panel is one link, and each line a detector from short timeouts to \
+                       long ones, in hindsight. Lower and further left is better.";
         let body =
             frame::sheet(&area, "1. Per link: detection time against false suspicions", reading)?;
         let (legend, panels) = body.split_vertically(legend_height);

@@ -1,0 +1,142 @@
+//! The settings to copy for a recording. They usually take a single replay, so they are printed
+//! first.
+
+use std::time::Duration;
+
+use super::budget::Budget;
+use super::settings::{GOSSIP_INTERVALS, Settings, round_up};
+use super::silences;
+use super::trial::Replayed;
+use crate::accuracy::bootstrap::Draws;
+use crate::accuracy::replay::Replay;
+use crate::accuracy::{ours, sweep};
+
+/// The highest threshold that `gossip` accepts.
+const THRESHOLD_MAX: f64 = 100.0;
+
+/// What the user asks for. The defaults of `gossip` apply where there is `None`.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Question {
+    /// The accepted rate of false suspicions.
+    pub budget: Option<Budget>,
+    /// The longest timeout. It must be above the [interval](Self::interval_for).
+    pub timeout_max: Option<Duration>,
+    /// The intended heartbeat interval.
+    pub interval: Option<Duration>,
+}
+
+impl Question {
+    /// The interval to advise: the intended one, if that of the recording is close to it.
+    pub fn interval_for(&self, replay: &Replay) -> Duration {
+        let found = Duration::from_secs_f64(replay.interval());
+        let intended = self.interval.filter(|given| is_close(*given, found));
+        let nominal = replay.nominal_interval();
+        // `gossip` needs whole milliseconds.
+        let whole = Duration::from_millis((nominal.as_secs_f64() * 1e3).round() as u64);
+        intended.unwrap_or(if GOSSIP_INTERVALS.contains(&whole) { whole } else { nominal })
+    }
+}
+
+/// Whether a sender that is set to the `given` interval can have produced the one that was `found`.
+pub fn is_close(given: Duration, found: Duration) -> bool {
+    given.abs_diff(found) <= found / 4
+}
+
+/// Where an advised threshold comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Basis {
+    /// It is the default.
+    Default,
+    /// It is calculated from the user's budget.
+    Calculated,
+    /// It was raised until the recording kept the user's budget, so its results are optimistic.
+    Raised,
+}
+
+/// The settings for the user's budget.
+#[derive(Debug, Clone)]
+pub struct Advice {
+    /// The budget.
+    pub budget: Budget,
+    /// How many false suspicions it allows in the judged time.
+    pub allowed: f64,
+    /// The settings, and what they did.
+    pub advised: Replayed,
+    /// Where their threshold comes from.
+    pub basis: Basis,
+    /// How many judged silences outlast their longest timeout.
+    pub outages: u64,
+    /// If they exceed the budget, slower settings that make fewer false suspicions.
+    pub ways_out: Vec<Replayed>,
+    /// The longest silence that ended, or the longest delay of a heartbeat beyond the least.
+    pub disruption: Duration,
+}
+
+impl Advice {
+    /// Chooses settings, and replays them.
+    pub fn new(replay: &Replay, question: &Question, draws: &Draws) -> Self {
+        let budget = question.budget.unwrap_or(Budget::DEFAULT);
+        let allowed = budget.allowed(replay, replay.gaps());
+        let interval = question.interval_for(replay);
+        let mut settings = Settings::new(interval, budget.threshold(interval));
+        settings.timeout_max = question.timeout_max.unwrap_or(settings.timeout_max);
+
+        let outages = silences::longer_than(replay, settings.timeout_max);
+        let mut advised = Replayed::new(settings, replay, draws);
+        let mut ways_out = ways_out(&advised, outages, allowed as u64, replay, draws);
+        let mut basis = if question.budget.is_some() { Basis::Calculated } else { Basis::Default };
+        // Whether an outage counts as a failure is for the user to decide, so only the threshold is
+        // ever raised for a budget.
+        if let [raised] = ways_out[..]
+            && basis == Basis::Calculated
+            && raised.settings.timeout_max == settings.timeout_max
+        {
+            (advised, basis) = (raised, Basis::Raised);
+            ways_out.clear();
+        }
+        Self { budget, allowed, advised, basis, outages, ways_out, disruption: disruption(replay) }
+    }
+}
+
+/// Lengthens the longest timeout if that is needed, and then raises the threshold if that is.
+fn ways_out(
+    from: &Replayed,
+    outages: u64,
+    allowed: u64,
+    replay: &Replay,
+    draws: &Draws,
+) -> Vec<Replayed> {
+    let mut ways = Vec::new();
+    let mut last = *from;
+    if outages > allowed {
+        // Twice what was needed, because the next outage may be longer.
+        let timeout_max =
+            round_up(2 * silences::timeout_for(replay, replay.gaps(), allowed as usize));
+        last = Replayed::new(Settings { timeout_max, ..last.settings }, replay, draws);
+        if last.trial.mistakes < from.trial.mistakes {
+            ways.push(last);
+        }
+    }
+    if last.trial.mistakes > allowed {
+        let threshold = threshold_for(&last.settings, allowed as usize, replay);
+        ways.push(Replayed::new(Settings { threshold, ..last.settings }, replay, draws));
+    }
+    ways
+}
+
+/// The lowest tenth that at most `allowed` heartbeats reach. There must be more gaps than that.
+fn threshold_for(settings: &Settings, allowed: usize, replay: &Replay) -> f64 {
+    // A heartbeat that arrives exactly at the longest timeout is in time.
+    let timeout_max = settings.timeout_max + Duration::from_nanos(1);
+    let mut levels =
+        sweep::scores_of(&mut *ours::bounded(settings.interval, Some(timeout_max)), replay);
+    let level = *levels.select_nth_unstable_by(allowed, |a, b| b.total_cmp(a)).1;
+    (((10.0 * level).floor() + 1.0) / 10.0).clamp(settings.threshold, THRESHOLD_MAX)
+}
+
+fn disruption(replay: &Replay) -> Duration {
+    let silence = (0..replay.gaps().end).map(|gap| replay.silence(gap)).max().unwrap_or_default();
+    let delays = replay.arrivals.iter().map(|beat| beat.received_ns.saturating_sub(beat.sent_ns));
+    let spread_ns = delays.clone().max().unwrap_or(0) - delays.min().unwrap_or(0);
+    silence.max(Duration::from_nanos(spread_ns))
+}

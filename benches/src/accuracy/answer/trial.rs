@@ -1,0 +1,102 @@
+//! Replays settings to a recording. Results are in seconds.
+
+use std::time::Duration;
+
+use super::confidence;
+use super::settings::Settings;
+use crate::accuracy::bootstrap::{Draws, Interval};
+use crate::accuracy::qos::{Qos, Segment, Tally};
+use crate::accuracy::replay::Replay;
+use crate::accuracy::timeline::Marks;
+use crate::accuracy::{ours, sweep};
+
+/// What one setting did on the recording.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Trial {
+    /// The threshold, the fixed timeout in seconds, or the knob of another detector.
+    pub setting: f64,
+    /// The mean time from a heartbeat to the suspicion, had no other come.
+    pub timeout: f64,
+    /// The mean time from a crash to the suspicion.
+    pub detection: f64,
+    /// The 99th percentile of that time.
+    pub detection_p99: f64,
+    /// False suspicions.
+    pub mistakes: u64,
+    /// Where on the timeline they are.
+    pub marks: Marks,
+}
+
+impl Trial {
+    /// Converts a result from intervals to seconds.
+    pub fn new(setting: f64, qos: &Qos, replay: &Replay) -> Self {
+        let interval = replay.interval();
+        Self {
+            setting,
+            timeout: qos.timeout * interval,
+            detection: qos.detection.mean * interval,
+            detection_p99: qos.detection.p99 * interval,
+            mistakes: qos.mistakes,
+            marks: qos.marks,
+        }
+    }
+}
+
+/// Settings of φ, and what they did.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Replayed {
+    /// The settings.
+    pub settings: Settings,
+    /// What they did.
+    pub trial: Trial,
+    /// The 95 % confidence interval of the false suspicions to expect in the judged time.
+    pub expected: Interval,
+}
+
+impl Replayed {
+    /// Replays the recording to a detector with exactly these settings.
+    pub fn new(settings: Settings, replay: &Replay, draws: &Draws) -> Self {
+        let mut detector = ours::bounded(settings.interval, Some(settings.timeout_max));
+        let tallies = sweep::at_levels(&mut *detector, replay, &[settings.threshold]);
+        Self::of_tally(settings, &tallies[0], replay, draws)
+    }
+
+    /// For each longest timeout, the result of each threshold. A longest timeout does not change
+    /// what the detector learns, so one replay serves all.
+    pub(super) fn grid(
+        interval: Duration,
+        thresholds: &[f64],
+        timeouts_max: &[Duration],
+        replay: &Replay,
+        draws: &Draws,
+    ) -> Vec<Vec<Self>> {
+        let limits_ns: Vec<f64> = timeouts_max.iter().map(|max| max.as_nanos() as f64).collect();
+        let (mut detector, width) = (ours::bounded(interval, None), thresholds.len());
+        let count = width * limits_ns.len();
+        let tallies =
+            sweep::with_deadlines(&mut *detector, replay, count, |detector, now_ns, deadlines| {
+                for (column, threshold) in thresholds.iter().enumerate() {
+                    let deadline = detector.deadline(*threshold);
+                    for (row, limit_ns) in limits_ns.iter().enumerate() {
+                        deadlines[row * width + column] = deadline.min(now_ns + limit_ns);
+                    }
+                }
+            });
+        let mut rows = Vec::new();
+        for (&timeout_max, tallies) in timeouts_max.iter().zip(tallies.chunks(width)) {
+            let result = |(&threshold, tally)| {
+                Self::of_tally(Settings { interval, threshold, timeout_max }, tally, replay, draws)
+            };
+            rows.push(thresholds.iter().zip(tallies).map(result).collect());
+        }
+        rows
+    }
+
+    fn of_tally(settings: Settings, tally: &Tally, replay: &Replay, draws: &Draws) -> Self {
+        Self {
+            settings,
+            trial: Trial::new(settings.threshold, &tally.qos(replay, Segment::All, draws), replay),
+            expected: confidence::expected_count(tally.mistakes_per_block()),
+        }
+    }
+}

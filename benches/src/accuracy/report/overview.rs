@@ -1,0 +1,121 @@
+//! What several recordings show together.
+
+use super::phrases::{DETECTION, detection};
+use super::text::Block;
+use crate::accuracy::answer::Answer;
+use crate::accuracy::baselines::tuned;
+use crate::accuracy::qos::geometric_mean;
+use crate::accuracy::registry::{KNOWN, shipped_name};
+use crate::accuracy::replay::Replay;
+use crate::accuracy::study::{BUDGETS, OneForAll, Origin, Outcome, Study};
+use crate::accuracy::trace::Nature;
+use crate::number::{grouped, seconds, short};
+
+/// One setting for all links, for the detectors that most readers know. Empty if none was run.
+pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
+    let mut rows = Vec::new();
+    let mut timeouts = Vec::new();
+    for (name, label) in KNOWN {
+        let Some(shipped) = study.outcome(name) else { continue };
+        let tuned = study.outcome(&format!("{name}{}", tuned::SUFFIX));
+        let [often, sometimes, rarely] = BUDGETS.map(|budget| match tuned {
+            Some(tuned) => format!("{} ({})", cell(tuned, budget), cell(shipped, budget)),
+            None => cell(shipped, budget),
+        });
+        rows.push([label.to_owned(), often, sometimes, rarely]);
+        let middle = result(tuned.unwrap_or(shipped), BUDGETS[1]).filter(|one| one.knob.is_some());
+        timeouts.extend(middle.map(|one| (one.timeout, label)));
+    }
+    if rows.is_empty() {
+        return Vec::new();
+    }
+    let mut blocks = vec![
+        Block::Heading("One setting for all links".into()),
+        Block::Paragraph(format!(
+            "A detector that waits longer for a heartbeat suspects a live peer less often, but \
+             notices a crash later. Here each detector gets one setting for all recordings ({}): \
+             the fastest at which none has more false suspicions than allowed. The table shows how \
+             long it then waits, in heartbeat intervals. Lower is better.",
+            study.long(Nature::Recorded).count()
+        )),
+    ];
+    timeouts.sort_by(|a, b| a.0.total_cmp(&b.0));
+    if let [(least, first), (next, second), ..] = timeouts[..] {
+        blocks.push(Block::Lead(format!(
+            "At one false suspicion in 1,000 heartbeats, {first} waits least of these: {} \
+             intervals. Next is {second} with {}.",
+            short(least),
+            short(next)
+        )));
+    }
+    blocks.push(Block::table(
+        ["false suspicions allowed", "1 in 100", "1 in 1,000", "1 in 10,000"],
+        rows,
+    ));
+    let notes = [
+        "A rival's first figure is with all its settings tuned. In brackets it is as shipped, with \
+         only its threshold changed, and — means that no threshold is enough.",
+        "The figures are geometric means over the recordings. All settings are chosen in \
+         hindsight. The built-in recordings were used to tune both the rivals and phi-detector, so \
+         a small lead may not hold elsewhere.",
+        "For settings that suit your own network, pass a log of ping with `--trace`.",
+    ];
+    blocks.push(Block::List(notes.map(String::from).into()));
+    blocks
+}
+
+fn result(outcome: &Outcome, budget: f64) -> Option<&OneForAll> {
+    outcome.one_for_all.iter().find(|one| one.nature == Nature::Recorded && one.budget == budget)
+}
+
+fn cell(outcome: &Outcome, budget: f64) -> String {
+    match result(outcome, budget) {
+        None => "too short".into(),
+        Some(OneForAll { knob: None, .. }) => "—".into(),
+        Some(one) => short(one.timeout),
+    }
+}
+
+/// Each detector as shipped, at the default of its knob.
+pub(super) fn defaults(study: &Study) -> Vec<Block> {
+    let long: Vec<usize> = study.long(Nature::Recorded).collect();
+    let row = |Outcome { spec, points, .. }: &Outcome| {
+        let points =
+            points.iter().filter(|p| p.origin == Origin::Default && long.contains(&p.trace));
+        [
+            spec.label.to_owned(),
+            format!("{} {}", spec.knob.default, spec.knob.unit),
+            short(geometric_mean(points.clone().map(|point| point.qos.timeout))),
+            grouped(points.map(|point| point.qos.mistakes as usize).sum()),
+        ]
+    };
+    let shipped = study.outcomes.iter().filter(|one| one.spec.name == shipped_name(&one.spec));
+    vec![
+        Block::Heading("Each detector at its default".into()),
+        Block::Paragraph(format!(
+            "No knob is fitted here, and there is no longest timeout. The timeout is in intervals, \
+             as a geometric mean over the recordings, which have {} judged heartbeats.",
+            grouped(long.iter().map(|trace| study.replays[*trace].gaps().len()).sum())
+        )),
+        Block::table(["detector", "setting", "mean timeout", "false suspicions"], shipped.map(row)),
+    ]
+}
+
+/// A row for the advice on each recording.
+pub(super) fn recordings(replays: &[Replay], answers: &[(usize, Answer)]) -> Vec<Block> {
+    let row = |(trace, answer): &(usize, Answer)| {
+        let (replay, trial) = (&replays[*trace], &answer.advice.advised.trial);
+        [
+            replay.name.clone(),
+            seconds(replay.judged_length()),
+            trial.setting.to_string(),
+            detection(trial),
+            grouped(trial.mistakes as usize),
+        ]
+    };
+    let names = ["recording", "judged", "threshold", DETECTION, "false suspicions"];
+    vec![
+        Block::Heading("The advised settings on each recording".into()),
+        Block::table(names, answers.iter().map(row)),
+    ]
+}
