@@ -58,7 +58,7 @@ pub fn is_known(spec: &Spec) -> bool {
 }
 
 /// The points of a detector's sweep, if `usual` is their number. The variants of Akka and the two
-/// crates get half, because they would take nearly as long to replay as all others together.
+/// crates get half, because they are slow to replay.
 pub fn grid(spec: &Spec, usual: usize) -> Vec<f64> {
     let is_slow =
         matches!(spec.name, "akka-0" | "akka-log" | "crate-phi-accrual" | "crate-phi-detector");

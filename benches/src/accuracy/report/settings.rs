@@ -19,8 +19,7 @@ pub(super) fn to_copy(settings: &Settings, lease: Duration) -> Vec<Block> {
         let (least, most) = GOSSIP_INTERVALS.into_inner();
         let refusal = format!(
             "`gossip` and `gossipd` cannot use these settings. They need an interval of {least:?} \
-             to {most:?} in whole milliseconds, and a longest timeout of five \
-             intervals to 24 h."
+             to {most:?} in whole milliseconds, and a longest timeout of five intervals to 24 h."
         );
         return vec![Block::Rust(code.join("\n")), Block::Paragraph(refusal)];
     }
