@@ -44,9 +44,9 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR")]
     traces: Vec<PathBuf>,
 
-    /// Use this recording; may be repeated. It is a log of ping (best from `LC_ALL=C ping -D`) or
-    /// fping, a ping as `tcpdump -tt` prints it, a table or one column of round trips, or a table
-    /// of send and arrival times. May be gzipped
+    /// Use this recording; may be repeated. It is a log of ping (best from `LC_ALL=C ping -n -D`)
+    /// or fping, a ping as `tcpdump -tt` prints it, a table or one column of round trips, or a
+    /// table of send and arrival times. May be gzipped
     #[arg(long, value_name = "FILE")]
     trace: Vec<PathBuf>,
 
