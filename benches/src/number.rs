@@ -1,26 +1,6 @@
 //! Formats numbers for people.
 
-/// Separates thousands: 10,000.
-pub fn grouped(number: usize) -> String {
-    let digits = number.to_string();
-    let groups =
-        digits.as_bytes().rchunks(3).rev().filter_map(|group| std::str::from_utf8(group).ok());
-    groups.collect::<Vec<_>>().join(",")
-}
-
-/// Formats a number with three significant digits.
-pub fn short(value: f64) -> String {
-    if value == 0.0 || !value.is_finite() {
-        return format!("{value}");
-    }
-    // 9.996 is rounded up to 10.0, which has one decimal less.
-    let digits = 2 - (value.abs() / 0.9995).log10().floor() as i32;
-    if (-3..=5).contains(&digits) {
-        format!("{value:.*}", digits.max(0) as usize)
-    } else {
-        format!("{value:.2e}")
-    }
-}
+pub use recordings::readable::{grouped, seconds, short};
 
 /// Formats a rate, such as 1e-3 or 4.2e-4.
 pub fn rate(value: f64) -> String {
@@ -29,17 +9,6 @@ pub fn rate(value: f64) -> String {
     }
     let text = format!("{value:.1e}");
     text.replace(".0e", "e")
-}
-
-/// Formats a length of time in a suitable unit.
-pub fn seconds(value: f64) -> String {
-    match value {
-        v if v < 1.0 => format!("{} ms", short(v * 1e3)),
-        v if v < 300.0 => format!("{} s", short(v)),
-        v if v < 2.0 * 3600.0 => format!("{} min", short(v / 60.0)),
-        v if v < 48.0 * 3600.0 => format!("{} h", short(v / 3600.0)),
-        v => format!("{} days", short(v / 86_400.0)),
-    }
 }
 
 #[cfg(test)]

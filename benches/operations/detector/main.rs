@@ -1,6 +1,6 @@
 //! Measures what a detector costs: time per heartbeat, level and deadline, and bytes per peer.
 //!
-//!     cargo bench --bench detector
+//!     cargo bench -p operations --bench detector
 //!
 //! For comparison, each run also measures the published crates `phi-detector` 0.4 and
 //! `phi-accrual-failure-detector` 0.1, and a reproduction of chitchat's sampling window, which is

@@ -2,7 +2,7 @@
 //! and tick. Also what a program pays to ask a running node for the time, and for the owner of a
 //! key.
 //!
-//!     cargo bench --bench gossip
+//!     cargo bench -p operations --bench gossip
 //!
 //! Machines differ, so compare only figures of one run. The last line compares a tick among 10,000
 //! members with one among 100. Both should cost the same, as the node sends to the same number of
