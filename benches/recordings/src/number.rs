@@ -148,6 +148,20 @@ struct Decimal {
 
 impl Decimal {
     fn parse(cell: &str, style: Style) -> Option<Self> {
+        Self::parse_plain(cell, style).or_else(|| Self::parse_any(cell, style))
+    }
+
+    /// The fast path, for digits with at most a decimal mark among them.
+    fn parse_plain(cell: &str, style: Style) -> Option<Self> {
+        let (whole, rest) = digits(cell);
+        let part = if rest.is_empty() { rest } else { rest.strip_prefix(style.decimal)? };
+        let mut number = Self { negative: false, digits: 0, exponent: 0, with_exponent: false };
+        whole.bytes().try_for_each(|byte| number.push(byte.into(), 0))?;
+        part.bytes().try_for_each(|byte| number.push(byte.into(), -1))?;
+        (!whole.is_empty()).then_some(number)
+    }
+
+    fn parse_any(cell: &str, style: Style) -> Option<Self> {
         let (negative, rest) = match cell.strip_prefix(['-', '−']) {
             Some(rest) => (true, rest),
             None => (false, cell.strip_prefix('+').unwrap_or(cell)),

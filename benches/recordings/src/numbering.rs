@@ -59,7 +59,7 @@ impl Numbering {
                 run.timed.get_or_insert([(seq, sent_ns); 2])[1] = (seq, sent_ns);
             }
         }
-        if settled && let Err(place) = run.settled.binary_search(&seq) {
+        if settled && let Err(place) = run.find_settled(seq) {
             run.settled.insert(place, seq);
             if run.settled.len() as u64 > NUMBERS / 2 {
                 run.settled.pop_front();
@@ -100,6 +100,16 @@ impl Numbering {
 }
 
 impl Run {
+    /// The position of `seq` among the settled probes, or else where it belongs.
+    fn find_settled(&self, seq: u64) -> Result<usize, usize> {
+        // Most probes lie outside the range, and need no search.
+        match (self.settled.front(), self.settled.back()) {
+            (Some(&first), _) if seq < first => Err(0),
+            (_, Some(&last)) if seq > last => Err(self.settled.len()),
+            _ => self.settled.binary_search(&seq),
+        }
+    }
+
     /// The place of `number` in this run. `None` if it begins another.
     fn follow(&self, number: u64, sent_ns: Option<i64>, settled: bool) -> Option<u64> {
         let wraps = number < NUMBERS && self.newest_number < NUMBERS;
@@ -115,7 +125,7 @@ impl Run {
             return Some(self.newest_seq.saturating_add(steps));
         }
         if let Some(seq) = self.newest_seq.checked_sub(behind) {
-            let is_earlier_probe = if settled && self.settled.binary_search(&seq).is_ok() {
+            let is_earlier_probe = if settled && self.find_settled(seq).is_ok() {
                 number > FIRST_MAX && behind <= BEHIND_MAX || number > 1 && behind == 0
             } else {
                 behind <= BEHIND_MAX || seq >= self.first_seq && behind < NUMBERS / 2

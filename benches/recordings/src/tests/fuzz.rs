@@ -5,7 +5,6 @@ use rand::{RngExt, SeedableRng};
 
 use super::{EPOCH_S, Hints, events, hints, hosts, logs, original, read_all, round_trips};
 
-const ROUNDS: usize = 4_000;
 const PIECES: [&str; 24] = [
     "\n",
     ",",
@@ -69,9 +68,19 @@ fn damage(bytes: &mut Vec<u8>, random: &mut Xoshiro256PlusPlus) {
 
 #[test]
 fn corrupt_files_give_a_valid_trace_or_an_error() {
+    read_corrupt_files(600);
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn so_do_many_more() {
+    read_corrupt_files(20_000);
+}
+
+fn read_corrupt_files(rounds: usize) {
     let mut random = Xoshiro256PlusPlus::seed_from_u64(1);
     let mut read_well = 0;
-    for (text, hints) in seeds().iter().cycle().take(ROUNDS) {
+    for (text, hints) in seeds().iter().cycle().take(rounds) {
         let mut bytes = text.clone().into_bytes();
         for _ in 0..random.random_range(1..4) {
             damage(&mut bytes, &mut random);
@@ -97,7 +106,7 @@ fn corrupt_files_give_a_valid_trace_or_an_error() {
         assert!(!said.contains(char::is_control), "{said:?}");
     }
     assert!(
-        (ROUNDS / 10..ROUNDS * 9 / 10).contains(&read_well),
-        "{read_well} of {ROUNDS}: the damage is too small, or too great, to show anything"
+        (rounds / 10..rounds * 9 / 10).contains(&read_well),
+        "{read_well} of {rounds}: the damage is too small, or too great, to show anything"
     );
 }
