@@ -242,8 +242,7 @@ settings! {
     /// Sets the unit of the voters' retries and waits. Default 2 intervals, but at least 100 ms and
     /// at most 60 s; 10 ms to 60 s.
     ///
-    /// A ballot is abandoned after eight of these, so the default also suits distant voters and
-    /// slow disks.
+    /// A ballot has no deadline, so the default also suits distant voters and slow disks.
     ballot_timeout: Duration as Time = (2 * interval).clamp(100 * MS, MINUTE),
         check duration(10 * MS, MINUTE);
 

@@ -49,8 +49,15 @@ pub struct Paxos {
     round: Round,
     /// The number of consecutive failed ballots. Each doubles the backoff.
     failed_ballots: u32,
-    /// The retransmissions left for this phase's request.
-    retransmits_left: u32,
+    /// How often this phase's request was repeated since it got its proposal.
+    retransmits: u32,
+    /// When this voter's latest ballot began, and for how long one has run before it was beaten.
+    began: Duration,
+    beaten_after: Duration,
+    /// How long this voter's writes take.
+    write_time: Duration,
+    /// When this voter last granted a request of another.
+    granted_at: Duration,
     /// The end of the backoff, or of the wait for another voter's ballot. This voter starts no
     /// ballot before then.
     not_before: Duration,
@@ -63,7 +70,8 @@ enum Phase {
     Idle,
     Preparing {
         ballot: Ballot,
-        /// What to propose if no promise reports an accepted value.
+        /// What to propose if no promise reports an accepted value. It expires, but the promises
+        /// stay valid for the next one.
         proposal: Option<Delta>,
         promises: BTreeMap<StorageId, Option<(Ballot, Delta)>>,
     },
@@ -75,15 +83,18 @@ enum Phase {
 }
 
 impl Paxos {
-    /// Creates an engine with this ballot timeout. It abandons a phase that has lasted for eight of
-    /// them.
+    /// Creates an engine with this ballot timeout, which is the unit of its retransmissions and waits.
     pub fn new(timeout: Duration) -> Self {
         Self {
             timeout,
             phase: Phase::Idle,
             round: Round::default(),
             failed_ballots: 0,
-            retransmits_left: 0,
+            retransmits: 0,
+            began: Duration::ZERO,
+            beaten_after: Duration::ZERO,
+            write_time: Duration::ZERO,
+            granted_at: Duration::ZERO,
             not_before: Duration::ZERO,
             due: None,
         }
@@ -92,17 +103,21 @@ impl Paxos {
     /// How often a request is sent within the first timeout, so that a lost datagram costs only a
     /// fraction of it. More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
-    /// How many timeouts a phase lasts beyond the first, for distant voters and slow disks. The
-    /// request is sent once in each. With none, such voters would never decide. With many more, a
-    /// ballot that has no majority would block the next for long (P4).
-    const EXTRA_TIMEOUTS: u32 = 7;
+    /// After this many retransmissions, which take eight timeouts, a proposal that no majority has
+    /// promised to consider expires. It may not be justified any more (P5).
+    const PROPOSAL_RETRANSMITS: u32 = Self::SENDS_PER_TIMEOUT + 6;
     /// For how many timeouts a voter leaves the next step to the proposer whose request it has just
     /// granted. That allows one for each phase. With less, distant voters beat each other's
     /// ballots. More delays the recovery from a dead proposer.
     const YIELD_TIMEOUTS: u32 = 2;
-    /// How often the backoff doubles at most. It must outgrow the slowest ballot, which has two
-    /// phases of eight timeouts, or duels might never end. Each further doubling would double the
-    /// delay after an outage (P4).
+    /// That wait goes on while the proposer repeats its request, for this many times the measured
+    /// latency. The slowest voter of the majority may have to finish another write first.
+    const YIELD_LATENCIES: u32 = 3;
+    /// The limit of that wait, since a pause or a partition can pass for latency. It is enough for
+    /// writes of ten seconds.
+    const YIELD_MAX: Duration = Duration::from_secs(30);
+    /// How often the backoff doubles at most. It must outgrow the ballots of distant voters, or
+    /// duels might never end (P4).
     const BACKOFF_DOUBLINGS_MAX: u32 = 6;
     /// The shortest backoff, as a fraction of the doubled timeout. It gives the winning ballot a
     /// head start, and is small so that a single lost ballot costs less than a timeout.
@@ -114,6 +129,7 @@ impl Paxos {
     fn start_ballot(&mut self, cx: &mut PaxosContext<'_>, proposal: Option<Delta>) {
         let Some(round) = self.highest_round(cx).next() else { return };
         self.round = round;
+        self.began = cx.now;
         let ballot = Ballot { round: self.round, proposer: cx.own, incarnation: cx.incarnation };
         debug_assert!(
             round > Round::default(),
@@ -128,35 +144,32 @@ impl Paxos {
 
     fn enter_phase(&mut self, cx: &mut PaxosContext<'_>, phase: Phase) {
         self.phase = phase;
-        self.retransmits_left = Self::SENDS_PER_TIMEOUT - 1 + Self::EXTRA_TIMEOUTS;
+        self.retransmits = 0;
         self.send_request(cx);
     }
 
-    /// Sends this phase's request to the voters that have not replied to it.
+    /// Sends this phase's request. A phase has no deadline, so that a majority decides however
+    /// slowly it answers.
     fn send_request(&mut self, cx: &mut PaxosContext<'_>) {
         // A reply that is missing after the first timeout is more likely slow than lost, so the
-        // pace drops.
-        let retry_after = if self.retransmits_left < Self::EXTRA_TIMEOUTS {
-            self.timeout
-        } else {
-            self.timeout / Self::SENDS_PER_TIMEOUT
-        };
+        // pace drops. The voters that have replied then get the request too, and keep waiting.
+        let is_slow = self.retransmits >= Self::SENDS_PER_TIMEOUT;
+        let retry_after =
+            if is_slow { self.timeout } else { self.timeout / Self::SENDS_PER_TIMEOUT };
         self.due = Some(cx.now + retry_after);
         match &self.phase {
             Phase::Idle => {}
             Phase::Preparing { ballot, promises, .. } => {
                 let request = RegisterMessage::Prepare { ballot: *ballot };
-                cx.send_all(&request, |voter| !promises.contains_key(voter));
+                cx.send_all(&request, |voter| is_slow || !promises.contains_key(voter));
             }
             Phase::Accepting { ballot, value, accepted } => {
                 let request = RegisterMessage::Accept { ballot: *ballot, delta: value.clone() };
-                cx.send_all(&request, |voter| !accepted.contains(voter));
+                cx.send_all(&request, |voter| is_slow || !accepted.contains(voter));
             }
         }
     }
 
-    /// Counts a promise. With a majority, proposes the accepted value with the highest ballot, or
-    /// else this voter's own value (P3).
     fn on_promise(
         &mut self,
         cx: &mut PaxosContext<'_>,
@@ -164,11 +177,18 @@ impl Paxos {
         replied_to: Ballot,
         previously_accepted: Option<&(Ballot, Delta)>,
     ) {
-        let Phase::Preparing { ballot, proposal, promises } = &mut self.phase else { return };
-        if replied_to != *ballot {
-            return;
+        if let Phase::Preparing { ballot, promises, .. } = &mut self.phase
+            && replied_to == *ballot
+        {
+            promises.insert(from, previously_accepted.cloned());
+            self.finish_preparing(cx);
         }
-        promises.insert(from, previously_accepted.cloned());
+    }
+
+    /// With the promises of a majority, proposes the accepted value with the highest ballot, or else
+    /// this voter's own value (P3).
+    fn finish_preparing(&mut self, cx: &mut PaxosContext<'_>) {
+        let Phase::Preparing { ballot, proposal, promises } = &mut self.phase else { return };
         if !majority(&cx.view.electorate.voters, |voter| promises.contains_key(voter)) {
             return;
         }
@@ -179,8 +199,12 @@ impl Paxos {
             value.clone()
         } else if let Some(own) = proposal.take() {
             own
+        } else if let Some((_, value)) = &cx.ballots.accepted {
+            value.clone()
         } else {
-            return self.abandon_ballot();
+            // The ballot waits for the next proposal.
+            self.due = None;
+            return;
         };
         self.enter_phase(cx, Phase::Accepting { ballot, value, accepted: BTreeSet::new() });
     }
@@ -212,10 +236,14 @@ impl Paxos {
     /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two
     /// proposers do not duel forever.
     fn back_off(&mut self, cx: &mut PaxosContext<'_>) {
+        self.beaten_after = self.beaten_after.max(cx.now.saturating_sub(self.began));
         self.failed_ballots = (self.failed_ballots + 1).min(Self::BACKOFF_DOUBLINGS_MAX);
         let doubled = self.timeout * (1 << self.failed_ballots);
         let fraction = Self::BACKOFF_FRACTION_MIN + Self::BACKOFF_FRACTION_SPREAD * cx.rng.unit();
         self.not_before = self.not_before.max(cx.now + doubled.mul_f64(fraction));
+        if cx.ballots.promised.is_some_and(|promised| promised.proposer != cx.own) {
+            self.yield_to_rival(cx.now, false);
+        }
         self.abandon_ballot();
         self.schedule_recovery(cx);
     }
@@ -263,17 +291,32 @@ impl Paxos {
                     .is_some_and(|(ballot, _)| Some(*ballot) <= cx.ballots.promised),
             "a ballot that is accepted is not above the promise (P1)"
         );
-        // A ballot of this voter would only beat the one in progress. Retransmissions do not extend
-        // the wait.
-        if to != cx.own && *cx.ballots != before {
-            self.not_before = self.not_before.max(cx.now + Self::YIELD_TIMEOUTS * self.timeout);
-            if self.phase == Phase::Idle {
-                // The recovery is scheduled anew below, after that wait.
-                self.due = None;
-            }
+        if to != cx.own && !matches!(message, RegisterMessage::Beaten { .. }) {
+            self.yield_to_rival(cx.now, *cx.ballots != before);
         }
         cx.messages.push((to, message));
         self.schedule_recovery(cx);
+    }
+
+    /// Leaves the next step to the proposer whose request this voter has granted, for the first
+    /// time if it `is_new`. A ballot of this voter would only beat the one in progress.
+    fn yield_to_rival(&mut self, now: Duration, is_new: bool) {
+        if is_new {
+            self.granted_at = now;
+        }
+        let latency = self.write_time.max(self.beaten_after);
+        let limit = latency.saturating_mul(Self::YIELD_LATENCIES).min(Self::YIELD_MAX);
+        // A rival that has died stops repeating its request. One repetition may be lost.
+        let until = (now + (Self::YIELD_TIMEOUTS + 1) * self.timeout)
+            .min(self.granted_at + limit.max(Self::YIELD_TIMEOUTS * self.timeout));
+        if is_new || until > self.not_before {
+            self.not_before = self.not_before.max(until);
+            // The rival has beaten a ballot that waits for a proposal. The recovery of an accepted
+            // value is scheduled anew, after the wait.
+            if self.phase == Phase::Idle || self.due.is_none() {
+                self.abandon_ballot();
+            }
+        }
     }
 }
 
@@ -281,7 +324,7 @@ impl Paxos {
 impl Paxos {
     /// Resets the engine after a new view has been stored.
     pub(crate) fn reset(&mut self, now: Duration) {
-        *self = Self { not_before: now, ..Self::new(self.timeout) };
+        *self = Self { not_before: now, write_time: self.write_time, ..Self::new(self.timeout) };
     }
 
     /// The highest round seen.
@@ -300,9 +343,18 @@ impl Paxos {
         if self.in_progress(cx.now) {
             return;
         }
-        if !round_zero::is_open(cx.view, &cx.own, &cx.ballots, &delta) {
+        if let Phase::Preparing { proposal, .. } = &mut self.phase {
+            *proposal = Some(delta);
+            self.retransmits = Self::SENDS_PER_TIMEOUT;
+            return self.finish_preparing(cx);
+        }
+        // Round 0 saves a round trip but no write, and rivals would start during that write.
+        if self.write_time > self.timeout / 2
+            || !round_zero::is_open(cx.view, &cx.own, &cx.ballots, &delta)
+        {
             return self.start_ballot(cx, Some(delta));
         }
+        self.began = cx.now;
         let ballot =
             Ballot { round: Round::default(), proposer: cx.own, incarnation: cx.incarnation };
         // The requests leave only once this is persisted, so no later incarnation uses round 0 for
@@ -360,8 +412,7 @@ impl Paxos {
         None
     }
 
-    /// Handles the timer: retransmits a request, abandons a ballot, or finishes an accepted value
-    /// (P4).
+    /// Handles the timer: retransmits a request, or finishes an accepted value (P4).
     pub(crate) fn on_timeout(&mut self, cx: &mut PaxosContext<'_>) {
         if self.phase == Phase::Idle {
             // The value may also have been accepted before a restart.
@@ -375,14 +426,13 @@ impl Paxos {
             // This voter has accepted a value, and never saw it decided.
             Phase::Idle => {
                 let proposal = cx.ballots.accepted.clone().map(|(_, delta)| delta);
-                self.start_ballot(cx, proposal);
+                return self.start_ballot(cx, proposal);
             }
-            _ if self.retransmits_left > 0 => {
-                self.retransmits_left -= 1;
-                self.send_request(cx);
-            }
-            _ => self.back_off(cx),
+            _ if self.retransmits < Self::PROPOSAL_RETRANSMITS => self.retransmits += 1,
+            Phase::Preparing { ref mut proposal, .. } => *proposal = None,
+            Phase::Accepting { .. } => {}
         }
+        self.send_request(cx);
     }
 
     /// When the timer fires next.
@@ -390,8 +440,13 @@ impl Paxos {
         self.due
     }
 
-    /// Whether a ballot or a backoff is in progress.
+    pub(crate) fn note_write_time(&mut self, length: Duration) {
+        self.write_time = length;
+    }
+
+    /// Whether a proposal or a backoff is in progress.
     pub(crate) fn in_progress(&self, now: Duration) -> bool {
-        self.phase != Phase::Idle || now < self.not_before
+        let is_free = matches!(self.phase, Phase::Idle | Phase::Preparing { proposal: None, .. });
+        !is_free || now < self.not_before
     }
 }

@@ -116,6 +116,7 @@ impl<R: Register> Quorum<R> {
             return;
         }
         let Some(view) = self.cx.deciding().cloned() else { return };
+        self.register.set_write_time(self.cx.write_time());
         let mut cx = RegisterContext {
             now: self.cx.now.boot,
             view: &view,
@@ -128,6 +129,20 @@ impl<R: Register> Quorum<R> {
         };
         if let Some(delta) = work(&mut self.register, &mut cx) {
             self.learn(&delta, true);
+            self.announce_before_slow_write(&view);
+        }
+    }
+
+    /// Lets the other voters write the view after `before` while this one does. Its delta is on the
+    /// disks of a majority already. After a fast write, the view's dissemination is soon enough.
+    fn announce_before_slow_write(&mut self, before: &View) {
+        if self.cx.write_time() > self.cx.settings.ballot_timeout / 2
+            && let Some(decision) = self.catchup.decision(before.epoch.next())
+        {
+            let own = self.cx.identity.storage;
+            for &voter in before.electorate.voters.keys().filter(|&&voter| voter != own) {
+                self.cx.send_at_once(Recipient::Voter(voter), decision.clone());
+            }
         }
     }
 }

@@ -20,8 +20,8 @@ use crate::core::view::{Epoch, View};
 /// ballot (D4). With fewer, voters compete. With more, a verdict is slower when the earlier voter
 /// does not act.
 const RANK_DELAY_ROUND_TRIPS: u32 = 3;
-/// The longest rank delay, in ballot timeouts. A phase lasts no longer, so one extreme round trip
-/// need not hold up the next voter.
+/// The longest rank delay, in ballot timeouts. One extreme round trip must not hold up the next
+/// voter.
 const RANK_DELAY_TIMEOUTS_MAX: u32 = 8;
 
 #[derive(Debug, Clone)]
@@ -40,6 +40,9 @@ pub(super) struct Context {
     pub(super) exits: Exits,
     /// The round trip to the most distant voter that this node trusts.
     pub(super) round_trip: Duration,
+    /// When the latest write began, and how long the last completed one took.
+    pub(super) write_began: Duration,
+    pub(super) write_took: Duration,
     /// The number of refused messages.
     pub(super) refused: u64,
     /// Whether the cluster version is too high for this release. The node then stays at the last
@@ -117,7 +120,26 @@ impl Context {
     }
 
     pub(super) fn send(&mut self, to: Recipient, message: Message) {
-        self.push(Output::Send { to, message });
+        use Message::{Answer, Ask, Inquire, Testimony};
+        // Opinions rest on no hard state, and would be too old after a slow write (D1).
+        if matches!(message, Ask { .. } | Answer { .. } | Inquire { .. } | Testimony { .. }) {
+            self.send_at_once(to, message);
+        } else {
+            self.push(Output::Send { to, message });
+        }
+    }
+
+    /// Sends a message that is true whether or not this node's changes are ever persisted.
+    pub(super) fn send_at_once(&mut self, to: Recipient, message: Message) {
+        self.outputs.push(Output::Send { to, message }, 0);
+    }
+
+    /// How long a write takes: as long as the last one, or as the present one has taken so far.
+    pub(super) fn write_time(&self) -> Duration {
+        match self.hard_state.writing() {
+            Some(_) => self.write_took.max(self.now.boot.saturating_sub(self.write_began)),
+            None => self.write_took,
+        }
     }
 
     /// Sends a message to every voter, including this one.

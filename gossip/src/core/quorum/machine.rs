@@ -91,6 +91,8 @@ impl<R: Register> Quorum<R> {
             duplicate: false,
             has_store: false,
             round_trip: Duration::ZERO,
+            write_began: now.boot,
+            write_took: Duration::ZERO,
             refused: 0,
             identity,
             settings,
@@ -203,6 +205,7 @@ impl<R: Register> Quorum<R> {
             self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
             self.cx.emit(Event::StorageFailed);
         }
+        self.cx.write_took = now.boot.saturating_sub(self.cx.write_began);
         self.cx.hard_state.on_written(succeeded);
         self.on_stored(before.as_deref());
         self.replay_deferred();
@@ -244,7 +247,9 @@ impl<R: Register> Quorum<R> {
 
     /// The next state to write. [`handle_written`](Self::handle_written) must follow.
     pub fn poll_write(&mut self) -> Option<&Durable> {
-        self.cx.hard_state.poll_write()
+        let durable = self.cx.hard_state.poll_write()?;
+        self.cx.write_began = self.cx.now.boot;
+        Some(durable)
     }
 
     /// The latest time at which to call [`handle_timeout`](Self::handle_timeout).

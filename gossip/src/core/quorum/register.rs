@@ -9,7 +9,7 @@ use super::hard_state::HardState;
 use super::message::{Message, Recipient};
 use super::output::{Output, Outputs};
 use crate::core::context::rng::Rng;
-use crate::core::paxos::{Paxos, PaxosContext, RegisterMessage};
+use crate::core::paxos::{Paxos, PaxosContext, RegisterMessage, Round};
 use crate::core::types::identity::{Incarnation, StorageId};
 use crate::core::view::{Delta, View};
 
@@ -42,6 +42,10 @@ pub trait Register: Debug {
 
     /// Whether the engine has a proposal in progress, or is backing off before a retry.
     fn is_busy(&self, now: Duration) -> bool;
+
+    /// Tells the engine how long this voter's writes take, so that it can wait for other voters
+    /// accordingly.
+    fn set_write_time(&mut self, _length: Duration) {}
 }
 
 /// The context of one call to a [`Register`].
@@ -67,7 +71,7 @@ pub struct RegisterContext<'a> {
 }
 
 impl RegisterContext<'_> {
-    /// Runs one step of the embedded engine. Its messages are held back until its ballots are
+    /// Runs one step of the embedded engine. Its votes are held back until its ballots are
     /// persisted.
     fn with_context<T>(&mut self, act: impl FnOnce(&mut PaxosContext<'_>) -> T) -> T {
         let mut cx = PaxosContext {
@@ -86,9 +90,17 @@ impl RegisterContext<'_> {
             self.journal.change(|durable| durable.ballots = ballots);
         }
         for (to, message) in messages {
+            // A request promises nothing, except that round 0 is never used again (P6).
+            let version = match &message {
+                RegisterMessage::Prepare { ballot } | RegisterMessage::Accept { ballot, .. }
+                    if ballot.round > Round::default() =>
+                {
+                    0
+                }
+                _ => self.journal.version(),
+            };
             let message = Message::Register { base: self.view.epoch, hash: self.hash, message };
-            self.outputs
-                .push(Output::Send { to: Recipient::Voter(to), message }, self.journal.version());
+            self.outputs.push(Output::Send { to: Recipient::Voter(to), message }, version);
         }
         result
     }
@@ -124,5 +136,9 @@ impl Register for Paxos {
 
     fn is_busy(&self, now: Duration) -> bool {
         self.in_progress(now)
+    }
+
+    fn set_write_time(&mut self, length: Duration) {
+        self.note_write_time(length);
     }
 }

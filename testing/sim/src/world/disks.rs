@@ -13,6 +13,8 @@ use crate::{MS, Nanos};
 pub struct Disks {
     /// How long a write takes, at least and at most.
     pub write_latency: (Nanos, Nanos),
+    /// How much longer it takes on each of these hosts.
+    pub slow: BTreeMap<usize, Nanos>,
     /// How many writes have begun.
     pub writes: u64,
     /// The write at which its host is to crash, and whether that write is durable by then.
@@ -27,6 +29,7 @@ impl Default for Disks {
     fn default() -> Self {
         Self {
             write_latency: (MS / 2, 5 * MS),
+            slow: BTreeMap::new(),
             writes: 0,
             crash_at: None,
             replaced: BTreeMap::new(),
@@ -131,6 +134,7 @@ impl World {
             return;
         }
         let takes = self.rng.between(self.disks.write_latency.0, self.disks.write_latency.1);
-        self.schedule(self.now + takes, Next::Written(index, starts));
+        let longer = self.disks.slow.get(&index).copied().unwrap_or_default();
+        self.schedule(self.now + takes + longer, Next::Written(index, starts));
     }
 }

@@ -47,6 +47,7 @@ mod rejoin_backoff;
 mod rollback;
 mod scale;
 mod sealed;
+mod slow_disks;
 mod state;
 mod store;
 mod support;
