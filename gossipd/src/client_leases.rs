@@ -29,8 +29,8 @@ use crate::clock::Moment;
 use crate::task::spawn;
 
 /// How long after the time limit the voters may still grant a free lease, so that a limit of zero
-/// can succeed. The command line waits for one second.
-const DECISION_TIME: Duration = Duration::from_millis(750);
+/// can succeed.
+pub(crate) const DECISION_TIME: Duration = Duration::from_millis(750);
 /// How often the agent checks during that time whether another node has been granted the lease.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 

@@ -36,6 +36,13 @@ impl Deadline {
         self.left().map_or(duration, |left| left.min(duration))
     }
 
+    /// The deadline for a request that is sent now, and that the agent may work on for `extra`
+    /// beyond the time that is left. Earlier steps do not count against its [`GRACE`].
+    #[cfg(any(target_os = "linux", test))]
+    pub(crate) fn extended(self, extra: Duration) -> Self {
+        Self::after(self.left().map(|left| left.saturating_add(extra)))
+    }
+
     /// Runs `work` until the deadline and its [`GRACE`] have passed. `None` if it has not finished
     /// by then.
     pub(crate) async fn run<T>(self, work: impl Future<Output = T>) -> Option<T> {
@@ -88,6 +95,16 @@ mod tests {
             assert_eq!(start.elapsed(), 3 * SECOND + GRACE);
         }
         assert_eq!(Deadline::after(Some(Duration::MAX)).left(), None);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_extended_deadline_has_its_whole_grace_after_a_slow_step() {
+        let deadline = Deadline::after(Some(Duration::ZERO));
+        sleep(GRACE / 2).await;
+        let start = Instant::now();
+        assert_eq!(deadline.extended(SECOND).run(pending::<()>()).await, None);
+        assert_eq!(start.elapsed(), SECOND + GRACE);
+        assert_eq!(Deadline::after(None).extended(SECOND).left(), None);
     }
 
     #[tokio::test(start_paused = true)]

@@ -16,6 +16,7 @@ use super::start::Context;
 use crate::answer::{Held, HeldState, Leases, Problem};
 use crate::cgroup;
 use crate::client::{Client, Deadline, in_path, in_query};
+use crate::client_leases::DECISION_TIME;
 use crate::clock::Moment;
 use crate::failure::Failure;
 use crate::task::spawn;
@@ -86,6 +87,9 @@ impl Session {
         // Resuming repeats the watchdog, so that a next agent that has none refuses.
         let watchdog = task.watchdog.map(|period| format!("&watchdog={}", in_query(period)));
         let path = format!("{}&renewals{}", path(task, id), watchdog.unwrap_or_default());
+        // The agent counts from this request, and its refusal must not look like its absence.
+        let deadline = deadline.extended(DECISION_TIME);
+        let client = client.until(deadline);
         let asked = Moment::now();
         let mut renewals =
             Renewals::open(client, Method::POST, &(path.clone() + &wait.unwrap_or_default()))
