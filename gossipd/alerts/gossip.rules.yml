@@ -34,7 +34,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: The disk of {{ $labels.instance }} takes nothing any more, so it neither votes nor vouches.
-      description: Free some space or replace the disk, and restart the member.
+      description: Its log says why. Free some space or file descriptors, or replace the disk.
   # These two wait only briefly, because leases end within the grace period: a minute by default.
   - alert: GossipStoreDown
     expr: gossip_store_up == 0

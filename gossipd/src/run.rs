@@ -10,6 +10,7 @@ use std::time::Duration;
 use gossip::error::{StartError, StopReason, Stopped};
 use gossip::exit::Handover;
 use gossip::report::Report;
+use gossip::voters::StorageState;
 use gossip::{Builder, Node};
 use tokio::net::TcpListener;
 use tokio::time::{sleep, timeout};
@@ -206,6 +207,10 @@ async fn notify(agent: Agent, systemd: Arc<Systemd>) {
                 && is_status(&entry.record.line.report)
             {
                 systemd.status(&entry.text);
+                if matches!(entry.record.line.report, Report::StorageFailed { .. }) {
+                    storage_recovered(agent.node()).await;
+                    systemd.status("the data directory can be written again");
+                }
             }
         }
     };
@@ -214,6 +219,13 @@ async fn notify(agent: Agent, systemd: Arc<Systemd>) {
         never = systemd.feed_watchdog(
             || async { agent.node().counters().await.is_ok() }
         ) => match never {},
+    }
+}
+
+/// Polls, because no event reports the end of a storage failure.
+async fn storage_recovered(node: &Node) {
+    while node.storage() == StorageState::Failed {
+        sleep(Duration::from_secs(1)).await;
     }
 }
 

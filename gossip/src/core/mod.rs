@@ -67,7 +67,8 @@
 //!    true, resolve the seeds' names again and pass the addresses to [`Node::set_seeds`].
 //! 5. Persist what [`Node::poll_write`] returns, and report the result to [`Node::handle_written`].
 //!    Until then the node holds back everything that depends on it. Pass the last state written as
-//!    [`Setup::durable`] at the next start. With a store, use [`Node::poll_store`] instead.
+//!    [`Setup::durable`] at the next start. A while after a failure, call [`Node::retry_write`].
+//!    With a store, use [`Node::poll_store`] instead.
 //! 6. Drain [`Node::poll_transmit`], and send the datagrams.
 //! 7. Drain [`Node::poll_event`].
 //! 8. If [`Node::poll_rejoin`] says so, persist the next incarnation, call [`Node::rejoin`], and go

@@ -21,6 +21,8 @@ use crate::core::crypto::{Entry, Keys};
 /// How often the file is read again. Less wakes an idle process more often, and more slows each
 /// step of a rotation.
 const READ_INTERVAL: Duration = Duration::from_secs(10);
+/// The same while the file cannot be read, so that a passing error is not reported for long.
+const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 /// A changed file is used once it has been stable for this long, because a partly written file may
 /// be a valid list. Less may fall between two writes, and more delays every reload.
 const SETTLE_TIME: Duration = Duration::from_millis(100);
@@ -164,7 +166,7 @@ fn watch_file(
     sender: &commands::WeakSender<Command>,
 ) {
     loop {
-        let answer = match asked.recv_timeout(READ_INTERVAL) {
+        let answer = match asked.recv_timeout(tracker.read_interval()) {
             Ok(answer) => Some(answer),
             Err(RecvTimeoutError::Timeout) => None,
             Err(RecvTimeoutError::Disconnected) => return,
@@ -207,6 +209,12 @@ impl ChangeTracker {
             entries: keys.entries().collect(),
             shorter: None,
         }
+    }
+
+    fn read_interval(&self) -> Duration {
+        // The writer of a list that lacks entries gets the whole interval to complete it.
+        let is_unreadable = matches!(self.last, Some(Err(_))) && self.shorter.is_none();
+        if is_unreadable { RETRY_INTERVAL } else { READ_INTERVAL }
     }
 
     fn fingerprint(&self, text: &Result<Text, KeyFileError>) -> Fingerprint {
@@ -286,6 +294,19 @@ mod tests {
         let text = keys.settled().expect("readable");
         writer.join().expect("written");
         assert!(text.ends_with(b"plain"));
+    }
+
+    #[test]
+    fn an_unreadable_file_is_soon_read_again_and_its_return_is_reported() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let keys = file(&dir, false);
+        let missing = (keys.text(), keys.read());
+        fs::write(&keys.path, KEY).expect("writable");
+        let mut tracker = ChangeTracker::new(&keys.read().expect("a list"));
+        assert!(tracker.should_report(&missing.0, &missing.1, false));
+        assert_eq!(tracker.read_interval(), RETRY_INTERVAL);
+        assert!(tracker.should_report(&keys.text(), &keys.read(), false));
+        assert_eq!(tracker.read_interval(), READ_INTERVAL);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
+use std::time::Duration;
 
 use tokio::sync::oneshot;
 
@@ -11,7 +12,15 @@ use super::storage::Storage;
 use crate::Incarnation;
 use crate::core::quorum::Durable;
 use crate::core::types::identity::StorageId;
+use crate::core::{Node as Core, Now};
 use crate::driver::disk_thread::Worker;
+
+/// The time from a failed write to the next attempt. With more, a single failure could let the
+/// vouchers of a default lease expire. Less keeps a broken disk busier.
+const RETRY_INTERVAL: Duration = Duration::from_millis(250);
+/// How often the write of a new incarnation is retried, which makes 10 s. The node answers nothing
+/// meanwhile, so after that it is better that it stops and says why.
+const INCARNATION_RETRIES: u32 = 40;
 
 /// The result of a write: the storage, and the new incarnation if the write started one.
 type Written = (Box<Storage>, Result<Option<Incarnation>, StorageError>);
@@ -28,6 +37,9 @@ pub(crate) struct Opened {
 pub(super) struct StorageWriter {
     state: StorageSlot,
     worker: Option<Worker>,
+    /// Whether the last write has failed. Only the first of a series is logged.
+    is_failing: bool,
+    retry_at: Option<Duration>,
 }
 
 /// The storage, or the write that is using it.
@@ -42,11 +54,31 @@ enum StorageSlot {
 
 impl StorageWriter {
     pub(super) fn new(opened: Option<Opened>) -> Self {
-        match opened {
+        let (state, worker) = match opened {
             Some(Opened { storage, worker }) => {
-                Self { state: StorageSlot::Idle(Box::new(storage)), worker: Some(worker) }
+                (StorageSlot::Idle(Box::new(storage)), Some(worker))
             }
-            None => Self { state: StorageSlot::None, worker: None },
+            None => (StorageSlot::None, None),
+        };
+        Self { state, worker, is_failing: false, retry_at: None }
+    }
+
+    /// Passes the outcome of a write to the core, and schedules the retry of a failed one.
+    pub(super) fn handle_written(&mut self, core: &mut Core, now: Now, succeeded: bool) {
+        core.handle_written(now, succeeded);
+        // A lost storage would never complete the retry.
+        self.retry_at = (!succeeded && self.is_idle()).then_some(now.boot + RETRY_INTERVAL);
+    }
+
+    /// When to call [`handle_timeout`](Self::handle_timeout).
+    pub(super) fn due(&self) -> Option<Duration> {
+        self.retry_at
+    }
+
+    pub(super) fn handle_timeout(&mut self, core: &mut Core, now: Now) {
+        if self.retry_at.is_some_and(|at| at <= now.boot) {
+            self.retry_at = None;
+            core.retry_write(now);
         }
     }
 
@@ -104,10 +136,15 @@ impl StorageWriter {
             return Poll::Ready(Err(StopReason::Lost));
         };
         self.state = StorageSlot::Idle(storage);
-        if let Err(error) = &outcome {
-            let source = std::error::Error::source(error).map(ToString::to_string);
-            tracing::error!(%error, source, "gossip.storage_failed");
+        match &outcome {
+            Err(error) if !self.is_failing => {
+                let source = std::error::Error::source(error).map(ToString::to_string);
+                tracing::error!(%error, source, "gossip.storage_failed");
+            }
+            Ok(_) if self.is_failing => tracing::info!("gossip.storage_recovered"),
+            _ => {}
         }
+        self.is_failing = outcome.is_err();
         Poll::Ready(outcome.map_err(|error| StopReason::Storage(Arc::new(error))))
     }
 
@@ -148,6 +185,22 @@ impl StorageWriter {
         self.begun(begun.ok_or(StopReason::Lost)?)
     }
 
+    /// Like [`next_incarnation`](Self::next_incarnation), but outlasts a passing error.
+    pub(super) async fn next_incarnation_with_retries(
+        &mut self,
+        seen: Incarnation,
+        rolled_back: bool,
+    ) -> Result<NextIncarnation, StopReason> {
+        for _ in 0..INCARNATION_RETRIES {
+            match self.next_incarnation(seen, rolled_back).await {
+                Err(StopReason::Storage(error)) if matches!(*error, StorageError::Io { .. }) => {}
+                outcome => return outcome,
+            }
+            tokio::time::sleep(RETRY_INTERVAL).await;
+        }
+        self.next_incarnation(seen, rolled_back).await
+    }
+
     async fn outcome(&mut self) -> Result<Option<Incarnation>, StopReason> {
         std::future::poll_fn(|cx| self.poll_outcome(cx)).await
     }
@@ -165,4 +218,37 @@ pub(super) struct NextIncarnation {
     pub(super) incarnation: Incarnation,
     /// `None` without a storage.
     pub(super) storage: Option<StorageId>,
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::time::{Instant, sleep};
+
+    use super::*;
+    use crate::NodeId;
+    use crate::driver::platform::Platform;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_new_incarnation_outlasts_a_passing_error_but_not_a_lasting_one() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let id = NodeId::new("n1").expect("a name");
+        let storage = Storage::open(Platform::default(), dir.path(), "c", &id, StorageId([1; 16]));
+        let (storage, worker) = (storage.expect("opens"), Worker::Tasks(Platform::default()));
+        let mut writer = StorageWriter::new(Some(Opened { storage, worker }));
+        let in_the_way = dir.path().join("state.tmp");
+        std::fs::create_dir(&in_the_way).expect("made");
+
+        let start = Instant::now();
+        let next = writer.next_incarnation_with_retries(Incarnation::FIRST, false).await;
+        assert!(matches!(next, Err(StopReason::Storage(_))), "{next:?}");
+        assert_eq!(start.elapsed().as_secs(), 10);
+
+        tokio::spawn(async {
+            sleep(Duration::from_secs(2)).await;
+            std::fs::remove_dir(in_the_way).expect("removed");
+        });
+        let next = writer.next_incarnation_with_retries(Incarnation::FIRST, false).await;
+        assert_eq!(next.expect("written").incarnation, Incarnation::FIRST.next());
+        assert_eq!(start.elapsed().as_secs(), 12);
+    }
 }

@@ -72,7 +72,7 @@ impl Node {
 
     /// Whether this node has stable storage, and whether that has failed. After a failure, which
     /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes
-    /// nor vouches until a restart.
+    /// nor vouches until a write succeeds. It tries four times a second.
     pub fn storage(&self) -> StorageState {
         self.shared.shared_status.storage()
     }

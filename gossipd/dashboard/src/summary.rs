@@ -123,10 +123,7 @@ fn own_problems(writer: &mut Writer, collector: &Collector) {
         _ => {}
     }
     if collector.storage == Some(Storage::Failed) {
-        writer.push(
-            Mood::Bad,
-            own().say(" has a failing disk: free some space or replace it, and restart the node"),
-        );
+        writer.push(Mood::Bad, own().say(" has a failing disk: free some space or replace it"));
     }
 }
 

@@ -59,7 +59,7 @@ pub(super) async fn ready(
     }
     if demands.quorum.0 {
         if node.storage() == StorageState::Failed {
-            return not("storage", "the disk has failed: repair it, and restart this member");
+            return not("storage", "the data directory cannot be written: the log says why");
         }
         let lost = (node.id().clone(), VoterCondition::DiskLost);
         if node.voter_health().await?.is_some_and(|votes| votes.voters.contains(&lost)) {

@@ -105,3 +105,33 @@ fn send_errors_reach_the_counters_the_metrics_and_the_doctor() {
     let count = metrics.lines().find_map(|line| line.strip_prefix("gossip_send_errors_total "));
     assert!(count.is_some_and(|count| count != "0"), "{metrics}");
 }
+
+/// The shortage also hits the listeners of the two agents.
+#[cfg(target_os = "linux")]
+#[test]
+fn voters_without_file_descriptors_are_named_and_recover() {
+    use rustix::process::{Pid, Resource, Rlimit, getrlimit, prlimit};
+
+    use crate::agents::eventually;
+
+    let [first, second, third] = Agent::three();
+    let usual = getrlimit(Resource::Nofile);
+    let set_limits = |limit| {
+        for agent in [&first, &second] {
+            prlimit(Some(Pid::from_child(&agent.process)), Resource::Nofile, limit).expect("ours");
+        }
+    };
+    set_limits(Rlimit { current: Some(3), ..usual });
+    let _unaccepted = first.connect();
+    let hold = |wait| third.run(&["lease", "hold", "job", "--wait", wait, "--", "true"]).status;
+    assert_eq!(hold("0").code(), Some(75));
+    eventually("the cause", || {
+        Findings::of(&third).about("voters")[0].starts_with("wrong: n1, n2: reachable, but cannot")
+    });
+
+    set_limits(usual);
+    assert!(hold("60s").success());
+    eventually("the recovery", || Findings::of(&first).about("voters")[0].starts_with("good"));
+    let storage = Findings::of(&first).about("storage");
+    assert!(storage[0].starts_with("note: it works again"), "{storage:?}");
+}

@@ -46,6 +46,8 @@ pub enum Fault {
     Lease(usize, u8),
     /// Every write to the host's disk fails from then on.
     DiskFails(usize),
+    /// Writes to the host's disk fail until the fault ends, and the driver retries them.
+    DiskFull(usize),
     /// Each write to the host's disk takes this much longer.
     SlowDisk(usize, Nanos),
     /// The host loses power at its next write: before the write is durable, or right after. It
@@ -151,6 +153,7 @@ impl Scenario {
         let scenario = if seed % 4 == 1 { scenario.with_exits() } else { scenario };
         let scenario = if seed % 11 == 10 { scenario.with_lossy_start() } else { scenario };
         let scenario = if seed % 3 == 1 { scenario.with_slow_disks() } else { scenario };
+        let scenario = if seed % 4 >= 2 { scenario.with_full_disks() } else { scenario };
         if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) {
             scenario.with_churn(&mut rng)
         } else if voters == 0 {
@@ -162,12 +165,30 @@ impl Scenario {
 
     /// Slows down the disks of some or all voters. The rest of the schedule stays the same.
     fn with_slow_disks(mut self) -> Self {
-        let (mut rng, interval) = (Rng::new(self.seed.rotate_left(16)), self.interval_ms * crate::MS);
+        let (mut rng, interval) =
+            (Rng::new(self.seed.rotate_left(16)), self.interval_ms * crate::MS);
         let from = rng.between(10, 100);
         for host in rng.index(3)..self.voters {
             let fault = Fault::SlowDisk(host, rng.between(interval, 20 * interval));
             self = self.with(from, from + 100, fault);
         }
+        self.faults.sort_by_key(|fault| fault.from);
+        self
+    }
+
+    /// Fills the disks of some or all voters for a while, in which a lease is requested. The rest
+    /// of the schedule stays the same.
+    fn with_full_disks(mut self) -> Self {
+        if self.voters == 0 {
+            return self;
+        }
+        let mut rng = Rng::new(self.seed.rotate_left(28));
+        let from = rng.between(0, 100);
+        for host in rng.index(3)..self.voters {
+            self = self.with(from, from + rng.between(20, 100), Fault::DiskFull(host));
+        }
+        let request = Fault::Lease(rng.index(self.hosts), 0);
+        self = self.with(from + 10, from + 60, request);
         self.faults.sort_by_key(|fault| fault.from);
         self
     }

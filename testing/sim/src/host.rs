@@ -121,6 +121,10 @@ pub struct Host {
     pub last_record: Option<Arc<Record>>,
     /// Whether writes fail.
     pub disk_fails: bool,
+    /// Whether they fail for the time being.
+    pub disk_full: bool,
+    /// Whether the last write of this incarnation has failed.
+    pub write_failed: bool,
     /// Whether the host has lost its original disk or that disk's contents.
     pub disk_replaced: bool,
     /// Whether the power fails at the next write; if so, whether after the write is durable
@@ -201,6 +205,8 @@ impl Host {
             starts: 0,
             last_record: None,
             disk_fails: false,
+            disk_full: false,
+            write_failed: false,
             disk_replaced: false,
             power_fails: None,
             crash_after_write: false,
@@ -314,6 +320,7 @@ impl Host {
         self.stored = incarnation.get();
         self.last_record = self.node.as_ref().map(|node| node.record().clone());
         self.writing = None;
+        self.write_failed = false;
         self.starts += 1;
         self.was_known = false;
         self.started = now;

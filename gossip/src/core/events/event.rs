@@ -351,11 +351,11 @@ pub enum Event {
         /// The reason.
         reason: Denial,
     },
-    /// Stable storage has failed, so this node neither votes nor vouches until it restarts.
+    /// Stable storage has failed, so this node neither votes nor vouches until a write succeeds.
     ///
-    /// Later views are not persisted, nor is the preceding one if its write was still pending. The
-    /// event occurs once; [`Node::storage`](crate::Node::storage) reports the failure for as long
-    /// as it lasts.
+    /// Until then views are not persisted, nor is the preceding one if its write was still pending.
+    /// Retries that fail do not repeat the event; [`Node::storage`](crate::Node::storage) reports
+    /// the failure for as long as it lasts.
     StorageFailed,
     /// In three consecutive surveys, the wall clock of this node or a neighbour was certainly more
     /// than [`clock_offset_max`](crate::ConfigBuilder::clock_offset_max) away from cluster time.

@@ -12,7 +12,7 @@ pub enum VoterCondition {
     /// Healthy: the voter is reachable and can vote.
     #[doc(alias = "Healthy")]
     Well,
-    /// This node does not hear from the voter.
+    /// This node does not hear from the voter, or lacks its voucher and cannot tell why.
     Silent,
     /// Storage lost: the node has a new storage id. Calling `change_voters` with the same names
     /// restores its vote.
@@ -73,8 +73,8 @@ impl fmt::Display for VoterHealth {
             (Silent, "not heard"),
             (
                 DiskFailed,
-                "reachable, but cannot write its state: free some space or replace the disk, and \
-                 restart",
+                "reachable, but cannot write its state: see its log, and free some space or file \
+                 descriptors, or replace the disk",
             ),
             (DiskLost, "has no vote, because its data directory has changed"),
         ] {

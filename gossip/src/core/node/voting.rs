@@ -14,10 +14,23 @@ impl Node {
     }
 
     /// Completes a [write](Self::poll_write). If it failed (`good` is false), the node reports that
-    /// once, and stops voting and vouching.
+    /// once, and stops voting and vouching. It writes no more, unless the driver calls
+    /// [`retry_write`](Self::retry_write).
     pub fn handle_written(&mut self, now: Now, good: bool) {
         self.advance(now);
         self.with_voting(|voting, env| voting.handle_written(env, good));
+    }
+
+    /// Asks for another attempt after a failed write: [`poll_write`](Self::poll_write) then returns
+    /// the newest state, and the node votes and vouches again once that is written. Returns false
+    /// if no failed write awaits a retry, or if the storage was rolled back.
+    ///
+    /// Write the whole state anew. Repeating only an fsync that has failed may report success for
+    /// data that the system has dropped.
+    pub fn retry_write(&mut self, now: Now) -> bool {
+        self.advance(now);
+        self.drain_voting();
+        self.voting.retry_write()
     }
 
     /// Runs voting when its timer is due, or an opinion has changed.

@@ -8,6 +8,7 @@ use super::leases::holder::Wanted;
 use super::machine::Quorum;
 use super::message::{Envelope, Message, Recipient, RequestKind};
 use super::register::Register;
+use super::vouchers::MissingVoucher;
 use crate::codec::Minor;
 use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::quorum_status::QuorumStatus;
@@ -191,7 +192,8 @@ impl<R: Register> Quorum<R> {
     }
 
     /// Whether the voters are expected to vouch for this node.
-    pub(crate) fn relies_on_vouchers(&self) -> bool {
+    #[doc(hidden)]
+    pub fn relies_on_vouchers(&self) -> bool {
         self.vouchers.are_expected(&self.leases)
     }
 
@@ -200,9 +202,14 @@ impl<R: Register> Quorum<R> {
         self.vouchers.drop_unrenewed(&mut self.cx, &mut self.leases);
     }
 
-    /// Whether this node has long been in quorum, but has no valid voucher from this voter.
-    pub(crate) fn lacks_voucher_from(&self, voter: &StorageId) -> bool {
-        self.vouchers.is_missing(&self.cx, voter)
+    /// Whether this node lacks a voucher that it expects from this voter.
+    pub(crate) fn missing_voucher(&self, voter: &StorageId) -> Option<MissingVoucher> {
+        self.vouchers.missing(&self.cx, &self.leases, voter)
+    }
+
+    /// Whether this node has been in quorum for so long that all voters should vouch for it.
+    pub(crate) fn is_steadily_in_quorum(&self) -> bool {
+        self.vouchers.is_steadily_in_quorum(&self.cx)
     }
 
     /// Whether this node is in quorum, and will have warned of the expiry by `then` unless new

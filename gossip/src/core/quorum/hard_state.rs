@@ -54,8 +54,8 @@ pub enum StorageState {
     /// Everything that was to be written has been written, or is being written.
     Good,
     /// A write has failed, or the storage was rolled back
-    /// ([`Refusal::Rewound`](crate::member::Refusal::Rewound)). This state lasts for the rest of
-    /// the incarnation.
+    /// ([`Refusal::Rewound`](crate::member::Refusal::Rewound)). The first lasts until a write
+    /// succeeds, and the second for the rest of the incarnation.
     Failed,
 }
 
@@ -71,8 +71,11 @@ pub struct HardState {
     written_version: u64,
     /// Whether there is stable storage. Without it, every change counts as written at once.
     disk: bool,
-    /// Whether a write has failed, after which this node neither votes nor vouches.
+    /// Whether a write has failed, and none has succeeded since. This node then neither votes nor
+    /// vouches.
     broken: bool,
+    /// Whether a failed write is waiting for its retry. Storage that was rolled back gets none.
+    may_retry: bool,
 }
 
 impl HardState {
@@ -87,6 +90,7 @@ impl HardState {
             written_version: 0,
             disk,
             broken: false,
+            may_retry: false,
         }
     }
 
@@ -159,7 +163,7 @@ impl HardState {
 
     /// The next state to write, if there is one and no other is being written.
     pub fn poll_write(&mut self) -> Option<&Durable> {
-        if self.in_flight.is_some() || self.broken || self.is_settled() {
+        if self.in_flight.is_some() || self.is_settled() {
             return None;
         }
         // One write covers all changes so far, since it holds the whole state.
@@ -186,14 +190,30 @@ impl HardState {
         if succeeded {
             self.written_version = version;
             self.written = durable;
+            self.broken = false;
         } else {
             self.give_up();
+            self.may_retry = true;
         }
+    }
+
+    /// After a failed write, makes the newest state the next to write. Returns whether it did.
+    pub(super) fn retry(&mut self) -> bool {
+        if !self.may_retry {
+            return false;
+        }
+        self.may_retry = false;
+        // Further changes wait for the storage again. So if the write succeeds, all that has taken
+        // effect is persisted.
+        self.disk = true;
+        self.version += 1;
+        true
     }
 
     /// Continues without storage. This node no longer votes or vouches.
     pub fn give_up(&mut self) {
         self.broken = true;
+        self.may_retry = false;
         self.disk = false;
         self.in_flight = None;
         // As on a node without storage, the newest view takes effect at once.

@@ -154,6 +154,7 @@ impl<R: Register> Quorum<R> {
     pub fn handle_timeout(&mut self, now: Now, observations: &dyn Observations) {
         self.advance(now);
         self.vouchers.forget_expired(now.into());
+        self.vouchers.note_entitlement(&self.cx, &self.leases);
         self.cx.update_round_trip(observations);
         if let Some(view) = self.cx.hard_state.view() {
             self.cx.exits.prune(view);
@@ -203,13 +204,21 @@ impl<R: Register> Quorum<R> {
             // Giving up on the storage releases all waiting outputs, so the messages that rely on
             // this write must go first (P1).
             self.cx.outputs.forget_unwritten(self.cx.hard_state.written_version());
-            self.cx.emit(Event::StorageFailed);
+            if !self.cx.hard_state.is_broken() {
+                self.cx.emit(Event::StorageFailed);
+            }
         }
         self.cx.write_took = now.boot.saturating_sub(self.cx.write_began);
         self.cx.hard_state.on_written(succeeded);
         self.on_stored(before.as_deref());
         self.replay_deferred();
         self.evaluate(observations);
+    }
+
+    /// After a failed write, lets [`poll_write`](Self::poll_write) return the newest state. Returns
+    /// whether it will.
+    pub fn retry_write(&mut self) -> bool {
+        self.cx.hard_state.retry()
     }
 
     /// Treats the storage as failed, because other nodes show that it was rolled back (I3). This

@@ -67,6 +67,7 @@ pub use leases::holder::Wanted;
 pub use machine::Quorum;
 pub(crate) use settings::LeaseConstraints;
 pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
+pub(crate) use vouchers::MissingVoucher;
 
 pub use crate::core::types::time::Moment;
 

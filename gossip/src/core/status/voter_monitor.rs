@@ -11,8 +11,8 @@ use crate::core::detection::Detection;
 use crate::core::events::event::Event;
 use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 use crate::core::membership::Membership;
-use crate::core::quorum::{Names, Quorum};
-use crate::core::types::identity::{Identity, NodeId, StorageId};
+use crate::core::quorum::{MissingVoucher, Names, Quorum};
+use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::view::{Epoch, VOTERS_MAX, View};
 use crate::wire::Minor;
 
@@ -181,6 +181,8 @@ pub(crate) struct HealthSources<'a> {
     pub(crate) quorum: &'a Quorum,
     /// The voters known to have been alive recently.
     pub(crate) in_touch: InTouch,
+    /// Whether a missing voucher counts against its voter.
+    pub(crate) requires_vouchers: bool,
 }
 
 impl HealthSources<'_> {
@@ -230,16 +232,28 @@ impl HealthSources<'_> {
         if !heard || !view.is_good(name, slot.incarnation()) || self.detection.doubts(key) {
             return VoterCondition::Silent;
         }
-        if !self.quorum.lacks_voucher_from(storage) {
+        let missing = self.quorum.missing_voucher(storage);
+        if missing.is_none() || !self.requires_vouchers {
             return VoterCondition::Well;
         }
+        let withholds = missing == Some(MissingVoucher::Overdue) && self.answers(cx, view, key);
         // A voter that answers but gives no vouchers probably has a failed disk, unless others
         // suspect it or a store replaces the disks.
-        if slot.suspected_by > 0 || has_store {
+        if !withholds || slot.suspected_by > 0 || has_store {
             VoterCondition::Silent
         } else {
             VoterCondition::DiskFailed
         }
+    }
+
+    /// Whether a voter acknowledges this node's heartbeats, and has no later view, which could
+    /// suspend this node.
+    fn answers(&self, cx: &Context, view: &View, key: Key) -> bool {
+        let Some(peer) = self.detection.peers().get(key) else { return false };
+        // A voucher that came with such an acknowledgement would still be valid.
+        let is_recent = |at| cx.now.boot < at + view.vouch_for.get() / 2;
+        peer.acks.advanced_at().is_some_and(is_recent)
+            && peer.notes.views.stored() <= Some(view.epoch)
     }
 }
 

@@ -33,6 +33,12 @@ const RANK_INTERVALS: u32 = 20;
 /// `SETTLE_INTERVALS`. With fewer, a slow candidate would be skipped. With more, a silent one
 /// blocks the change for longer.
 const REPLY_TIMEOUTS: u32 = 15;
+/// The same in requests to a store, if those take longer. The registrations of five candidates
+/// conflict, so they need a read and a write each in sequence, and the voter must read them.
+const REPLY_REQUESTS: u32 = 12;
+/// The requests to a store that a failover needs: a read, the suspension, the eviction and the
+/// grant. A candidate's registration would conflict with them.
+const FAILOVER_REQUESTS: u32 = 4;
 
 /// The values that a node itself gives to [`Metadata::VOTER`].
 pub(super) const LEAVING: &str = "leaving";
@@ -139,7 +145,7 @@ impl Voting {
     /// Updates the list of unhealthy voters. Returns the number of healthy voters before this one.
     fn note_unhealthy(&mut self, env: &Surroundings<'_>) -> u32 {
         let earlier = std::mem::take(&mut self.auto_voters.unhealthy);
-        let Some(health) = self.voter_health(env.cx, env.membership, env.detection) else {
+        let Some(health) = self.health_for_replacement(env) else {
             return 0;
         };
         let mut rank = None;
@@ -172,7 +178,8 @@ impl Voting {
         // Otherwise a voter is replaced after its eviction and the next grant, which a joint
         // configuration would delay.
         let delay = if self.has_store() || is_leaving {
-            view.vouch_for.get() + 2 * config.ballot_timeout
+            let usual = view.vouch_for.get() + 2 * config.ballot_timeout;
+            usual.max(FAILOVER_REQUESTS * self.store_latency(env.cx))
         } else {
             config.replace_voter_after
         };
@@ -238,6 +245,8 @@ impl Voting {
     ) -> bool {
         let now = env.cx.now.boot;
         let config = &env.cx.config;
+        let timeout = (REPLY_TIMEOUTS * config.ballot_timeout)
+            .max(REPLY_REQUESTS * self.store_latency(env.cx));
         let auto = &mut self.auto_voters;
         auto.asked = match (auto.asked.take(), names) {
             (None, None) => return false,
@@ -245,7 +254,6 @@ impl Voting {
             (Some((asked, since)), Some(names)) if asked == names => Some((asked, since)),
             (_, Some(names)) => Some((names, now)),
         };
-        let timeout = REPLY_TIMEOUTS * config.ballot_timeout;
         if let Some((names, _)) = auto.asked.take_if(|(_, since)| now >= *since + timeout) {
             for name in names.keys() {
                 let votes = view.electorate.voters.iter().any(|(_, voter)| voter == name);

@@ -155,6 +155,10 @@ impl Voting {
         self.quorum.poll_write()
     }
 
+    pub(crate) fn retry_write(&mut self) -> bool {
+        self.quorum.retry_write()
+    }
+
     pub(crate) fn handle_written(&mut self, env: &Surroundings<'_>, succeeded: bool) {
         let (quorum, observations) = self.quorum_and_observations(env);
         quorum.handle_written(env.cx.now, &observations, succeeded);

@@ -71,9 +71,26 @@ impl Voting {
         membership: &Membership,
         detection: &Detection,
     ) -> Option<VoterHealth> {
-        let Self { quorum, verdicts, .. } = self;
-        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
-        Some(sources.votes(cx, quorum.view()?))
+        Some(self.health_sources(membership, detection).votes(cx, self.view()?))
+    }
+
+    /// The health by which voters are replaced. A node that lacks most vouchers may be the cause
+    /// itself, or the store may be, so that is no reason to replace a voter.
+    pub(super) fn health_for_replacement(&self, env: &Surroundings<'_>) -> Option<VoterHealth> {
+        let sources = HealthSources {
+            requires_vouchers: self.quorum.is_steadily_in_quorum(),
+            ..self.health_sources(env.membership, env.detection)
+        };
+        Some(sources.votes(env.cx, self.view()?))
+    }
+
+    fn health_sources<'a>(
+        &'a self,
+        membership: &'a Membership,
+        detection: &'a Detection,
+    ) -> HealthSources<'a> {
+        let (quorum, in_touch) = (&self.quorum, self.verdicts.in_touch);
+        HealthSources { membership, detection, quorum, in_touch, requires_vouchers: true }
     }
 
     /// Reports the voters' health and any missing requested voters, and readmits voters that have
@@ -81,7 +98,13 @@ impl Voting {
     pub(crate) fn update_voter_health(&mut self, env: &mut Surroundings<'_>, view: &View) -> bool {
         let Self { quorum, verdicts, health, .. } = self;
         let Surroundings { cx, membership, detection, .. } = env;
-        let sources = HealthSources { membership, detection, quorum, in_touch: verdicts.in_touch };
+        let sources = HealthSources {
+            membership,
+            detection,
+            quorum,
+            in_touch: verdicts.in_touch,
+            requires_vouchers: true,
+        };
         health.update(cx, view, &sources);
         health.report_missing_voters(
             cx,

@@ -109,14 +109,18 @@ fn write(dir: &Path, bytes: &[u8]) -> Result<(), StorageError> {
         let at = at.to_owned();
         move |e| StorageError::io(action, &at, e)
     };
+    // Only Unix can fsync a directory. It is opened first, so that a lack of file descriptors
+    // cannot fail the write after the rename.
+    #[cfg(unix)]
+    let directory = File::open(dir).map_err(fail("open", dir))?;
+    // This truncates what a failed write has left, whose pages a second fsync might skip.
     let mut file = File::create(&temporary).map_err(fail("create", &temporary))?;
     file.write_all(bytes).map_err(fail("write", &temporary))?;
     file.sync_all().map_err(fail("sync", &temporary))?;
     // The rename comes after the fsync, so a crash leaves either the old file or the complete new
     // one.
     fs::rename(&temporary, &path).map_err(fail("replace", &path))?;
-    // Only Unix can fsync a directory.
     #[cfg(unix)]
-    File::open(dir).and_then(|d| d.sync_all()).map_err(fail("sync the directory", dir))?;
+    directory.sync_all().map_err(fail("sync the directory", dir))?;
     Ok(())
 }

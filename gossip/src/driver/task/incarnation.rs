@@ -35,7 +35,7 @@ impl Task {
         let rolled_back = self.core.is_rolled_back();
         let next = tokio::select! {
             biased;
-            next = self.writer.next_incarnation(seen, rolled_back) => next?,
+            next = self.writer.next_incarnation_with_retries(seen, rolled_back) => next?,
             // Other commands wait for the new incarnation.
             _ = self.handles.shutdown.wait_for(|shutdown| *shutdown) => return Err(StopReason::Shutdown),
         };

@@ -150,7 +150,7 @@ impl Task {
                 Err(error) => return StopReason::Socket(Arc::new(error)),
             }
             if let Wake::Written(ok) = wake {
-                self.core.handle_written(self.clocks.now(), ok);
+                self.writer.handle_written(&mut self.core, self.clocks.now(), ok);
             }
             if let Wake::Store(reply) = wake {
                 self.core.note_wall_clock(self.clocks.wall(), self.clocks.boot());
@@ -166,7 +166,7 @@ impl Task {
         }
     }
 
-    /// Handles the core's timeout, resolves seed names and ends readiness, each if it is due.
+    /// Handles the timeouts of the core and of the other parts, each if it is due.
     fn on_alarm(&mut self) {
         let now = self.clocks.now();
         // The alarm also fires for the deadlines of other parts, and sometimes early.
@@ -175,6 +175,7 @@ impl Task {
         }
         self.seeds.handle_timeout(now.boot, &mut self.core, &self.clocks);
         self.readiness.handle_timeout(&mut self.core, now);
+        self.writer.handle_timeout(&mut self.core, now);
         self.exclusions.update(&self.core, now.boot);
     }
 }

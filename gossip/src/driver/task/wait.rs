@@ -59,6 +59,7 @@ impl Task {
             self.readiness.due(),
             self.core.poll_timeout(),
             self.writes.due(),
+            self.writer.due(),
         ];
         deadlines.into_iter().flatten().fold(now + WAIT_MAX, Duration::min)
     }

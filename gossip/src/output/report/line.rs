@@ -487,7 +487,7 @@ pub enum Report {
         /// Why.
         reason: DenialReason,
     },
-    /// The disk has failed: the node neither votes nor gives vouchers any more.
+    /// The disk has failed: the node neither votes nor gives vouchers until a write succeeds.
     #[non_exhaustive]
     StorageFailed {
         /// The node that prints the line.

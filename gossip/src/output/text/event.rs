@@ -278,7 +278,7 @@ fn advice(event: &Event) -> Option<&'static str> {
         Event::LeaseLengthUnfit { .. } => {
             "change the lease length of the cluster, or restore this node's former settings"
         }
-        Event::StorageFailed => "repair the disk, and restart the node",
+        Event::StorageFailed => "free some space or file descriptors, or repair the disk",
         Event::Lagged { .. } => "read the state again",
         #[cfg(feature = "seal")]
         Event::KeyUnknown { .. } => {

@@ -93,4 +93,9 @@ async fn a_voter_whose_disk_fails_says_so_and_goes_on_watching() {
     );
     assert_eq!(nodes[1].members().await.expect("runs").len(), 3);
     assert!(nodes[0].members().await.expect("runs").len() == 3, "no node has left");
+
+    std::fs::remove_dir(&in_the_way).expect("removed");
+    until("a write", async || nodes[1].storage() == StorageState::Good).await;
+    soon("the end", nodes[2].shutdown()).await;
+    drop(soon("a grant", nodes[0].acquire("third")).await.expect("granted: it votes again"));
 }

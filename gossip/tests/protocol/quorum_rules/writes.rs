@@ -32,8 +32,7 @@ fn after_a_write(good: bool) -> Bench {
     voter
 }
 
-/// What the voter had to remember of its vouchers, promises and certificates is not on the disk,
-/// and the next write would do no better.
+/// What the voter had to remember of its vouchers, promises and certificates is not on the disk.
 #[test]
 fn after_a_failed_write_no_voucher_is_given() {
     for good in [true, false] {
@@ -158,6 +157,41 @@ fn a_failed_disk_can_be_asked_for_as_long_as_it_is_failed() {
     rewound.quorum.disable_storage();
     assert_eq!(rewound.quorum.storage(), StorageState::Failed);
     assert_eq!(Bench::new("x", 0, 1).quorum.storage(), StorageState::None);
+}
+
+#[test]
+fn a_promise_leaves_only_after_a_retry_has_stored_it() {
+    let mut voter = after_a_write(false);
+    let promises = |voter: &mut Bench| {
+        voter.hear_register(RegisterMessage::Prepare { ballot: first_ballot() });
+        let outputs = voter.outputs();
+        outputs
+            .iter()
+            .any(|it| matches!(it, Output::Send { message: Message::Register { .. }, .. }))
+    };
+    for good in [false, true] {
+        assert!(voter.quorum.poll_write().is_none(), "only the driver starts a retry");
+        assert!(voter.quorum.retry_write());
+        assert_ne!(voter.quorum.poll_write().expect("a retry").ballots, Default::default());
+        assert!(!promises(&mut voter));
+        voter.quorum.handle_written(Now::from(voter.now), &voter.sees, good);
+        assert_eq!(promises(&mut voter), good);
+    }
+    assert_eq!(voter.quorum.storage(), StorageState::Good);
+}
+
+/// I3: no write brings back the promises that it has lost.
+#[test]
+fn storage_that_was_rolled_back_gets_no_retry() {
+    let mut voter = after_a_write(false);
+    assert!(voter.quorum.retry_write() && voter.quorum.poll_write().is_some());
+    voter.quorum.disable_storage();
+    voter.quorum.handle_written(Now::from(voter.now), &voter.sees, true);
+    assert_eq!(voter.quorum.storage(), StorageState::Failed);
+
+    let mut voter = after_a_write(false);
+    voter.quorum.disable_storage();
+    assert!(!voter.quorum.retry_write());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Checks of the cluster: voters, leases, clocks and keys.
 
-use gossip::report::{QuorumStatus, Report, VoterCondition};
+use gossip::report::{QuorumStatus, Report, Storage, VoterCondition};
 
 use super::finding::Finding;
 use super::input::AgentState;
@@ -12,6 +12,7 @@ const RECENT: f64 = 600.0;
 
 pub(super) fn check(state: &AgentState) -> Vec<Finding> {
     let mut findings = vec![quorum_status(state), voters(state), clock(state), keys(state)];
+    findings.extend(storage(state));
     findings.extend(readiness(state));
     findings.extend(connectivity(state));
     findings.extend(exclusions(state));
@@ -26,7 +27,7 @@ fn quorum_status(state: &AgentState) -> Finding {
     match state.own.standing {
         QuorumStatus::Isolated => Finding::wrong(
             CHECK,
-            "no majority of the voters hears this member: look at its network, and at the voters",
+            "no majority of the voters vouches for this member: see its network, and the voters",
         ),
         QuorumStatus::Evicted => Finding::wrong(
             CHECK,
@@ -44,6 +45,20 @@ fn quorum_status(state: &AgentState) -> Finding {
         }
         _ => Finding::good(CHECK, "this member knows the cluster"),
     }
+}
+
+fn storage(state: &AgentState) -> Option<Finding> {
+    const CHECK: &str = "storage";
+    if state.own.storage == Storage::Failed {
+        let message = "this member cannot write its data directory, and keeps trying: see its log, \
+                       and free some space or file descriptors, or replace the disk";
+        return Some(Finding::wrong(CHECK, message));
+    }
+    let mut recent = state.events.iter().filter(|event| time::now() - event.time < RECENT);
+    let failure =
+        recent.rfind(|event| matches!(event.line.report, Report::StorageFailed { .. }))?;
+    let ago = time::ago(failure.time);
+    Some(Finding::note(CHECK, format!("it works again after a failed write ({ago}): see the log")))
 }
 
 fn readiness(state: &AgentState) -> Option<Finding> {
@@ -252,9 +267,6 @@ fn events(state: &AgentState) -> Vec<Finding> {
             }
             Report::ClocksDisagree { message, .. } | Report::DuplicateCluster { message, .. } => {
                 message.clone()
-            }
-            Report::StorageFailed { .. } => {
-                "the disk has failed: repair it, and restart the agent".to_owned()
             }
             _ => return None,
         };

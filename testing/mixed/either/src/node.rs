@@ -7,7 +7,7 @@ use std::time::Duration;
 use today::core::quorum::{Durable, Moment, Wanted};
 use today::core::{DATAGRAM_MAX, Member, Now, Rejoin, RejoinSetup, Setup, Transmit};
 use today::lease::{Epoch, LeaseName};
-use today::voters::{QuorumStatus, View};
+use today::voters::{QuorumStatus, View, VoterHealth};
 use today::wire::Minor;
 use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
@@ -171,6 +171,16 @@ impl Node {
 
     pub fn handle_written(&mut self, now: Now, good: bool) {
         either!(self, handle_written(now, good));
+    }
+
+    /// No release retries a write.
+    pub fn retry_write(&mut self, now: Now) -> bool {
+        split!(self, node => node.retry_write(now), false)
+    }
+
+    /// The releases call voters well without evidence, so their reports are not checked.
+    pub fn voter_health(&self) -> Option<VoterHealth> {
+        split!(self, node => node.voter_health(), None)
     }
 
     pub fn poll_write(&mut self) -> Option<&Durable> {
@@ -415,6 +425,11 @@ impl<'a> Quorum<'a> {
 
     pub fn holds(self, lease: &LeaseName) -> Option<Epoch> {
         split!(self.0, node => node.quorum().holds(lease), node.holds(lease))
+    }
+
+    /// The releases do not tell.
+    pub fn relies_on_vouchers(self) -> bool {
+        split!(self.0, node => node.quorum().relies_on_vouchers(), false)
     }
 
     pub fn lease_until(self) -> Moment {

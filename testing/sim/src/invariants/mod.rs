@@ -20,6 +20,7 @@ pub mod state;
 pub(crate) mod store;
 pub mod suspensions;
 pub mod views;
+pub mod voter_health;
 
 use gossip::Event;
 
@@ -35,6 +36,7 @@ use self::membership::{HonestOpinions, OwnPause, OwnerWrites};
 use self::state::{CopiesWereStates, LeaversHandOver};
 use self::suspensions::SuspectedByMajority;
 use self::views::OneViewChain;
+use self::voter_health::NoFalseSpareVoter;
 use crate::Nanos;
 use crate::world::World;
 
@@ -56,6 +58,7 @@ pub struct Checks {
     clock_bounds: ClockBounds,
     copies_were_states: CopiesWereStates,
     leavers_hand_over: LeaversHandOver,
+    no_false_spare_voter: NoFalseSpareVoter,
 }
 
 impl Checks {
@@ -76,6 +79,7 @@ impl Checks {
             clock_bounds: ClockBounds::now_and_then(),
             copies_were_states: CopiesWereStates::default(),
             leavers_hand_over: LeaversHandOver::default(),
+            no_false_spare_voter: NoFalseSpareVoter::default(),
         }
     }
 }
@@ -98,6 +102,7 @@ impl Check for Checks {
             &mut self.clock_bounds,
             &mut self.copies_were_states,
             &mut self.leavers_hand_over,
+            &mut self.no_false_spare_voter,
         ];
         CommandsAreAlone.after(world, host, events)?;
         all.into_iter().try_for_each(|check| check.after(world, host, events))

@@ -8,6 +8,9 @@ use gossip::member::StorageId;
 use super::{Next, Step, World};
 use crate::{MS, Nanos};
 
+/// The time from a failed write to the next attempt, as in the driver.
+const RETRY_INTERVAL: Nanos = 250 * MS;
+
 /// What all disks have in common. The contents of each are in its host.
 #[derive(Debug, Clone)]
 pub struct Disks {
@@ -66,7 +69,8 @@ impl World {
             return Step::Nothing;
         }
         let Some(durable) = host.writing.take() else { return Step::Nothing };
-        let good = !host.disk_fails;
+        let good = !host.disk_fails && !host.disk_full;
+        host.write_failed = !good;
         if good {
             host.durable = durable;
         }
@@ -78,6 +82,29 @@ impl World {
         let now = host.now(self.now);
         if let Some(node) = &mut host.node {
             node.handle_written(now, good);
+        }
+        if !good && !host.disk_fails {
+            self.schedule(self.now + RETRY_INTERVAL, Next::RetryWrite(index, starts));
+        }
+        Step::Host(index, self.drain(index))
+    }
+
+    pub(super) fn retry_write(&mut self, index: usize, starts: u64) -> Step {
+        let host = &self.hosts[index];
+        if host.starts != starts || !host.is_up() {
+            return Step::Nothing;
+        }
+        if host.paused {
+            self.schedule(self.now + RETRY_INTERVAL, Next::RetryWrite(index, starts));
+            return Step::Nothing;
+        }
+        self.read_inbox(index, self.now);
+        let host = &mut self.hosts[index];
+        let now = host.now(self.now);
+        let retries = host.node.as_mut().is_some_and(|node| node.retry_write(now));
+        if !retries {
+            // For a node of an earlier release, every failure is final.
+            host.disk_fails = true;
         }
         Step::Host(index, self.drain(index))
     }

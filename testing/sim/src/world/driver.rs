@@ -145,6 +145,7 @@ impl World {
         // The driver waits for the write in progress.
         if let Some(durable) = host.writing.take()
             && !host.disk_fails
+            && !host.disk_full
         {
             host.durable = durable;
         }

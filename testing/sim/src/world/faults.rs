@@ -70,6 +70,7 @@ impl World {
                 return vec![host];
             }
             &Fault::DiskFails(host) => self.hosts[host].disk_fails = true,
+            &Fault::DiskFull(host) => self.hosts[host].disk_full = true,
             &Fault::SlowDisk(host, longer) => _ = self.disks.slow.insert(host, longer),
             &Fault::PowerFails { host, after } => self.hosts[host].power_fails = Some(after),
             &Fault::Slew(host, ppm) => self.hosts[host].slew(now, f64::from(ppm)),
@@ -157,6 +158,7 @@ impl World {
                 let now = self.now;
                 self.hosts[host].clock.set_rate(now, 0.0);
             }
+            Fault::DiskFull(host) => self.hosts[host].disk_full = false,
             Fault::SlowDisk(host, _) => _ = self.disks.slow.remove(&host),
             Fault::LaggingName => self.faults.name_lags = false,
             Fault::Starve(host, _) => self.hosts[host].starved = 0,

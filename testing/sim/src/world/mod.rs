@@ -56,6 +56,8 @@ pub enum Next {
     Dispatch(usize),
     /// A host's disk has completed the write that this run of its node requested.
     Written(usize, u64),
+    /// This run of a host's node retries a failed write.
+    RetryWrite(usize, u64),
     /// A host that crashed at a write starts again.
     Restart(usize),
     /// A number whose meaning is up to the caller of `World::step`.
@@ -173,6 +175,7 @@ impl World {
             Next::ReadSocket(index) => self.read_socket(index, at),
             Next::Dispatch(machine) => self.dispatch(machine),
             Next::Written(index, starts) => self.written(index, starts),
+            Next::RetryWrite(index, starts) => self.retry_write(index, starts),
             Next::Restart(index) => self.restart(index),
             Next::Deliver(packet) => self.deliver(packet),
             Next::Refuse(refusal) => self.deliver_refusal(refusal),

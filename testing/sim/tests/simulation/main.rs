@@ -19,6 +19,7 @@ mod cluster_version;
 mod detection_time;
 mod exits;
 mod fingerprint;
+mod full_disks;
 mod full_tombstones;
 mod handover;
 mod heartbeat_rate;

@@ -21,10 +21,19 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
 use crate::core::view::{Epoch, LeaseLength, View};
 
-/// After how many lease lengths in quorum a voter's voucher counts as missing. A majority is enough
-/// to enter the quorum, so the other voters need some time to follow. A longer wait would only hide
-/// a voter that does not vouch.
-const MISSING_AFTER_LEASES: u32 = 2;
+/// After how many lease lengths a voucher that this node is entitled to is overdue. The voters need
+/// some time to learn of the node, or of its request. A longer wait would only hide a voter that
+/// does not vouch.
+const OVERDUE_AFTER_LEASES: u32 = 2;
+
+/// How this node lacks the voucher of a voter.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MissingVoucher {
+    /// A working voter that hears this node would have given one by now.
+    Overdue,
+    /// This node is not in quorum, and may be the cause itself: it is new, suspended or evicted.
+    Unexplained,
+}
 
 #[derive(Debug, Clone)]
 pub(crate) struct Vouchers {
@@ -34,6 +43,8 @@ pub(crate) struct Vouchers {
     /// Whether this node always exchanges heartbeats with the voters, not only while it needs a
     /// lease.
     renews: bool,
+    /// When this node was last seen not to be entitled to vouchers, or dropped them.
+    entitled_since: Moment,
     /// The status at the last update, and since when it has been the same.
     status: QuorumStatus,
     since: Moment,
@@ -53,6 +64,7 @@ impl Vouchers {
             received: Vouched::default(),
             lifecycle: Lifecycle::default(),
             renews: true,
+            entitled_since: cx.now.into(),
             status: QuorumStatus::default(),
             since: Moment::default(),
             due: None,
@@ -118,12 +130,47 @@ impl Vouchers {
         self.due.is_some_and(|due| self.warned || due < then)
     }
 
-    pub(super) fn is_missing(&self, cx: &Context, voter: &StorageId) -> bool {
-        let Some(view) = cx.view() else { return false };
-        self.renews
-            && self.in_quorum_for(cx, MISSING_AFTER_LEASES * view.vouch_for.get())
-            && view.is_good(&cx.identity.id, cx.identity.incarnation)
-            && !self.received.counts(voter, view.electorate.since, cx.now.into())
+    /// Whether this node has been in quorum for so long that all voters should have followed.
+    pub(super) fn is_steadily_in_quorum(&self, cx: &Context) -> bool {
+        self.in_quorum_for(cx, OVERDUE_AFTER_LEASES * cx.lease_length())
+    }
+
+    /// Whether every working voter should vouch for this node.
+    fn is_entitled(&self, cx: &Context, leases: &Leases) -> bool {
+        self.are_expected(leases)
+            && self.status != QuorumStatus::Evicted
+            && !cx.duplicate
+            && cx.view().is_some_and(|view| view.is_good(&cx.identity.id, cx.identity.incarnation))
+    }
+
+    /// Called at least once per interval.
+    pub(super) fn note_entitlement(&mut self, cx: &Context, leases: &Leases) {
+        if !self.is_entitled(cx, leases) {
+            self.entitled_since = cx.now.into();
+        }
+    }
+
+    pub(super) fn missing(
+        &self,
+        cx: &Context,
+        leases: &Leases,
+        voter: &StorageId,
+    ) -> Option<MissingVoucher> {
+        let (view, now) = (cx.view()?, cx.now.into());
+        if !self.are_expected(leases) || self.received.counts(voter, view.electorate.since, now) {
+            return None;
+        }
+        let is_entitled = self.is_entitled(cx, leases);
+        let overdue_at = self.entitled_since.plus(OVERDUE_AFTER_LEASES * cx.lease_length());
+        if is_entitled && overdue_at.passed_on_both(now) {
+            return Some(MissingVoucher::Overdue);
+        }
+        // Beyond a full mesh, each request for a lease begins without vouchers.
+        let has_just_asked = is_entitled && !self.renews;
+        if self.status == QuorumStatus::InQuorum || has_just_asked {
+            return None;
+        }
+        Some(MissingVoucher::Unexplained)
     }
 
     pub(super) fn give(
@@ -175,6 +222,7 @@ impl Vouchers {
     pub(super) fn drop_received(&mut self, cx: &mut Context, leases: &mut Leases) {
         if let Some(view) = cx.view() {
             self.received = Vouched::default();
+            self.entitled_since = cx.now.into();
             // Later vouchers count only under a configuration that is known.
             self.received.adopt(view);
             self.update_status(cx, leases);

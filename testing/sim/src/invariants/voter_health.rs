@@ -1,0 +1,67 @@
+//! The checker of what nodes report about the voters' health.
+
+use std::collections::BTreeMap;
+
+use gossip::Event;
+use gossip::member::StorageId;
+
+use super::Check;
+use crate::Nanos;
+use crate::world::World;
+
+/// How many lease lengths a node has to notice that a voter is lost.
+const LEASES_TO_NOTICE: Nanos = 3;
+
+/// Three lease lengths after most voters have stopped, been cut off or lost their storage, no
+/// running node that expects vouchers reports a spare voter.
+#[derive(Debug, Clone, Default)]
+pub struct NoFalseSpareVoter(BTreeMap<usize, LostVoters>);
+
+/// The voters that cannot vouch for one host.
+#[derive(Debug, Clone, Default)]
+struct LostVoters {
+    since: BTreeMap<StorageId, Nanos>,
+    checked: Nanos,
+}
+
+impl Check for NoFalseSpareVoter {
+    fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
+        let own = &world.hosts[host];
+        let (Some(node), Some(view)) = (&own.node, world.view(host)) else { return Ok(()) };
+        if !own.is_up() || own.paused || !node.quorum().relies_on_vouchers() {
+            self.0.remove(&host);
+            return Ok(());
+        }
+        let lost = self.0.entry(host).or_default();
+        // Voters may have worked while this host did not run.
+        if world.now > lost.checked + 2 * world.interval() {
+            lost.since.clear();
+        }
+        lost.checked = world.now;
+
+        let voters = &view.electorate.voters;
+        lost.since.retain(|voter, _| voters.get(voter).is_some());
+        for voter in voters.keys() {
+            if can_vouch(world, voter, host) {
+                lost.since.remove(voter);
+            } else {
+                lost.since.entry(*voter).or_insert(world.now);
+            }
+        }
+        let limit = LEASES_TO_NOTICE * view.vouch_for.get().as_nanos() as Nanos;
+        let count = lost.since.values().filter(|&&since| world.now >= since + limit).count();
+        if 2 * count > voters.len()
+            && let Some(health) = node.voter_health()
+            && health.may_fail().is_some_and(|spare| spare > 0)
+        {
+            return Err(format!("n{host} has long lost {count} voters, but reports: {health}"));
+        }
+        Ok(())
+    }
+}
+
+fn can_vouch(world: &World, voter: &StorageId, receiver: usize) -> bool {
+    let Some(index) = world.hosts.iter().position(|host| host.disk == *voter) else { return false };
+    let host = &world.hosts[index];
+    host.is_up() && !host.paused && !host.write_failed && world.network.connects(index, receiver)
+}
