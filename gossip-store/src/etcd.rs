@@ -13,13 +13,11 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use crate::endpoint::{self, Endpoint, Failure, Response, call_timeout};
+use crate::endpoint_timeouts::{Access, ENDPOINT_TIMEOUT_MIN, EndpointTimeouts};
 use crate::error::SetupError;
 use crate::file;
 use crate::tls::Tls;
 
-/// How long one of several endpoints may take before the next is tried, unless they have all been
-/// slow.
-const ENDPOINT_TIMEOUT_MIN: Duration = Duration::from_secs(2);
 /// With `--listen-client-http-urls`, etcd's client port closes every connection that is not gRPC.
 const GRPC_ONLY: &str = "; if etcd has --listen-client-http-urls, give that port";
 
@@ -74,7 +72,7 @@ pub struct Etcd {
     login: Login,
     /// How long one call may take, and how long one of several endpoints may take within it.
     timeout: Duration,
-    endpoint_timeout: Duration,
+    endpoint_timeouts: EndpointTimeouts,
 }
 
 #[derive(Debug)]
@@ -119,13 +117,6 @@ struct Authenticated {
     token: String,
 }
 
-/// Whether a request changes the record.
-#[derive(Clone, Copy, PartialEq)]
-enum Access {
-    Read,
-    Write,
-}
-
 impl Etcd {
     /// Uses `key` in the etcd cluster whose members are at these endpoints, each `HOST:PORT`. This
     /// does not connect yet.
@@ -160,7 +151,7 @@ impl Etcd {
             user: None,
             login: Login::NotNeeded,
             timeout: call_timeout(REQUEST_TIMEOUT),
-            endpoint_timeout: ENDPOINT_TIMEOUT_MIN,
+            endpoint_timeouts: EndpointTimeouts::default(),
         })
     }
 
@@ -209,20 +200,19 @@ impl Etcd {
             // Before the await, so that the next call moves on if this future is dropped.
             self.preferred = (at + 1) % count;
             let began = Instant::now();
-            let until =
-                if count == 1 { deadline } else { deadline.min(began + self.endpoint_timeout) };
+            let allowed = self.endpoint_timeouts.of(access).min(self.timeout);
+            let until = if count == 1 { deadline } else { deadline.min(began + allowed) };
             let mut failure = match self.call_endpoint(at, path, body, until).await {
                 Ok(answer) => {
                     self.preferred = at;
-                    self.endpoint_timeout = (2 * began.elapsed()).max(ENDPOINT_TIMEOUT_MIN);
+                    self.endpoint_timeouts.record(access, began.elapsed());
                     return Ok(answer);
                 }
                 Err(failure) => failure,
             };
             left -= 1;
             if Instant::now() >= until {
-                // All members of an overloaded etcd are slow, and none would ever answer in time.
-                self.endpoint_timeout = (2 * self.endpoint_timeout).min(self.timeout);
+                self.endpoint_timeouts.record(access, allowed);
             }
             let has_time = Instant::now() + ENDPOINT_TIMEOUT_MIN <= deadline;
             if left == 0

@@ -2,6 +2,7 @@
 
 mod connect;
 mod endpoint;
+mod endpoint_timeouts;
 mod error;
 mod etcd;
 mod file;

@@ -124,6 +124,13 @@ impl Voting {
         self.quorum.store().is_some()
     }
 
+    /// How long a request to the store takes at present. Zero without a store.
+    pub(super) fn store_latency(&self, cx: &Context) -> Duration {
+        let Some(store) = self.quorum.store() else { return Duration::ZERO };
+        // Anything longer was a pause of this process.
+        store.latency(cx.now.boot).min(cx.config.store_timeout)
+    }
+
     /// The epoch at which the current voter configuration began.
     fn voter_configuration(&self) -> Option<Epoch> {
         Some(self.view()?.electorate.since)
@@ -165,8 +172,13 @@ impl Voting {
         let Some(view) = self.view() else { return false };
         let voters = &view.electorate.voters;
         let willing = voters.iter().enumerate().filter(|(at, (_, name))| {
+            // A voter with a full table of peers never answers this node, although it runs. The
+            // neighbours' reports then decide.
+            let neighbour = env.detection.neighbour(name.key());
+            let has_gone_silent =
+                neighbour.is_some_and(|peer| peer.is_heard() && !peer.is_trusted());
             self.verdicts.in_touch.has(*at)
-                && !env.detection.doubts(name.key())
+                && !has_gone_silent
                 && voter_mark(env.membership, name) != Some(NO_STORE)
         });
         2 * willing.count() > voters.len()

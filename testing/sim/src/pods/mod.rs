@@ -239,6 +239,8 @@ impl Pods {
                 self.schedule(delay, Transit::Reply(host, boot, failure()));
             }
             (Access::Full | Access::ReadOnly, _) => {
+                let is_read = request == StoreRequest::Read;
+                let delay = if is_read { delay } else { delay + self.store.write_time };
                 let late = self.world.rng.chance(self.store.serves_late);
                 let lost = late || self.world.rng.chance(self.store.loses_replies);
                 let answered = Some(self.delay()).filter(|back| !lost && delay + back < timeout);

@@ -62,6 +62,8 @@ pub struct Store {
     pub access: Access,
     /// The delay of each way, at least and at most.
     pub delay: (Nanos, Nanos),
+    /// How much longer a swap takes to have its effect, as on a slow disk.
+    pub write_time: Nanos,
     /// The probability that a request takes effect and its reply is lost.
     pub loses_replies: f64,
     /// The probability that a request takes effect only after the driver has timed out.
@@ -78,6 +80,7 @@ impl Default for Store {
             content,
             access,
             delay: (MS, 8 * MS),
+            write_time: 0,
             loses_replies: 0.0,
             serves_late: 0.0,
             reads: 0,

@@ -37,6 +37,9 @@ pub(super) struct Client {
     pending: Option<Pending>,
     not_before: Duration,
     backoff: Duration,
+    /// How long the latest answered read and swap took.
+    read_took: Duration,
+    swap_took: Duration,
     /// The conflicts and the latest failed write since the last successful one.
     conflicts: u64,
     write_failed: Option<Duration>,
@@ -71,6 +74,12 @@ pub(super) struct Observed {
 impl Client {
     pub(super) fn is_ready(&self, now: Duration) -> bool {
         self.pending.is_none() && now >= self.not_before
+    }
+
+    /// The longest of the latest read, the latest swap and the request in progress.
+    pub(super) fn latency(&self, now: Duration) -> Duration {
+        let sent = self.pending.as_ref().map_or(now, |pending| pending.sent.boot);
+        now.saturating_sub(sent).max(self.read_took).max(self.swap_took)
     }
 
     pub(super) fn read(&mut self, cx: &Context) {
@@ -112,6 +121,12 @@ impl Client {
         }
         let Pending { sent, view, written } = self.pending.take()?;
         let wrote = written.is_some();
+        let took = cx.now.boot.saturating_sub(sent.boot);
+        match reply {
+            StoreReply::Read(_) => self.read_took = took,
+            StoreReply::Swapped(_) => self.swap_took = took,
+            StoreReply::Failed(_) => {}
+        }
         let found = match (reply, written) {
             (StoreReply::Read(None), None) => Ok(None),
             (StoreReply::Read(Some((version, bytes))), None) => {

@@ -477,6 +477,10 @@ impl StoreEngine {
         !self.client.is_ready(now) || self.mismatch.is_some()
     }
 
+    pub(crate) fn latency(&self, now: Duration) -> Duration {
+        self.client.latency(now)
+    }
+
     /// Whether this node may give a voucher that expires then (K2).
     pub(super) fn may_vouch(&self, expiry: Moment) -> bool {
         self.mismatch.is_none() && self.confirmation.covers(self.grace, expiry)

@@ -6,6 +6,7 @@ mod executions;
 mod misconfigured;
 mod random;
 mod recovery;
+mod slow;
 mod targets;
 
 use std::time::Duration;

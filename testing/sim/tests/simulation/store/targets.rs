@@ -238,6 +238,8 @@ fn rolling_updates_go_on_with_a_full_table_of_tombstones() {
 
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
-fn two_hundred_pods_do_not_overload_a_store_that_is_away() {
+fn two_hundred_pods_do_not_overload_the_store() {
+    // All want the lease, and a voter answers only 192.
+    idle_requests(&[(200, 5)]);
     requests_in_an_outage(200);
 }
