@@ -6,7 +6,11 @@ eventually prints '"may_fail":1' gossipd voters --json
 (($(token) > 0))
 
 # A member without seeds finds the others in SRV records, which are listed as `dig` prints them.
-dig() { printf '%s\n' ';; communications error to 10.0.0.53#53: timed out' '1 1 7001 members.shop'; }
+# A thousand of them do not fit into one request to the agent.
+dig() {
+    echo ';; communications error to 10.0.0.53#53: timed out'
+    printf '1 %s 7001 members.shop\n' {1..1000}
+}
 agent 4
 # The loop would try again, but here a failed command ends it.
 on n4 wait ready
