@@ -108,10 +108,27 @@ impl Seeds {
             }
             pause = (2 * pause).min(RETRY_MAX);
         }
+        if let Some(problem) = self.loopback_problem(&resolved.others) {
+            tracing::warn!(%problem, "gossip.loopback_address");
+        }
         match resolved.foreign.pop() {
             Some(error) if resolved.others.is_empty() => Err(error),
             _ => Ok(resolved.others),
         }
+    }
+
+    /// What is wrong if this node has a loopback address, and one of the `others` has not.
+    fn loopback_problem(&self, others: &[SocketAddr]) -> Option<String> {
+        let own = self.advertised;
+        if !own.ip().is_loopback() {
+            return None;
+        }
+        let seed = others.iter().find(|seed| !seed.ip().is_loopback())?;
+        let option = if self.bound.ip().is_loopback() { "bind" } else { "advertise" };
+        Some(format!(
+            "the seed {seed} is on the network, but other hosts cannot reach {own}: set {option} \
+             (--{option}) to a network address, or correct the host's name in /etc/hosts"
+        ))
     }
 
     /// Starts a lookup of every name that is not being looked up already.

@@ -34,8 +34,13 @@ impl HostAddrs {
         Ok(Self { first, others: found.collect() })
     }
 
-    fn iter(&self) -> impl Iterator<Item = SocketAddr> {
-        [self.first].into_iter().chain(self.others.iter().copied())
+    /// All addresses, and so at least one. Debian and Ubuntu list 127.0.1.1 first for the host's
+    /// own name, which no other host can reach.
+    fn loopback_last(&self) -> Vec<SocketAddr> {
+        let mut addrs = vec![self.first];
+        addrs.extend(&self.others);
+        addrs.sort_by_key(|addr| addr.ip().is_loopback());
+        addrs
     }
 }
 
@@ -47,15 +52,17 @@ fn name_and_port(text: &str) -> Option<(&str, u16)> {
     (is_name && !is_numeric).then_some((name, port.parse().ok()?))
 }
 
-/// The addresses to bind and to advertise: the first two of one IP family. If there are none, the
-/// node refuses to start and says why.
+/// The addresses to bind and to advertise: the first two of one IP family, with loopback last. If
+/// there are none, the node refuses to start and says why.
 pub(crate) fn choose(
     bind: &HostAddrs,
     advertise: Option<&HostAddrs>,
 ) -> (SocketAddr, Option<SocketAddr>) {
-    let Some(advertise) = advertise else { return (bind.first, None) };
-    for bound in bind.iter() {
-        if let Some(addr) = advertise.iter().find(|addr| addr.is_ipv4() == bound.is_ipv4()) {
+    let to_bind = bind.loopback_last();
+    let Some(advertise) = advertise else { return (to_bind[0], None) };
+    let to_advertise = advertise.loopback_last();
+    for bound in to_bind {
+        if let Some(&addr) = to_advertise.iter().find(|addr| addr.is_ipv4() == bound.is_ipv4()) {
             return (bound, Some(addr));
         }
     }
@@ -93,8 +100,20 @@ mod tests {
     }
 
     #[test]
+    fn a_loopback_address_is_chosen_only_if_the_name_has_no_other() {
+        let [local, real, any] =
+            [[127, 0, 1, 1], [10, 0, 0, 1], [0; 4]].map(|ip| SocketAddr::from((ip, 7001)));
+        let only = |first| HostAddrs { first, others: Vec::new() };
+        let both = HostAddrs { first: local, others: vec![real] };
+        assert_eq!(choose(&both, None), (real, None));
+        assert_eq!(choose(&only(any), Some(&both)), (any, Some(real)));
+        assert_eq!(choose(&only(local), None), (local, None));
+    }
+
+    #[test]
     fn a_name_with_both_families_takes_that_of_the_other_option() {
-        let (v4, v6) = (([10, 0, 0, 1], 7001).into(), (Ipv6Addr::LOCALHOST, 7001).into());
+        let v4 = ([10, 0, 0, 1], 7001).into();
+        let v6 = (Ipv6Addr::new(0xfd00, 0, 0, 0, 0, 0, 0, 1), 7001).into();
         let both = HostAddrs { first: v6, others: vec![v4] };
         let only_v4 = HostAddrs { first: v4, others: Vec::new() };
         assert_eq!(choose(&both, None), (v6, None));

@@ -194,3 +194,16 @@ async fn a_failed_name_is_retried_while_another_lookup_hangs() {
     assert_eq!(started.expect("one family"), [local(7003)]);
     HUNG.wait();
 }
+
+#[test]
+fn a_loopback_address_is_a_problem_only_with_a_seed_on_the_network() {
+    let [local, real, any] =
+        [[127, 0, 1, 1], [10, 0, 0, 1], [0; 4]].map(|ip| SocketAddr::from((ip, 7001)));
+    let problem = |bound, advertised, seed| {
+        Seeds::new(Vec::new(), bound, advertised).expect("no seeds").loopback_problem(&[seed])
+    };
+    assert!(problem(local, local, real).is_some_and(|said| said.contains("--bind")));
+    assert!(problem(any, local, real).is_some_and(|said| said.contains("--advertise")));
+    assert_eq!(problem(local, local, local), None);
+    assert_eq!(problem(any, any, real), None);
+}

@@ -51,8 +51,9 @@ pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
 
 /// Sends probes as an unknown node of the cluster.
 struct Prober {
-    /// Where the agent's own member listens.
+    /// Where the agent's own member listens, and the address in its record.
     own: SocketAddr,
+    advertised: SocketAddr,
     config: Config,
     keys: Option<Keys>,
 }
@@ -82,7 +83,10 @@ impl Prober {
             }
         };
         let config = Config::builder(&state.own.cluster).sealed(keys.is_some()).build();
-        Ok(Self { own: state.own.addr, config: config.map_err(|error| error.to_string())?, keys })
+        let own = state.own.addr;
+        let listed = state.addrs.iter().find(|(node, _)| *node == state.own.node);
+        let advertised = listed.map_or(own, |(_, addr)| *addr);
+        Ok(Self { own, advertised, config: config.map_err(|error| error.to_string())?, keys })
     }
 
     async fn probe(&self, seed: &str) -> Option<Finding> {
@@ -107,6 +111,14 @@ impl Prober {
         };
         if found.contains(&own) {
             return None;
+        }
+        if self.advertised.ip().is_loopback() && !addr.ip().is_loopback() {
+            let message = format!(
+                "{seed} is on the network, but other hosts cannot reach this member at {}: give \
+                 --bind or --advertise a network address, or correct the host's name in /etc/hosts",
+                self.advertised
+            );
+            return Some(Finding::wrong(CHECK, message));
         }
         let message = match self.ask(addr, false).await {
             Err(error) => {
@@ -252,4 +264,20 @@ fn random_identity() -> Result<Identity, String> {
         incarnation: Incarnation::FIRST,
         boot: Minor::announce(random),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Nothing is sent in this case.
+    #[tokio::test]
+    async fn a_loopback_address_is_named_if_a_seed_is_on_the_network() {
+        let own = SocketAddr::from(([127, 0, 0, 1], 7001));
+        let advertised = SocketAddr::from(([127, 0, 1, 1], 7001));
+        let config = Config::builder("test").build().expect("valid");
+        let prober = Prober { own, advertised, config, keys: None };
+        let found = prober.probe("192.0.2.2:7001").await.expect("a finding");
+        assert!(found.message.contains("at 127.0.1.1:7001: give --bind or --advertise"));
+    }
 }
