@@ -36,6 +36,9 @@ pub enum Fault {
     WallSet(usize, i32),
     /// The host gets another address.
     Move(usize),
+    /// The host keeps its address, but sends from a floating one. Datagrams to that one arrive only
+    /// if it is `routed`.
+    FloatingSource { host: usize, routed: bool },
     /// The host's timers are late by up to this much.
     Starve(usize, Nanos),
     /// The node changes its metadata.
@@ -154,6 +157,7 @@ impl Scenario {
         let scenario = if seed % 11 == 10 { scenario.with_lossy_start() } else { scenario };
         let scenario = if seed % 3 == 1 { scenario.with_slow_disks() } else { scenario };
         let scenario = if seed % 4 >= 2 { scenario.with_full_disks() } else { scenario };
+        let scenario = if seed % 6 == 2 { scenario.with_floating_source() } else { scenario };
         if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) {
             scenario.with_churn(&mut rng)
         } else if voters == 0 {
@@ -189,6 +193,19 @@ impl Scenario {
         }
         let request = Fault::Lease(rng.index(self.hosts), 0);
         self = self.with(from + 10, from + 60, request);
+        self.faults.sort_by_key(|fault| fault.from);
+        self
+    }
+
+    /// Lets two hosts in turn send from a floating address. The rest of the schedule stays the
+    /// same.
+    fn with_floating_source(mut self) -> Self {
+        let mut rng = Rng::new(self.seed.rotate_left(24));
+        let first = rng.between(10, 100);
+        for from in [first, first + 50] {
+            let (host, routed) = (rng.index(self.hosts), rng.chance(0.5));
+            self = self.with(from, from + 45, Fault::FloatingSource { host, routed });
+        }
         self.faults.sort_by_key(|fault| fault.from);
         self
     }

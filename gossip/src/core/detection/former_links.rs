@@ -47,7 +47,8 @@ impl FormerLinks {
         if self.0.len() >= Self::MAX {
             self.0.pop_front();
         }
-        self.0.push_back(Link { key: peer.key, addr: peer.addr, process: peer.process, detector });
+        let addr = peer.candidates.source();
+        self.0.push_back(Link { key: peer.key, addr, process: peer.process, detector });
     }
 
     pub(super) fn remove(&mut self, key: Key) {

@@ -4,6 +4,7 @@
 //! heartbeats, and outputs changes of opinion ([`Detection::poll`]). It holds neither other
 //! observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
+mod address_choice;
 mod connectivity;
 mod detector;
 mod former_links;

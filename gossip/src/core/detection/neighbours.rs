@@ -8,7 +8,7 @@ use super::detector::{Detector, Prior};
 use super::heartbeat_schedule::Turn;
 use super::opinions::OpinionChange;
 use super::peer::{Peer, Peers};
-use crate::core::context::{Context, is_same_addr};
+use crate::core::context::Context;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
@@ -74,7 +74,7 @@ impl Detection {
         self.peers.add(peer);
     }
 
-    /// Removes a peer whose incarnation has ended. Returns the address at which it was last heard.
+    /// Removes a peer whose incarnation has ended. Returns the address that was in use for it.
     pub(crate) fn remove_peer(&mut self, key: Key, now: Duration) -> Option<SocketAddr> {
         let peer = self.peers.remove(key)?;
         self.former_links.keep(&peer, now);
@@ -92,25 +92,17 @@ impl Detection {
     /// Applies a newer record of the same incarnation.
     pub(crate) fn update_peer(&mut self, cx: &Context, before: &Record, record: &Record) {
         let Some(peer) = self.peers.get_mut(record.identity.id.key()) else { return };
-        // A peer that is heard at a network address may be on another host, where loopback leads
-        // to somebody else.
-        let is_worse =
-            record.addr.ip().is_loopback() && !peer.addr.ip().is_loopback() && peer.is_heard();
-        if before.addr != record.addr && !is_worse {
-            peer.addr = record.addr;
+        if before.addr != record.addr {
+            peer.candidates.set_advertised(record.addr);
+            if !peer.is_heard() {
+                peer.addr = record.addr;
+            }
         }
         if before.status != record.status {
             peer.silence.end_pause(cx.now.boot);
             peer.silence.start_pause(record, cx.config.pause_max, cx.now.boot);
             peer.examine_at = Duration::MAX;
         }
-    }
-
-    /// Records that the peer at position `at` was heard at `addr`. Returns whether that is another
-    /// address.
-    pub(crate) fn move_peer(&mut self, at: usize, addr: SocketAddr) -> bool {
-        let before = std::mem::replace(&mut self.peers[at].addr, addr);
-        !is_same_addr(before, addr)
     }
 
     /// Notes that a view has lifted the suspension of a member.

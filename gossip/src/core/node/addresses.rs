@@ -69,8 +69,8 @@ impl Node {
         }
     }
 
-    /// Moves an untrusted peer to its join request's address. That may be a replay, so only
-    /// heartbeats (ordered) move a trusted peer, and an unreachable member has to answer a probe.
+    /// Has an untrusted peer or an unreachable member probed at its join request's address. That
+    /// may be a replay, so for a trusted peer only heartbeats (ordered) count.
     pub(super) fn update_lost_addr(&mut self, from: SocketAddr, instance: InstanceId) {
         if let Some(key) = self.membership.members.by_instance(instance) {
             let (tracker, mut env) = self.reachability_and_surroundings();
@@ -82,13 +82,13 @@ impl Node {
             return;
         }
         let key = peer.key;
-        let has_moved = self.detection.move_peer(at, from);
+        let has_moved = self.detection.note_source(at, from);
         if has_moved {
             self.report_move(key, from);
         }
     }
 
-    /// Reports that a peer is now heard at another address.
+    /// Reports that a peer is now reached at another address.
     pub(super) fn report_move(&mut self, key: Key, addr: SocketAddr) {
         if let Some(identity) = self.membership.identity(key) {
             self.cx.events.push(Event::AddrChanged { id: identity.id.clone(), addr });

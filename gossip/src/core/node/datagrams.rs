@@ -28,6 +28,7 @@ impl Node {
         }
         // A transfer of state can be long, and its datagrams say nothing about membership.
         if let Incoming::State(message) = incoming {
+            let from = self.detection.reply_addr(frame.from, from);
             return self.on_state_message(from, frame, message);
         }
         if !matches!(incoming, Incoming::Heartbeat(_)) {
@@ -75,6 +76,7 @@ impl Node {
             Incoming::Leave(record) => self.on_leave(from, frame, record),
             Incoming::LeaveAck(version) => self.lifecycle.on_leave_ack(frame.from, version),
             Incoming::Quorum { envelope, batch } => {
+                let from = self.detection.reply_addr(frame.from, from);
                 self.offer_to_voting(|voting, env| {
                     voting.on_message(env, from, frame, envelope, batch)
                 });

@@ -64,7 +64,7 @@ impl Node {
                 .handle_refusal(from, Refusal::Rewound { highest: self.cx.identity.incarnation });
         }
         let key = self.detection.peers()[at].key;
-        let has_moved = self.detection.move_peer(at, from);
+        let has_moved = self.detection.note_source(at, from);
         self.detection.note_status(&self.cx, at, beat, frame.reads);
         // Clock samples, contacts and vouchers are all timed from this node's own acknowledged
         // heartbeat.
@@ -96,7 +96,7 @@ impl Node {
             self.reachability.on_return(&self.detection, key);
         }
         if trust != TrustChange::None {
-            self.mark_reachable(key, from);
+            self.mark_reachable(key, self.detection.peers()[at].addr);
             self.publish_opinions();
             // A suspicion round or a ballot may be waiting for this peer.
             self.run_voting();
@@ -166,13 +166,16 @@ impl Node {
         );
     }
 
-    /// Adds a known member as a guest again if it sends from its known address. Either too many of
-    /// its heartbeats were lost, or the two nodes disagree about the rings. Asking it to identify
-    /// itself is unnecessary, and the reply could be lost too.
+    /// Adds a known member as a guest again. Either too many of its heartbeats were lost, or the
+    /// two nodes disagree about the rings. Asking it to identify itself is unnecessary, and the
+    /// reply could be lost too. An unreachable member must send from its known address.
     fn readmit_guest(&mut self, from: SocketAddr, instance: InstanceId) -> Option<usize> {
         let members = &self.membership.members;
-        let record = members.listed(members.by_instance(instance)?)?.record.clone();
-        if self.is_stopped() || !is_same_addr(record.addr, from) {
+        let key = members.by_instance(instance)?;
+        let record = members.listed(key)?.record.clone();
+        let may_have_moved =
+            self.membership.is_unreachable(key) && !is_same_addr(record.addr, from);
+        if self.is_stopped() || may_have_moved {
             return None;
         }
         if self.membership.rollbacks.rolled_back_from(&record.identity).is_some() {

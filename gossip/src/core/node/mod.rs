@@ -314,6 +314,7 @@ impl Node {
         }
         self.prober.tick(self.detection.peers().len());
         self.detection.tick(&self.cx);
+        self.detection.probe_addresses(&mut self.cx);
         self.tick_exclusion();
         self.name_probes.tick(&mut self.cx);
         self.tick_reachability();

@@ -37,6 +37,13 @@ impl Node {
 
     /// Handles one of the messages that make up a probe.
     pub(super) fn on_probe_message(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
+        let (source, from) = (from, self.detection.reply_addr(frame.from, from));
+        if source != from
+            && let Head::Ping { nonce, origin } = frame.head
+        {
+            // The peer may just have moved to its source, so it gets a reply at both addresses.
+            self.reply(source, frame, &Head::Pong { nonce, origin });
+        }
         let members = &self.membership.members;
         match frame.head {
             Head::Ping { nonce, origin }
@@ -60,6 +67,7 @@ impl Node {
         };
         for purpose in reply.purposes() {
             match purpose {
+                Purpose::Address => self.on_address_reply(reply),
                 Purpose::Suspicion => self.detection.on_probe_reply(&mut self.cx, reply),
                 Purpose::Reachability => self.on_check_reply(reply),
                 Purpose::NameConflict => {
@@ -71,6 +79,12 @@ impl Node {
                     self.offer_to_voting(|voting, env| voting.on_poll_reply(env, reply));
                 }
             }
+        }
+    }
+
+    fn on_address_reply(&mut self, reply: Reply) {
+        if let Some((key, addr)) = self.detection.on_address_reply(&self.cx, reply) {
+            self.report_move(key, addr);
         }
     }
 

@@ -19,6 +19,7 @@
 //! | `reachability` | a member that may have become unreachable, or may be back | random | yes | `Reachability` |
 //! | `detection::name_conflict_probe` | the known process of a name that another process claims | none | no | `NameConflict` |
 //! | `detection::connectivity` | a neighbour with which there is no round trip | none | only | `Suspicion` |
+//! | `detection::address_choice` | a peer that may have another address | random | no | `Address` |
 //! | `link_test` | every member, in a partial partition or after an eviction | none, or a notice | yes | `LinkTest` |
 //! | `mass_failure` | members that may have failed together | none | no | `Sweep` |
 //! | `quorum` | a suspect whose observers do not answer a voter's poll | the poll's number | no | `ObserverPoll` |
@@ -75,6 +76,7 @@ pub(crate) struct Reply {
 /// What a reply is used for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
+    Address,
     Suspicion,
     Reachability,
     NameConflict,
@@ -87,11 +89,13 @@ impl Reply {
     /// Who gets this reply, in order. The prober keeps no list of open probes, so a receiver that
     /// used a nonce must compare it.
     pub(crate) fn purposes(&self) -> &'static [Purpose] {
-        use Purpose::{LinkTest, NameConflict, ObserverPoll, Reachability, Suspicion, Sweep};
+        use Purpose::{
+            Address, LinkTest, NameConflict, ObserverPoll, Reachability, Suspicion, Sweep,
+        };
         match self.relay {
             // The sweep is missing here because it has seen this reply already: it takes any
             // datagram from a member as a reply.
-            None => &[LinkTest, NameConflict, Suspicion, Reachability, ObserverPoll],
+            None => &[Address, LinkTest, NameConflict, Suspicion, Reachability, ObserverPoll],
             // The sweep asks no relays, but a reply that another caller gets through one also
             // shows that the member runs.
             Some(_) => &[LinkTest, Sweep, Suspicion, Reachability],

@@ -25,7 +25,7 @@ const EVICTED_MAX: usize = 128;
 pub(crate) trait PeerTable {
     fn len(&self) -> usize;
 
-    /// The address at which a peer was last heard, which may be newer than the one in its record.
+    /// The address in use for a peer, which may differ from the one in its record.
     fn addr_of(&self, key: Key) -> Option<SocketAddr>;
 }
 

@@ -26,7 +26,7 @@ impl<'a> Knowledge<'a> {
         &self.membership.members
     }
 
-    /// The address at which a member was last heard, or else the one in its record.
+    /// The address in use for a peer, or the one in the record of another member.
     pub(crate) fn addr_of(self, key: Key, record: &Record) -> SocketAddr {
         self.detection.peers().get(key).map_or(record.addr, |peer| peer.addr)
     }

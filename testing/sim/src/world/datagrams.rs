@@ -36,17 +36,25 @@ impl World {
                     bytes[bit / 8] ^= 1 << (bit % 8);
                 }
             }
-            let (from, sent) = (self.hosts[from].addr, self.now);
+            let (from, sent) = (self.source_of(from), self.now);
             let packet =
                 Packet { from, to, bytes, sent, stamp: None, damaged, sealed, repeated: false };
             self.schedule(at, Next::Deliver(packet));
         }
     }
 
+    fn source_of(&self, host: usize) -> SocketAddr {
+        self.faults.floating.get(&host).map_or(self.hosts[host].addr, |(addr, _)| *addr)
+    }
+
+    fn receives_at(&self, host: usize, addr: SocketAddr) -> bool {
+        self.hosts[host].addr == addr || self.faults.floating.get(&host) == Some(&(addr, true))
+    }
+
     pub(super) fn deliver(&mut self, packet: Packet) -> Step {
         self.eavesdrop(&packet);
         // A host that has moved no longer receives at its old address.
-        let to = self.addrs.get(&packet.to).copied().filter(|&to| self.hosts[to].addr == packet.to);
+        let to = self.addrs.get(&packet.to).copied().filter(|&to| self.receives_at(to, packet.to));
         if let Some(dead) =
             to.filter(|&to| self.mutants.answers_for_dead && self.hosts[to].node.is_none())
         {

@@ -7,6 +7,7 @@ use crate::fault::{Fault, Scheduled};
 use gossip::Metadata;
 use gossip::core::quorum::Durable;
 use gossip::member::StorageId;
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 /// The state of the faults that belong to no single host or link.
@@ -22,6 +23,8 @@ pub struct Faults {
     pub name_lags: bool,
     /// Whether the hosts of scheduled crashes stay up, and so refuse datagrams.
     pub crashes_refuse: bool,
+    /// The hosts that send from a floating address, and whether it leads back to them.
+    pub floating: BTreeMap<usize, (SocketAddr, bool)>,
 }
 
 impl World {
@@ -99,6 +102,7 @@ impl World {
                 self.pause(host);
                 return vec![host];
             }
+            &Fault::FloatingSource { host, routed } => self.float(host, routed),
             &Fault::Move(host) => {
                 let SocketAddr::V4(addr) = self.hosts[host].addr else { return Vec::new() };
                 let [_, b, c, d] = addr.ip().octets();
@@ -160,12 +164,20 @@ impl World {
             }
             Fault::DiskFull(host) => self.hosts[host].disk_full = false,
             Fault::SlowDisk(host, _) => _ = self.disks.slow.remove(&host),
+            Fault::FloatingSource { host, .. } => _ = self.faults.floating.remove(&host),
             Fault::LaggingName => self.faults.name_lags = false,
             Fault::Starve(host, _) => self.hosts[host].starved = 0,
             Fault::PowerFails { host, .. } => self.hosts[host].power_fails = None,
             _ => {}
         }
         Vec::new()
+    }
+
+    /// Makes a host send from a floating address, at which it also receives if that is `routed`.
+    pub fn float(&mut self, host: usize, routed: bool) {
+        let addr = SocketAddr::from(([198, 18, (host >> 8) as u8, host as u8], 7000));
+        self.addrs.insert(addr, host);
+        self.faults.floating.insert(host, (addr, routed));
     }
 
     fn end_process(&mut self, index: usize) {

@@ -19,6 +19,7 @@ mod cluster_version;
 mod detection_time;
 mod exits;
 mod fingerprint;
+mod floating_source;
 mod full_disks;
 mod full_tombstones;
 mod handover;

@@ -139,8 +139,8 @@ fn a_pull_is_answered_only_at_the_address_of_its_sender_and_after_heartbeats() {
     assert_eq!(all.iter().filter(|(to, datagram)| *to == from && datagram.len() > 1000).count(), 4);
 }
 
-/// Without keys, anybody can send from a forged address. A heartbeat from there moves the neighbour
-/// to it.
+/// Without keys, anybody can send from a forged address. One who also guesses the nonce of a probe
+/// moves the neighbour to it.
 #[test]
 fn a_forged_address_gets_less_about_state_than_was_sent_from_it() {
     let mut world = calm(&Scenario::calm(1, 3, 100).voters(3));
@@ -158,9 +158,13 @@ fn a_forged_address_gets_less_about_state_than_was_sent_from_it() {
             node(&mut world, 0).handle_datagram(now, victim, &datagram);
         }
         node(&mut world, 0).handle_timeout(now);
-        received.extend(
-            sent(&mut world, 0).into_iter().filter(|(to, _)| *to == victim).map(|(_, bytes)| bytes),
-        );
+        for (_, bytes) in sent(&mut world, 0).into_iter().filter(|(to, _)| *to == victim) {
+            // The forger guesses everything but the cookie.
+            if !is_about_state(&world, &bytes) {
+                node(&mut world, 1).handle_datagram(their_now, to, &bytes);
+            }
+            received.push(bytes);
+        }
     }
     let lens: Vec<usize> =
         received.iter().filter(|bytes| is_about_state(&world, bytes)).map(Vec::len).collect();

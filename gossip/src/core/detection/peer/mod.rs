@@ -4,6 +4,7 @@
 //! read a peer, but `Detection` never lends one out for writing, except for its [`Notes`].
 
 mod acks;
+mod candidates;
 mod isolation;
 mod judgement;
 mod notes;
@@ -16,6 +17,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use self::acks::Acks;
+use self::candidates::Candidates;
 use self::isolation::Isolation;
 use self::judgement::Judgement;
 pub(crate) use self::notes::Notes;
@@ -42,8 +44,9 @@ pub(crate) struct Peer {
     pub(crate) storage: StorageId,
     /// The peer's boot id, which stays when the same process rejoins.
     pub(super) process: BootId,
-    /// The address at which the peer was last heard, or a newer one from its record.
+    /// The address to which this node sends, and those that may replace it.
     pub(crate) addr: SocketAddr,
+    pub(super) candidates: Candidates,
     /// The wire version that the peer can read.
     pub(crate) reads: Minor,
     /// The wire version that its boot id announces to all members.
@@ -84,6 +87,7 @@ impl Peer {
             storage: record.identity.storage,
             process: record.identity.boot,
             addr: record.addr,
+            candidates: Candidates::new(record.addr),
             reads: Minor::announced(record.identity.boot),
             announced: Minor::announced(record.identity.boot),
             neighbour,
@@ -166,6 +170,7 @@ impl Peer {
         interval: Duration,
     ) {
         self.addr = addr;
+        self.candidates = Candidates::new(addr);
         self.neighbour = neighbour;
         self.silence.resume(now);
         self.judgement.resume(now, interval);
