@@ -51,9 +51,10 @@ pub struct Paxos {
     failed_ballots: u32,
     /// How often this phase's request was repeated since it got its proposal.
     retransmits: u32,
-    /// When this voter's latest ballot began, and for how long one has run before it was beaten.
+    /// When this voter's latest ballot began.
     began: Duration,
-    beaten_after: Duration,
+    /// How long the other voters took to beat a ballot of this one, or to decide the last view.
+    reply_time: Duration,
     /// How long this voter's writes take.
     write_time: Duration,
     /// When this voter last granted a request of another.
@@ -92,7 +93,7 @@ impl Paxos {
             failed_ballots: 0,
             retransmits: 0,
             began: Duration::ZERO,
-            beaten_after: Duration::ZERO,
+            reply_time: Duration::ZERO,
             write_time: Duration::ZERO,
             granted_at: Duration::ZERO,
             not_before: Duration::ZERO,
@@ -104,7 +105,8 @@ impl Paxos {
     /// fraction of it. More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
     /// After this many retransmissions, which take eight timeouts, a proposal that no majority has
-    /// promised to consider expires. It may not be justified any more (P5).
+    /// promised to consider expires. It may not be justified any more (P5). On slow disks it lasts
+    /// for as long as a phase may take.
     const PROPOSAL_RETRANSMITS: u32 = Self::SENDS_PER_TIMEOUT + 6;
     /// For how many timeouts a voter leaves the next step to the proposer whose request it has just
     /// granted. That allows one for each phase. With less, distant voters beat each other's
@@ -236,7 +238,7 @@ impl Paxos {
     /// Abandons a failed ballot. The backoff is random and grows with each failure, so that two
     /// proposers do not duel forever.
     fn back_off(&mut self, cx: &mut PaxosContext<'_>) {
-        self.beaten_after = self.beaten_after.max(cx.now.saturating_sub(self.began));
+        self.reply_time = self.reply_time.max(cx.now.saturating_sub(self.began));
         self.failed_ballots = (self.failed_ballots + 1).min(Self::BACKOFF_DOUBLINGS_MAX);
         let doubled = self.timeout * (1 << self.failed_ballots);
         let fraction = Self::BACKOFF_FRACTION_MIN + Self::BACKOFF_FRACTION_SPREAD * cx.rng.unit();
@@ -298,17 +300,21 @@ impl Paxos {
         self.schedule_recovery(cx);
     }
 
+    /// How long a phase may take at the measured latency.
+    fn phase_time(&self) -> Duration {
+        let latency = self.write_time.max(self.reply_time);
+        latency.saturating_mul(Self::YIELD_LATENCIES).min(Self::YIELD_MAX)
+    }
+
     /// Leaves the next step to the proposer whose request this voter has granted, for the first
     /// time if it `is_new`. A ballot of this voter would only beat the one in progress.
     fn yield_to_rival(&mut self, now: Duration, is_new: bool) {
         if is_new {
             self.granted_at = now;
         }
-        let latency = self.write_time.max(self.beaten_after);
-        let limit = latency.saturating_mul(Self::YIELD_LATENCIES).min(Self::YIELD_MAX);
         // A rival that has died stops repeating its request. One repetition may be lost.
         let until = (now + (Self::YIELD_TIMEOUTS + 1) * self.timeout)
-            .min(self.granted_at + limit.max(Self::YIELD_TIMEOUTS * self.timeout));
+            .min(self.granted_at + self.phase_time().max(Self::YIELD_TIMEOUTS * self.timeout));
         if is_new || until > self.not_before {
             self.not_before = self.not_before.max(until);
             // The rival has beaten a ballot that waits for a proposal. The recovery of an accepted
@@ -324,7 +330,10 @@ impl Paxos {
 impl Paxos {
     /// Resets the engine after a new view has been stored.
     pub(crate) fn reset(&mut self, now: Duration) {
-        *self = Self { not_before: now, write_time: self.write_time, ..Self::new(self.timeout) };
+        let last_step = self.began.max(self.granted_at);
+        let reply_time =
+            if last_step.is_zero() { Duration::ZERO } else { now.saturating_sub(last_step) };
+        *self = Self { not_before: now, reply_time, ..Self::new(self.timeout) };
     }
 
     /// The highest round seen.
@@ -422,6 +431,7 @@ impl Paxos {
             return;
         }
         self.due = None;
+        let is_overdue = cx.now >= self.began + self.phase_time();
         match self.phase {
             // This voter has accepted a value, and never saw it decided.
             Phase::Idle => {
@@ -429,8 +439,8 @@ impl Paxos {
                 return self.start_ballot(cx, proposal);
             }
             _ if self.retransmits < Self::PROPOSAL_RETRANSMITS => self.retransmits += 1,
-            Phase::Preparing { ref mut proposal, .. } => *proposal = None,
-            Phase::Accepting { .. } => {}
+            Phase::Preparing { ref mut proposal, .. } if is_overdue => *proposal = None,
+            _ => {}
         }
         self.send_request(cx);
     }
