@@ -59,7 +59,7 @@
 //!
 //! # Members that flap
 //!
-//! A node that is paused or cut off for 0.8 s, twice in two minutes, sets
+//! A node that is paused or cut off from most members for 0.8 s, twice in two minutes, sets
 //! [`Metadata::FLAPPING`](crate::Metadata::FLAPPING). All pools then keep it out until 30 s after
 //! its last outage began, except those whose hold time is longer than its outages. A process that
 //! has crashed remembers nothing, and returns at once.
@@ -73,8 +73,9 @@
 //!
 //! # At most half is kept out
 //!
-//! If flapping and partially connected members have more than half of a pool's weight, all of them
-//! stay, and keys go to members that some nodes cannot reach. Each pool counts after its filter.
+//! If flapping and partially connected members have more than half of a pool's weight, the flapping
+//! ones stay. If the others alone have more than half, they stay too, and
+//! keys go to members that some nodes cannot reach. Each pool counts after its filter.
 //! `Node::exclusions` says which members the default pool keeps out, and [why](Exclusion).
 //!
 //! # Partial partitions

@@ -1,25 +1,30 @@
-//! Whether this node is *flapping*: it was paused or cut off twice within a short time.
+//! Whether this node is *flapping*: twice within a short time, most members stayed together and
+//! lost it.
 //!
 //! The node says so in its metadata, and so all pools keep it out for the same time, whenever they
-//! were built. The constants are for an interval of 100 ms or less, and grow with a longer one.
+//! were built. Its neighbours stand for all members. The constants are for an interval of 100 ms or
+//! less, and grow with a longer one.
 
 use std::time::Duration;
 
 use crate::core::context::Context;
+use crate::core::detection::UNACKNOWLEDGED_INTERVALS;
+use crate::core::detection::peer::Peer;
+use crate::core::probing::{OUTAGE_NONCE, Prober};
 use crate::core::status::knowledge::Knowledge;
 use crate::core::types::exclusion::Flapping;
+use crate::core::types::identity::Key;
 use crate::core::types::record::Status;
 
 /// The interval up to which the times below are fixed.
 const INTERVAL_MIN: Duration = Duration::from_millis(100);
-/// An outage is this long without any datagram. It is about the detection time plus the default
-/// hold time, so a shorter one moves no key.
-const SILENT_INTERVALS: u32 = 8;
-/// Or it is this long without a round trip, on a network without much loss. At the reduced
-/// heartbeat rate, each link has one in eight intervals.
-const UNACKNOWLEDGED_INTERVALS: u32 = 10;
-/// With fewer other members, this node cannot tell whose fault a silence is.
-const WITNESSES_MIN: usize = 2;
+/// A neighbour is lost after this long without a heartbeat, which the reduced rate cannot explain.
+const LOST_INTERVALS: u32 = 5;
+/// An outage counts from this length on. It is about the detection time plus the default hold time,
+/// so a shorter one moves no key.
+const OUTAGE_INTERVALS: u32 = 8;
+/// For how long after an outage the nodes tell each other of it. They may have to rejoin first.
+const NOTICE_INTERVALS: u32 = 25;
 /// Two outages that begin within this time count as flapping. With less, a node that fails once a
 /// minute would never count.
 const REMEMBERED_INTERVALS: u32 = 1200;
@@ -29,138 +34,162 @@ const KEPT_OUT_INTERVALS: u32 = 295;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Flaps {
-    /// When a datagram last arrived.
-    heard_at: Duration,
-    /// When this incarnation last had a round trip. `None` while it cannot expect one.
-    round_trip_at: Option<Duration>,
-    /// The outage that is going on, with the penalty for it.
-    current: Option<(Duration, Option<Penalty>)>,
-    /// Whether enough other members were running when this node last had a round trip.
-    has_witnesses: bool,
+    latest: Option<Outage>,
+    /// The last outage before it that counts.
     previous: Option<Outage>,
-    /// The penalty for the outages that have ended.
-    penalty: Option<Penalty>,
+    /// Only the neighbours that have had a round trip since then can be lost.
+    ignores_before: Duration,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 struct Outage {
     began: Duration,
-    length: Duration,
+    ended: Option<Duration>,
+    /// How many of the neighbours and this node are a majority.
+    majority: usize,
+    lost: Vec<Lost>,
+    /// What this node says if the outage counts. `None` for a first one.
+    entry: Option<Flapping>,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Penalty {
-    /// When it ends, on the `boot` clock.
-    ends: Duration,
-    published: Flapping,
+struct Lost {
+    key: Key,
+    is_back: bool,
+    /// Whether it has had an outage too, or has restarted.
+    has_failed: bool,
+}
+
+impl Outage {
+    fn holds_for_most(&self, condition: fn(&Lost) -> bool) -> bool {
+        self.lost.iter().filter(|lost| condition(lost)).count() >= self.majority
+    }
+
+    fn length(&self, cx: &Context) -> Duration {
+        self.ended.unwrap_or(cx.now.boot).saturating_sub(self.began)
+    }
+
+    fn counts(&self, cx: &Context) -> bool {
+        self.length(cx) >= intervals(cx, OUTAGE_INTERVALS)
+            && self.holds_for_most(|it| !it.has_failed)
+    }
+
+    fn is_recent(&self, cx: &Context) -> bool {
+        self.ended.is_none_or(|ended| cx.now.boot < ended + intervals(cx, NOTICE_INTERVALS))
+    }
 }
 
 impl Flaps {
-    pub(crate) fn note_datagram(&mut self, now: Duration) {
-        self.heard_at = now;
-    }
-
     /// Returns whether this ends an outage.
-    pub(crate) fn note_round_trip(&mut self, now: Duration) -> bool {
-        self.round_trip_at = Some(now);
-        self.end_outage(now)
+    pub(crate) fn note_round_trip(&mut self, now: Duration, key: Key) -> bool {
+        let Some(outage) = self.latest.as_mut().filter(|it| it.ended.is_none()) else {
+            return false;
+        };
+        outage.lost.iter_mut().for_each(|lost| lost.is_back |= lost.key == key);
+        if !outage.holds_for_most(|lost| !lost.is_back) {
+            outage.ended = Some(now);
+        }
+        outage.ended.is_some()
     }
 
-    /// Notes a local pause. The usual gap between two heartbeats before it is no part of an outage.
-    pub(crate) fn note_pause(&mut self, now: Duration, length: Duration) {
-        if length >= INTERVAL_MIN {
-            let began = now.saturating_sub(length);
-            self.heard_at = self.heard_at.max(began);
-            self.round_trip_at = self.round_trip_at.map(|at| at.max(began));
+    /// Notes that a member has had an outage too, or has restarted.
+    pub(crate) fn note_failure_of(&mut self, cx: &Context, key: Key) {
+        if let Some(outage) = self.latest.as_mut().filter(|outage| outage.is_recent(cx)) {
+            outage.lost.iter_mut().for_each(|lost| lost.has_failed |= lost.key == key);
         }
     }
 
-    /// Notes that this node has met a new member or incarnation. If that ends a silence, the others
-    /// had crashed, and the outage was not this node's.
-    pub(crate) fn note_new_member(&mut self) {
-        if self.current.take().is_some() {
-            self.round_trip_at = None;
+    /// Once an interval: tells the lost neighbours of an outage that has just ended, a few times.
+    pub(crate) fn send_notices(&self, cx: &mut Context, known: Knowledge<'_>) {
+        if let Some(outage) =
+            self.latest.as_ref().filter(|it| it.ended.is_some() && it.is_recent(cx))
+            && known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into())
+            && !known.detection.local_health.is_starved()
+        {
+            for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
+                Prober::probe(cx, route, OUTAGE_NONCE);
+            }
         }
-    }
-
-    /// Notes that this incarnation has ended. No node answers it any more.
-    pub(crate) fn note_eviction(&mut self, now: Duration) {
-        self.round_trip_at = None;
-        self.end_outage(now);
     }
 
     /// Finds out whether an outage has begun. Runs once per interval, and after a local pause.
     pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
-        let Some(began) = self.round_trip_at.filter(|_| self.current.is_none()) else { return };
-        let (now, interval) = (cx.now.boot, cx.config.interval.max(INTERVAL_MIN));
-        if now < began + SILENT_INTERVALS / 2 * interval {
-            // Later in an outage, the others become unreachable.
-            let members = known.members().iter();
-            let mut running = members.filter(|(_, slot)| slot.record.status == Status::Running);
-            self.has_witnesses = running.nth(WITNESSES_MIN).is_some();
-        }
-        if now < began + SILENT_INTERVALS * interval {
+        let now = cx.now.boot;
+        if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
+            // The lost neighbours may be gone for good.
+            outage.ended =
+                (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
             return;
         }
         // An announced pause is no fault.
-        if !self.has_witnesses || known.membership.own().status != Status::Running {
-            self.round_trip_at = None;
+        if known.membership.own().status != Status::Running {
+            self.ignores_before = now;
             return;
         }
-        // The peers may have another profile.
-        let peers = known.detection.peers().iter();
-        let mut intervals: Vec<Duration> = peers.map(|it| it.silence.detector.interval()).collect();
-        intervals.sort_unstable();
-        let peer_interval = intervals.into_iter().take(WITNESSES_MIN).fold(interval, Duration::max);
-        let is_silent = now >= self.heard_at + SILENT_INTERVALS * peer_interval;
-        let is_unheard =
-            now >= began + UNACKNOWLEDGED_INTERVALS * peer_interval && !known.detection.is_lossy();
-        if is_silent || is_unheard {
-            let is_starved = known.detection.local_health.is_starved();
-            self.current = Some((began, self.penalty_for(cx, began, interval, is_starved)));
+        // Links that were broken before say nothing.
+        let neighbours = || known.detection.peers().neighbours();
+        let newest =
+            neighbours().filter_map(|peer| peer.acks.advanced_at()).max().unwrap_or_default();
+        let oldest =
+            newest.saturating_sub(intervals(cx, NOTICE_INTERVALS)).max(self.ignores_before);
+        let witnesses = || neighbours().filter(|peer| peer.acks.advanced_at() >= Some(oldest));
+        let lost = || witnesses().filter_map(|peer| Some((peer.key, lost_since(cx, known, peer)?)));
+        let Some(began) = lost().map(|(_, since)| since).max() else { return };
+        let majority = witnesses().count().div_ceil(2) + 1;
+        // After one more interval, all that were lost together have been silent for long enough.
+        // The loss of a single witness does not count, but that one has to be told.
+        if lost().count() < majority.min(witnesses().count())
+            || now < began + intervals(cx, LOST_INTERVALS + 1)
+        {
+            return;
         }
+        let lost = lost().map(|(key, _)| Lost { key, is_back: false, has_failed: false }).collect();
+        self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
+        let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
+        self.latest = Some(Outage { began, ended: None, majority, lost, entry });
+        self.ignores_before = now;
     }
 
     pub(crate) fn is_in_outage(&self) -> bool {
-        self.current.is_some()
+        self.latest.as_ref().is_some_and(|outage| outage.ended.is_none())
     }
 
-    /// What this node's metadata should say at `now`.
-    pub(crate) fn flapping(&self, now: Duration) -> Option<Flapping> {
-        let penalty = self.current.and_then(|(_, penalty)| penalty).or(self.penalty)?;
-        (now < penalty.ends).then_some(penalty.published)
+    /// What this node's metadata should say.
+    pub(crate) fn flapping(&self, cx: &Context) -> Option<Flapping> {
+        let outage = self.latest.as_ref().filter(|it| it.counts(cx)).or(self.previous.as_ref())?;
+        outage.entry.filter(|_| cx.now.boot < outage.began + intervals(cx, KEPT_OUT_INTERVALS))
     }
 
-    fn penalty_for(
-        &self,
-        cx: &Context,
-        began: Duration,
-        interval: Duration,
-        is_starved: bool,
-    ) -> Option<Penalty> {
-        let previous = self.previous?;
-        if began >= previous.began + REMEMBERED_INTERVALS * interval {
+    fn entry_for(&self, cx: &Context, began: Duration, is_starved: bool) -> Option<Flapping> {
+        let previous = self.previous.as_ref()?;
+        if began >= previous.began + intervals(cx, REMEMBERED_INTERVALS) {
             return None;
         }
-        let ends = began + KEPT_OUT_INTERVALS * interval;
-        let present = self.flapping(began).map(|flapping| flapping.outage);
+        let present = self.flapping(cx).map(|flapping| flapping.outage);
         if is_starved {
             // The entry then stays as it is. On an overloaded machine, spreading each node's
             // changes would cause the next outages.
-            let published = Flapping::new(present.unwrap_or(previous.length), None);
-            return Some(Penalty { ends, published });
+            return Some(Flapping::new(present.unwrap_or(previous.length(cx)), None));
         }
-        // A pool that heeds the present penalty must heed the next one too.
-        let longest = present.unwrap_or_default();
-        let until = cx.now.wall.map(|wall| wall.saturating_add(ends.saturating_sub(cx.now.boot)));
-        Some(Penalty { ends, published: Flapping::new(previous.length.max(longest), until) })
+        let left = (began + intervals(cx, KEPT_OUT_INTERVALS)).saturating_sub(cx.now.boot);
+        let until = cx.now.wall.map(|wall| wall.saturating_add(left));
+        // A pool that heeds the present entry must heed the next one too.
+        Some(Flapping::new(previous.length(cx).max(present.unwrap_or_default()), until))
     }
+}
 
-    /// Returns whether there was one.
-    fn end_outage(&mut self, now: Duration) -> bool {
-        let Some((began, penalty)) = self.current.take() else { return false };
-        self.previous = Some(Outage { began, length: now.saturating_sub(began) });
-        self.penalty = penalty;
-        true
+/// Since when a neighbour is not heard or, on a network without much loss, does not hear this node.
+fn lost_since(cx: &Context, known: Knowledge<'_>, peer: &Peer) -> Option<Duration> {
+    // The peer may have another profile.
+    let (now, interval) = (cx.now.boot, intervals(cx, 1).max(peer.silence.detector.interval()));
+    let heard = peer.silence.last_contact();
+    if now >= heard + LOST_INTERVALS * interval {
+        return peer.silence.paused_until().is_none().then_some(heard);
     }
+    let acknowledged = peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?;
+    (now >= acknowledged + UNACKNOWLEDGED_INTERVALS * interval).then_some(acknowledged)
+}
+
+fn intervals(cx: &Context, count: u32) -> Duration {
+    count * cx.config.interval.max(INTERVAL_MIN)
 }

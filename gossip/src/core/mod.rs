@@ -94,7 +94,6 @@ pub(crate) mod events;
 mod flaps;
 pub(crate) mod holder;
 mod lifecycle;
-mod link_test;
 mod mass_failure;
 mod membership;
 pub(crate) mod node;

@@ -329,7 +329,7 @@ impl Scenario {
         // A member that runs is forgotten by mistake, and another one stays drained to the end.
         let (host, at) = (rng.index(self.hosts), rng.between(20, 200));
         add(at, at + 1, Fault::Forget { host, member: rng.index(self.hosts) });
-        add(at, 1_000, Fault::Drain(rng.index(self.hosts)));
+        add(at, 100_000, Fault::Drain(rng.index(self.hosts)));
         if self.voters > 0 && rng.chance(0.5) {
             (0..=self.voters / 2).for_each(|host| add(30, 210, Fault::Crash { host, disk: true }));
         }

@@ -1,57 +1,27 @@
-//! What the heartbeats show about this node's own links: whether they work, and whether there is
-//! cause for a [link test](crate::core::link_test).
+//! What the heartbeats show about this node's own links.
 
 use std::time::Duration;
 
 use super::Detection;
 use super::peer::Peer;
 use crate::core::context::Context;
-use crate::core::probing::Prober;
 
 /// A link has no round trip if no new acknowledgement has come for this long. At the reduced
 /// heartbeat rate, one comes at least every eight intervals.
-const UNACKNOWLEDGED_INTERVALS: u32 = 10;
-/// For how long a heartbeat or a relayed reply shows that a neighbour runs. It is the time in which
-/// each of twenty neighbours gets a probe.
-const RUNNING_INTERVALS: u32 = 20;
+pub(crate) const UNACKNOWLEDGED_INTERVALS: u32 = 10;
 /// For how long most links must have a round trip before they count as working. A node that few
 /// others hear is evicted sooner.
 const SETTLE_INTERVALS: u32 = 20;
-/// One bad link is no cause for anything.
-const BAD_LINKS_MIN: usize = 2;
-
-#[derive(Debug, Clone, Default)]
-pub(super) struct Connectivity {
-    /// For how many intervals in a row half of the links, or all but one, have had a round trip.
-    working_for: u32,
-    has_indirect_neighbours: bool,
-}
+/// One bad link moves no key.
+pub(crate) const BAD_LINKS_MIN: usize = 2;
 
 impl Detection {
     /// Runs once per interval.
-    pub(crate) fn judge_links(&mut self, cx: &mut Context) {
-        let (mut neighbours, mut without_round_trip, mut broken, mut indirect) = (0, 0, 0, 0);
-        for peer in self.peers.neighbours() {
-            neighbours += 1;
-            if !has_round_trip(cx, peer) {
-                without_round_trip += 1;
-                broken += usize::from(is_broken(cx, peer));
-                indirect += usize::from(is_indirect(cx, peer));
-            }
-        }
-        let is_working = neighbours > 0
-            && (without_round_trip < BAD_LINKS_MIN || 2 * without_round_trip <= neighbours);
-        self.connectivity = Connectivity {
-            working_for: if is_working {
-                self.connectivity.working_for.saturating_add(1)
-            } else {
-                0
-            },
-            has_indirect_neighbours: indirect >= BAD_LINKS_MIN,
-        };
-        if broken >= BAD_LINKS_MIN {
-            self.probe_through_working_link(cx);
-        }
+    pub(crate) fn judge_links(&mut self, cx: &Context) {
+        let neighbours = self.peers.neighbours().count();
+        let bad = self.peers.neighbours().filter(|peer| !has_round_trip(cx, peer)).count();
+        let is_working = neighbours > 0 && (bad < BAD_LINKS_MIN || 2 * bad <= neighbours);
+        self.links_work_for = if is_working { self.links_work_for.saturating_add(1) } else { 0 };
     }
 
     /// How many of this node's intervals the longest one of any peer takes, rounded up.
@@ -62,29 +32,19 @@ impl Detection {
 
     /// Whether most links have had a round trip for some time.
     pub(crate) fn has_working_links(&self) -> bool {
-        self.connectivity.working_for >= SETTLE_INTERVALS
+        self.links_work_for >= SETTLE_INTERVALS
     }
 
-    /// Whether several neighbours have no round trip with this node, although their heartbeats or
-    /// relayed replies arrive.
-    pub(crate) fn has_indirect_neighbours(&self) -> bool {
-        self.connectivity.has_indirect_neighbours
+    /// The neighbours without a round trip, each with whether its heartbeats still arrive.
+    pub(crate) fn broken_links(&self, cx: &Context) -> impl Iterator<Item = (&Peer, bool)> {
+        self.peers.neighbours().filter(|peer| is_broken(cx, peer)).map(|peer| {
+            let lately = cx.now.boot.saturating_sub(SETTLE_INTERVALS * link_interval(cx, peer));
+            (peer, peer.silence.last_contact() >= breaks_at(cx, peer).max(lately))
+        })
     }
 
-    /// Probes the next neighbour without a round trip through a peer that has one. No other probe
-    /// goes to a neighbour that was never heard while the voters can decide.
-    fn probe_through_working_link(&self, cx: &mut Context) {
-        let targets: Vec<&Peer> =
-            self.peers.neighbours().filter(|peer| is_broken(cx, peer)).collect();
-        let relays: Vec<&Peer> =
-            self.peers.iter().filter(|peer| has_round_trip(cx, peer)).collect();
-        if targets.is_empty() || relays.is_empty() {
-            return;
-        }
-        let target = targets[self.schedule.seq() as usize % targets.len()];
-        let relay = relays[cx.rng.below(relays.len())];
-        // The probes of the silent neighbours may have used up the budget.
-        Prober::probe_through_unlimited(cx, relay.route(), target.key);
+    pub(crate) fn working_links(&self, cx: &Context) -> impl Iterator<Item = &Peer> {
+        self.peers.iter().filter(|peer| has_round_trip(cx, peer))
     }
 }
 
@@ -105,12 +65,4 @@ fn is_broken(cx: &Context, peer: &Peer) -> bool {
 fn breaks_at(cx: &Context, peer: &Peer) -> Duration {
     let since = peer.acks.advanced_at().unwrap_or(peer.silence.added_at());
     since + UNACKNOWLEDGED_INTERVALS * link_interval(cx, peer)
-}
-
-/// Whether a peer has given a sign since its link broke. A crashed one has not.
-fn is_indirect(cx: &Context, peer: &Peer) -> bool {
-    let heard_at = peer.silence.newest().map(|(_, arrived)| arrived);
-    let Some(last_sign) = heard_at.max(peer.relayed_reply_at) else { return false };
-    last_sign >= breaks_at(cx, peer)
-        && cx.now.boot < last_sign + RUNNING_INTERVALS * link_interval(cx, peer)
 }

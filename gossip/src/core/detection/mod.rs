@@ -31,7 +31,7 @@ mod suspicion_broadcast;
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use self::connectivity::Connectivity;
+pub(crate) use self::connectivity::{BAD_LINKS_MIN, UNACKNOWLEDGED_INTERVALS};
 use self::former_links::FormerLinks;
 pub(crate) use self::heartbeat_receipt::{TrustChange, written_after};
 use self::heartbeat_schedule::Schedule;
@@ -61,7 +61,8 @@ pub(crate) struct Detection {
     pub(crate) local_health: LocalHealth,
     lateness: RecentLateness,
     loss: LossRate,
-    connectivity: Connectivity,
+    /// For how many intervals in a row half of the links, or all but one, have had a round trip.
+    links_work_for: u32,
     suspicions: SuspicionBroadcast,
     /// Whether many neighbours are expected to fail, and to be replaced by new ones. Heartbeats are
     /// then sent sparingly.

@@ -162,9 +162,6 @@ impl Detection {
         }
 
         let peer = &mut self.peers[at];
-        if reply.relay.is_some() {
-            peer.relayed_reply_at = Some(now);
-        }
         let late = peer.late_by(cx.arrived).saturating_sub(peer.silence.skip_cut());
         let Some(probes) = &mut peer.probes else { return };
         let is_fresh = probes.answer(now, reply.nonce);

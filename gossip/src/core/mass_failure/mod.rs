@@ -7,7 +7,7 @@
 //! | | otherwise | in a mass failure | file |
 //! | --- | --- | --- | --- |
 //! | what is spread | each observer's whole set of opinions | *failure reports*: the first two suspicions of each member, or a *refutation* if it has been heard since | `reports`, `forwarding` |
-//! | a wrong suspicion | its observer withdraws it | any node that hears the member refutes the reports, and nodes probe old ones | `verification` |
+//! | a wrong suspicion | its observer withdraws it | any node that hears the member refutes the reports, and nodes probe old ones | `reports` |
 //! | a voter | polls the member's observers | probes the member itself | `sweep` |
 //! | views | are flooded | follow a tree, in bursts | `view_tree` |
 //! | messages of voters | go alone | share datagrams | `batches` |
@@ -26,7 +26,6 @@ mod period;
 mod reports;
 mod sweep;
 pub(crate) mod thresholds;
-mod verification;
 mod view_tree;
 
 use std::sync::Arc;
@@ -35,7 +34,6 @@ use self::batches::Batches;
 use self::forwarding::Forwarder;
 use self::period::Period;
 use self::sweep::Sweep;
-use self::verification::Verifier;
 pub(crate) use self::view_tree::Audience;
 use self::view_tree::ViewTree;
 use crate::core::context::Context;
@@ -48,7 +46,6 @@ pub(crate) struct MassFailure {
     period: Period,
     withheld: Option<Withheld>,
     forwarder: Forwarder,
-    verifier: Verifier,
     sweep: Sweep,
     view_tree: ViewTree,
     batches: Batches,

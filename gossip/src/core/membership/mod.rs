@@ -16,7 +16,6 @@ mod merge;
 mod merge_reports;
 mod name_conflicts;
 mod reachability;
-pub(crate) mod renewals;
 pub(crate) mod reports;
 pub(crate) mod retransmit_queue;
 mod rings;
@@ -34,7 +33,6 @@ use std::time::Duration;
 
 use self::anti_entropy::AntiEntropy;
 use self::members::{Members, Merged};
-use self::renewals::Renewals;
 use self::retransmit_queue::{Kind, Topic, UpdateQueue};
 use self::rings::Rings;
 use self::stale_records::StaleRecords;
@@ -76,7 +74,6 @@ pub(crate) struct Membership {
     pub(crate) anti_entropy: AntiEntropy,
     void: VoidOpinions,
     pub(crate) stale: StaleRecords,
-    pub(crate) renewals: Renewals,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
     superseded: Vec<Subject>,
@@ -102,7 +99,6 @@ impl Membership {
             anti_entropy: AntiEntropy::default(),
             void: VoidOpinions::default(),
             stale: StaleRecords::default(),
-            renewals: Renewals::default(),
             rollbacks: Rollbacks::default(),
             superseded: Vec::new(),
             voter_addrs: VoterAddrs::default(),

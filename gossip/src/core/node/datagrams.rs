@@ -21,7 +21,6 @@ impl Node {
             return;
         }
         let incoming = Incoming::classify(frame, items);
-        self.flaps.note_datagram(self.cx.now.boot);
         // Two flapping nodes must not answer each other's answers.
         if !matches!(incoming, Incoming::Excluded(_)) {
             self.warn_of_flapping(frame.from);
@@ -217,9 +216,10 @@ impl Node {
             Merged::New | Merged::NewIncarnation(_) => {
                 if matches!(merged, Merged::New) {
                     self.voting.reset_estimate(key);
+                } else {
+                    self.flaps.note_failure_of(&self.cx, key);
+                    self.publish_flapping();
                 }
-                self.flaps.note_new_member();
-                self.publish_flapping();
                 self.detection.remove_peer(key, self.cx.now.boot);
                 self.reachability.clear(&mut self.cx, key);
                 self.seeds.dead.forget(record.addr);
@@ -242,7 +242,7 @@ impl Node {
             _ => return merged,
         }
         if record.metadata.is_partially_connected() {
-            self.membership.renewals.note(&self.cx, key, self.detection.slowness(&self.cx));
+            self.reachability.note_renewal(key, self.detection.slowness(&self.cx));
         }
         self.membership.disseminate(&mut self.cx, record, disseminate);
         merged

@@ -5,18 +5,16 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::Node;
-use super::member::Member;
 use crate::core::context::route_to;
-use crate::core::membership::renewals::RENEWAL_INTERVALS;
-use crate::core::pool::{Filter, HOLD_DEFAULT, allows_exclusions};
+use crate::core::pool::{Filter, HOLD_DEFAULT, exclusion_test};
+use crate::core::reachability::MEMBERS_MAX;
 use crate::core::types::exclusion::Exclusion;
-use crate::core::types::identity::{InstanceId, NodeId};
+use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::metadata::Metadata;
 use crate::wire::{Head, Item};
 
-/// The most members to which a node sends its record at once, so that the burst fits into the
-/// socket's buffer. In a larger cluster, the record may have to wait for anti-entropy.
-const DIRECT_RECIPIENTS_MAX: usize = 128;
+/// How often a partially connected node renews its record, to show that it runs.
+const RENEWAL_INTERVALS: u64 = 20;
 
 impl Node {
     /// The members that a pool with the default settings keeps out because they are flapping or
@@ -31,78 +29,62 @@ impl Node {
         if listed.all(|(_, slot)| Exclusion::of(&slot.record.metadata, hold).is_none()) {
             return BTreeMap::new();
         }
-        let members = self.default_pool_before_exclusion();
-        let mut exclusions = BTreeMap::new();
-        if allows_exclusions(members.iter().map(|member| &member.record.metadata), hold) {
-            for Member { record, .. } in &members {
-                let exclusion = Exclusion::of(&record.metadata, hold);
-                exclusions.extend(exclusion.map(|it| (record.identity.id.clone(), it)));
-            }
-        }
-        exclusions
-    }
-
-    /// Whether a pool with the default settings keeps out the members that ask for it.
-    pub(super) fn default_pool_excludes(&self) -> bool {
-        let members = self.default_pool_before_exclusion();
-        allows_exclusions(members.iter().map(|member| &member.record.metadata), HOLD_DEFAULT)
-    }
-
-    fn default_pool_before_exclusion(&self) -> Vec<Member> {
         let filter = Filter::default();
-        self.members_before_exclusion().filter(|member| filter.admits(member)).collect()
+        let members =
+            Vec::from_iter(self.members_before_exclusion().filter(|it| filter.admits(it)));
+        let records = || members.iter().map(|member| &member.record);
+        let exclusion = exclusion_test(&Vec::from_iter(records().map(|it| &it.metadata)), hold);
+        records()
+            .filter_map(|it| Some((it.identity.id.clone(), exclusion(&it.metadata)?)))
+            .collect()
     }
 
     /// Once an interval: judges this node's links and outages.
     pub(super) fn tick_exclusion(&mut self) {
         let is_evicted = self.is_evicted();
-        if is_evicted {
-            self.flaps.note_eviction(self.cx.now.boot);
-        } else {
-            self.detection.judge_links(&mut self.cx);
-        }
+        self.detection.judge_links(&self.cx);
         let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
-        self.link_test.tick(&mut self.cx, known, is_evicted);
-        let has_other_contacts = self.link_test.choose_contacts(self.cx.key, is_evicted);
+        self.reachability.tick(&mut self.cx, known, is_evicted);
+        self.flaps.send_notices(&mut self.cx, known);
+        let has_other_contacts = self.reachability.choose_contacts(self.cx.key, is_evicted);
         if has_other_contacts {
             self.update_neighbours();
         }
-        self.membership.renewals.expire(&mut self.cx);
         self.publish_connectivity();
         self.judge_outage();
     }
 
     fn publish_connectivity(&mut self) {
-        if !self.link_test.is_running() {
-            return;
-        }
         // A sole voter evicts the members that it lacks, so no side would remain.
         let own = self.cx.identity.storage;
         let decides_alone =
-            self.view().is_some_and(|view| view.electorate.majority(|voter| *voter == own));
-        if self.link_test.is_partially_connected() && !decides_alone {
+            || self.view().is_some_and(|view| view.electorate.majority(|voter| *voter == own));
+        if self.reachability.is_partially_connected() && !decides_alone() {
             let is_new = self.set_exclusion_entry(Metadata::CONNECTED, "partially");
             let renews = self.record().metadata.is_partially_connected()
-                && self.detection.schedule.seq().is_multiple_of(RENEWAL_INTERVALS.into());
+                && self.detection.schedule.seq().is_multiple_of(RENEWAL_INTERVALS);
             if renews {
                 self.membership.rewrite(&mut self.cx, |_| {});
             }
             if is_new || renews {
                 self.send_own_record_to_members();
             }
-        } else if self.link_test.is_concluded() && self.is_ready() {
+        } else if self.reachability.is_concluded() && self.is_ready() {
             self.membership.remove_metadata(&mut self.cx, Metadata::CONNECTED);
         }
     }
 
     pub(super) fn judge_outage(&mut self) {
         let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
-        self.flaps.judge(&self.cx, known);
+        // No node answers an evicted one, whatever its links are like.
+        if !self.is_evicted() {
+            self.flaps.judge(&self.cx, known);
+        }
         self.publish_flapping();
     }
 
     pub(super) fn publish_flapping(&mut self) {
-        if let Some(flapping) = self.flaps.flapping(self.cx.now.boot) {
+        if let Some(flapping) = self.flaps.flapping(&self.cx) {
             self.set_exclusion_entry(Metadata::FLAPPING, &flapping.to_string());
         } else if self.says_flapping() {
             self.membership.remove_metadata(&mut self.cx, Metadata::FLAPPING);
@@ -123,9 +105,10 @@ impl Node {
         }
     }
 
-    pub(super) fn note_round_trip(&mut self) {
-        let has_ended_outage = self.flaps.note_round_trip(self.cx.now.boot);
-        if has_ended_outage && self.says_flapping() {
+    pub(super) fn note_round_trip(&mut self, key: Key) {
+        let has_ended_outage = self.flaps.note_round_trip(self.cx.now.boot, key);
+        if has_ended_outage && self.flaps.flapping(&self.cx).is_some() {
+            self.publish_flapping();
             self.send_own_record_to_members();
         }
     }
@@ -153,7 +136,7 @@ impl Node {
             return;
         }
         let items = [Item::Record(self.record().clone())];
-        for (key, slot) in self.membership.members.iter_listed().take(DIRECT_RECIPIENTS_MAX) {
+        for (key, slot) in self.membership.members.iter_listed().take(MEMBERS_MAX) {
             if key != self.cx.key {
                 let (addr, tag) = route_to(&slot.record);
                 self.cx.send(addr, tag, &Head::Delta, &items);

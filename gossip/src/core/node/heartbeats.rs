@@ -70,7 +70,7 @@ impl Node {
         // heartbeat.
         if let Some(sent) = self.detection.note_ack(&self.cx, at, beat) {
             if self.detection.peers()[at].acks.advanced_at() == Some(self.cx.now.boot) {
-                self.note_round_trip();
+                self.note_round_trip(key);
             }
             if frame.reads >= Minor::MORE {
                 // Release 0.1.0 does not read its clocks together.
@@ -90,7 +90,7 @@ impl Node {
         if has_moved {
             self.report_move(key, from);
         }
-        self.reachability.on_heard(&self.cx, key);
+        self.reachability.on_heard(key);
         let trust = self.detection.on_fresh_heartbeat(&mut self.cx, at);
         if trust == TrustChange::Regained {
             self.reachability.on_return(&self.detection, key);

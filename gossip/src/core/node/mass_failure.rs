@@ -103,7 +103,9 @@ impl Node {
             voting.send_held_views(&mut env);
         }
         self.apply_reports();
-        self.mass_failure.verify_reports(&mut self.cx, &self.membership.members);
+        let is_active = self.mass_failure.is_active();
+        let (tracker, mut env) = self.reachability_and_surroundings();
+        tracker.verify_reports(&mut env, is_active);
     }
 
     pub(super) fn forward_reports(&mut self) {

@@ -17,7 +17,8 @@ pub struct Member {
     /// [`Opinion::Unsure`] while this node hears no other node. Any member, also this node, is
     /// [`Opinion::Suspect`] while it is [partially
     /// connected](crate::pool#members-that-only-some-can-reach), and so is one that this node does
-    /// not reach in a [partial partition](crate::pool#partial-partitions).
+    /// not reach in a [partial partition](crate::pool#partial-partitions). It is `None` for a
+    /// neighbour that only relays have ever reached.
     pub opinion: Option<Opinion>,
     /// How many observers publish that they suspect the member. An observer that this node or two
     /// others doubt does not count: a crashed node's last opinions remain until it returns, and it
@@ -33,7 +34,7 @@ pub struct Member {
 impl Member {
     /// Whether to send this member work: it is running, has no verdict against it, and neither this
     /// node nor two others suspect it. False for an [unreachable](crate::Event::Unreachable)
-    /// member, and for a neighbour that this node has never heard.
+    /// member, and for a neighbour that this node has never heard and no relay reaches.
     ///
     /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just
     /// crashed, so be ready to retry with another.

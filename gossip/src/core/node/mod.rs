@@ -41,7 +41,6 @@ use crate::core::flaps::Flaps;
 use crate::core::lifecycle::Lifecycle;
 use crate::core::lifecycle::own_address::OwnAddress;
 use crate::core::lifecycle::seeds::Seeds;
-use crate::core::link_test::LinkTest;
 use crate::core::mass_failure::MassFailure;
 use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
@@ -109,7 +108,6 @@ pub struct Node {
     prober: Prober,
     name_probes: NameProbes,
     reachability: ReachabilityTracker,
-    link_test: LinkTest,
     flaps: Flaps,
     mass_failure: MassFailure,
     seeds: Seeds,
@@ -154,7 +152,6 @@ impl Node {
             prober: Prober::default(),
             name_probes: NameProbes::default(),
             reachability: ReachabilityTracker::default(),
-            link_test: LinkTest::default(),
             flaps: Flaps::default(),
             mass_failure: MassFailure::default(),
             seeds: Seeds::new(seeds, now.boot),
@@ -284,7 +281,6 @@ impl Node {
         self.mass_failure.handle_local_pause(length);
         self.voting.handle_local_pause(length);
         if !self.is_leaving() {
-            self.flaps.note_pause(self.cx.now.boot, length);
             self.judge_outage();
         }
         if length >= self.cx.config.pause_reported {

@@ -10,7 +10,7 @@ impl Node {
     pub(super) fn update_neighbours(&mut self) {
         let mut needed = self.voting.needed(&self.cx, &self.membership);
         needed.extend(self.state_relay());
-        let contacts = self.link_test.contacts().iter();
+        let contacts = self.reachability.contacts().iter();
         needed.extend(contacts.filter(|key| self.membership.members.of(**key).is_some()));
         let wanted = self.membership.neighbours(needed);
         self.detection.observe(&wanted, self.cx.now.boot);

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::probing::{NO_NONCE, Purpose, Reply};
+use crate::core::probing::{NO_NONCE, OUTAGE_NONCE, Reply};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Item};
 
@@ -49,7 +49,10 @@ impl Node {
             Head::Ping { nonce, origin }
                 if self.is_addressee(frame) && members.by_instance(frame.from) == Some(origin) =>
             {
-                self.link_test.on_probe(nonce, self.detection.slowness(&self.cx));
+                self.reachability.on_probe(nonce, self.detection.slowness(&self.cx));
+                if nonce == OUTAGE_NONCE {
+                    self.flaps.note_failure_of(&self.cx, origin);
+                }
             }
             Head::Probe { nonce: NO_NONCE, target }
                 if self.is_stranger(frame.from) && self.departures.has(frame.from) =>
@@ -65,37 +68,38 @@ impl Node {
         let Some(reply) = self.prober.on_message(&mut self.cx, tables, from, frame, items) else {
             return;
         };
-        for purpose in reply.purposes() {
-            match purpose {
-                Purpose::Address => self.on_address_reply(reply),
-                Purpose::Suspicion => self.detection.on_probe_reply(&mut self.cx, reply),
-                Purpose::Reachability => self.on_check_reply(reply),
-                Purpose::NameConflict => {
-                    self.name_probes.on_probe_reply(reply.from, self.cx.now.boot);
-                }
-                Purpose::LinkTest => self.on_link_test_reply(reply),
-                Purpose::Sweep => self.note_heard(reply.from),
-                Purpose::ObserverPoll => {
-                    self.offer_to_voting(|voting, env| voting.on_poll_reply(env, reply));
-                }
+        self.on_probe_reply(from, reply);
+    }
+
+    /// Offers a reply to all that probe. Those that use a nonce compare it.
+    fn on_probe_reply(&mut self, from: SocketAddr, reply: Reply) {
+        let mut key = self.membership.members.by_instance(reply.from);
+        if key.is_none() && self.is_evicted() {
+            // An evicted node learns of no restart.
+            key = self.reachability.probed_at(self.knowledge(), from, reply);
+        }
+        if let Some(key) = key {
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.note_reply(&mut env, key, reply);
+        }
+        if reply.relay.is_some() {
+            // Any datagram from the member itself has had this effect already.
+            self.note_heard(reply.from);
+        } else {
+            if let Some((key, addr)) = self.detection.on_address_reply(&self.cx, reply) {
+                self.report_move(key, addr);
             }
+            if let Some(key) = key {
+                self.note_round_trip(key);
+            }
+            self.name_probes.on_probe_reply(reply.from, self.cx.now.boot);
         }
-    }
-
-    fn on_address_reply(&mut self, reply: Reply) {
-        if let Some((key, addr)) = self.detection.on_address_reply(&self.cx, reply) {
-            self.report_move(key, addr);
-        }
-    }
-
-    fn on_link_test_reply(&mut self, reply: Reply) {
-        let Some(key) = self.membership.members.by_instance(reply.from) else { return };
-        if reply.relay.is_some() && self.membership.is_unreachable(key) {
-            self.link_test.note_cause();
-        }
-        self.link_test.on_probe_reply(&mut self.cx, key, reply);
-        if reply.relay.is_none() && !self.is_evicted() {
-            self.note_round_trip();
+        self.detection.on_probe_reply(&mut self.cx, reply);
+        let (tracker, mut env) = self.reachability_and_surroundings();
+        let change = tracker.on_probe_reply(&mut env, reply);
+        self.apply_reachability(change);
+        if reply.relay.is_none() {
+            self.offer_to_voting(|voting, env| voting.on_poll_reply(env, reply));
         }
     }
 }

@@ -16,7 +16,9 @@ use crate::core::events::voter_health::VoterHealth;
 use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Quorum, QuorumStatus};
+use crate::core::reachability::Status;
 use crate::core::status::cluster_version::ClusterVersion;
+use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
@@ -40,7 +42,7 @@ struct Objections {
     accusers: BTreeMap<Key, usize>,
     /// These take a scan, and are seldom needed.
     ended: OnceCell<BTreeSet<Key>>,
-    default_pool_excludes: OnceCell<bool>,
+    exclusions: OnceCell<BTreeMap<NodeId, Exclusion>>,
 }
 
 impl Node {
@@ -109,7 +111,10 @@ impl Node {
     fn member_of(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
         let mut member = self.member_before_exclusion(key, slot, objections);
         if slot.record.metadata.is_partially_connected()
-            && *objections.default_pool_excludes.get_or_init(|| self.default_pool_excludes())
+            && objections
+                .exclusions
+                .get_or_init(|| self.exclusions())
+                .contains_key(&slot.record.identity.id)
         {
             member.opinion = Some(Opinion::Suspect);
         }
@@ -117,45 +122,17 @@ impl Node {
     }
 
     fn member_before_exclusion(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
-        let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard() || !peer.presumed);
-        let mut accusers = objections.accusers.get(&key).copied().unwrap_or_default();
-        let has_ended = || objections.ended.get_or_init(|| self.ended_members()).contains(&key);
-        let is_partial = |record: &Record| record.metadata.is_partially_connected();
-        let is_unreachable = self.membership.is_unreachable(key);
-        let is_lost = || is_unreachable && !self.membership.renewals.has(key);
-        let opinion = match (self.link_test.reaches(self.cx.key, key, &slot.record.identity), peer)
-        {
-            // Its observers keep changing their minds. Each pool decides alike if none heeds them.
-            _ if is_partial(&slot.record) && !is_lost() && !has_ended() => {
-                accusers = 0;
-                None
-            }
-            // This node's own opinions only show its bad links.
-            _ if is_partial(self.record()) && !has_ended() => None,
-            (Some(false), _) => Some(Opinion::Suspect),
-            // In a partial partition, the accusers may be those that are cut off.
-            (Some(true), _) if !has_ended() => {
-                accusers = 0;
-                peer.filter(|peer| peer.is_heard()).map(|peer| peer.judgement.stated())
-            }
-            _ if is_unreachable => Some(Opinion::Suspect),
-            (_, Some(peer)) => Some(peer.judgement.stated()),
-            // If no gossip reaches this node, the absence of suspicions means nothing.
-            _ if key != self.cx.key && self.detection.is_cut_off() => Some(Opinion::Unsure),
-            _ => self.reachability.is_unsure_of(key).then_some(Opinion::Unsure),
-        };
-        let link = match peer {
-            Some(peer) if peer.is_heard() => {
-                Some(Link { rtt: peer.acks.rtt(), ack_lag: peer.acks.lag() })
-            }
-            _ => None,
-        };
+        let accusers = objections.accusers.get(&key).copied().unwrap_or_default();
+        let has_ended =
+            accusers > 0 && objections.ended.get_or_init(|| self.ended_members()).contains(&key);
+        let status = self.reachability.status(self.knowledge(), key, &slot.record, has_ended);
+        let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard());
         Member {
             record: slot.record.clone(),
-            opinion,
-            accusers,
+            opinion: status.opinion(),
+            accusers: if matches!(status, Status::Reached(_)) { 0 } else { accusers },
             verdict: self.verdict(&slot.record.identity.id),
-            link,
+            link: peer.map(|peer| Link { rtt: peer.acks.rtt(), ack_lag: peer.acks.lag() }),
         }
     }
 

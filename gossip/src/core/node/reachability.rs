@@ -5,7 +5,6 @@ use std::net::SocketAddr;
 
 use super::Node;
 use crate::core::membership::members::Merged;
-use crate::core::probing::Reply;
 use crate::core::reachability::{
     CHECK_AFTER_INTERVALS, Change, Failure, ReachabilityTracker, Surroundings,
 };
@@ -51,12 +50,6 @@ impl Node {
             self.membership.forget(&mut self.cx, key, false);
         }
         self.withdraw_old_doubts();
-    }
-
-    pub(super) fn on_check_reply(&mut self, reply: Reply) {
-        let (tracker, mut env) = self.reachability_and_surroundings();
-        let change = tracker.on_probe_reply(&mut env, reply);
-        self.apply_reachability(change);
     }
 
     /// Handles another node's report. It `is_recent` if it came with a heartbeat.
@@ -176,7 +169,7 @@ impl Node {
         if was_reported {
             self.forward_refutation(key);
         }
-        self.reachability.on_heard(&self.cx, key);
+        self.reachability.on_heard(key);
         self.reachability.on_return(&self.detection, key);
         self.detection.withdraw_doubts(|instance, _| {
             self.membership.members.by_instance(instance) != Some(key)

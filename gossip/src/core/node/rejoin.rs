@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::{Node, Setup};
 use crate::core::lifecycle::{Rejoin, RejoinReason};
-use crate::core::link_test::Prospect;
 use crate::core::quorum::Durable;
+use crate::core::reachability::Prospect;
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::time::Now;
 
@@ -44,7 +44,7 @@ impl Node {
         let rejoin = self.must_rejoin()?;
         let is_repeated = self.lifecycle.rejoin.is_repeated(&self.cx, now);
         let prospect = match self.is_evicted() {
-            true => self.link_test.prospect(&self.cx, self.knowledge(), is_repeated),
+            true => self.reachability.prospect(&self.cx, self.knowledge(), is_repeated),
             false => Prospect::Connected,
         };
         self.lifecycle.rejoin.is_due(&mut self.cx, now, rejoin.why, prospect).then_some(rejoin)
@@ -57,7 +57,7 @@ impl Node {
     pub(super) fn start_link_test(&mut self) {
         if self.is_evicted() {
             let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
-            self.link_test.start(&mut self.cx, known);
+            self.reachability.start_test(&mut self.cx, known);
         }
     }
 
@@ -81,7 +81,6 @@ impl Node {
     /// members anew. It holds and wants no leases, so [acquire](Self::acquire) them again. Output
     /// that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
-        self.flaps.note_eviction(now.boot);
         let RejoinSetup { incarnation, storage, durable } = setup;
         let setup = Setup {
             config: self.cx.config.clone(),

@@ -11,7 +11,7 @@ mod tracker;
 
 pub use filter::Filter;
 pub use hold::HOLD_DEFAULT;
-pub(crate) use limit::allows_exclusions;
+pub(crate) use limit::exclusion_test;
 pub use peer::Peer;
 pub use snapshot::{Change, Snapshot};
 pub use tracker::Tracker;

@@ -5,9 +5,8 @@ use std::time::Duration;
 use std::{fmt, slice};
 
 use super::placement::Placement;
-use super::{Filter, HOLD_DEFAULT, Peer, allows_exclusions};
+use super::{Filter, HOLD_DEFAULT, Peer, exclusion_test};
 use crate::NodeId;
-use crate::core::types::exclusion::Exclusion;
 
 /// The members of a pool at one moment, sorted by name. It never changes, and cloning it is cheap.
 ///
@@ -66,11 +65,8 @@ impl Snapshot {
         hold: Duration,
         local: Option<&NodeId>,
     ) -> Self {
-        let mut excluded = Vec::new();
-        if allows_exclusions(peers.iter().map(Peer::metadata), hold) {
-            excluded
-                .extend(peers.extract_if(.., |it| Exclusion::of(it.metadata(), hold).is_some()));
-        }
+        let exclusion = exclusion_test(&Vec::from_iter(peers.iter().map(Peer::metadata)), hold);
+        let excluded = peers.extract_if(.., |peer| exclusion(peer.metadata()).is_some()).collect();
         Self::of(peers, excluded, hold, local)
     }
 

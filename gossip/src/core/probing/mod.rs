@@ -1,5 +1,4 @@
-//! The prober: the one component that sends probes, relays them for other nodes, and says who gets
-//! each reply.
+//! The prober: the one component that sends probes, and relays them for other nodes.
 //!
 //! A probe asks a member whether it runs. It goes to the member directly, or indirectly through a
 //! *relay*, which tells a crashed member from a bad link:
@@ -10,19 +9,7 @@
 //! ```
 //!
 //! The prober has no timer, and never decides that a member is down. Its callers choose when to
-//! probe and through which relays, and judge the replies:
-//!
-//! | caller | probes | nonce | uses relays | [`Purpose`] of the reply |
-//! | --- | --- | --- | --- | --- |
-//! | `detection::silence_probes` | a neighbour whose heartbeat is late | random | yes | `Suspicion` |
-//! | `detection::port_unreachable` | a neighbour whose host has sent an ICMP error | random | yes | `Suspicion` |
-//! | `reachability` | a member that may have become unreachable, or may be back | random | yes | `Reachability` |
-//! | `detection::name_conflict_probe` | the known process of a name that another process claims | none | no | `NameConflict` |
-//! | `detection::connectivity` | a neighbour with which there is no round trip | none | only | `Suspicion` |
-//! | `detection::address_choice` | a peer that may have another address | random | no | `Address` |
-//! | `link_test` | every member, in a partial partition or after an eviction | none, or a notice | yes | `LinkTest` |
-//! | `mass_failure` | members that may have failed together | none | no | `Sweep` |
-//! | `quorum` | a suspect whose observers do not answer a voter's poll | the poll's number | no | `ObserverPoll` |
+//! probe and through which relays, and compare the nonces of the replies.
 //!
 //! Indirect probes, and the direct ones for a suspicion, are limited by a [budget](budget). The
 //! other callers limit their direct probes themselves, and those without a nonce their indirect
@@ -49,6 +36,8 @@ pub(crate) const NO_NONCE: Tag = Tag(0);
 /// The nonces with which a link test tells of a partial partition. No poll has such a number.
 pub(crate) const FOUND_NONCE: Tag = Tag(RANDOM_BIT - 1);
 pub(crate) const PASSED_ON_NONCE: Tag = Tag(RANDOM_BIT - 2);
+/// The nonce with which a node says that it has just had an outage.
+pub(crate) const OUTAGE_NONCE: Tag = Tag(RANDOM_BIT - 3);
 
 /// The budget for evicted nodes is that of so many peers. It covers the link tests of 160.
 const EVICTED_PEERS: usize = 16;
@@ -71,36 +60,6 @@ pub(crate) struct Reply {
     pub(crate) nonce: Tag,
     /// The relay that forwarded it, unless it came from the member itself.
     pub(crate) relay: Option<Route>,
-}
-
-/// What a reply is used for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
-    Address,
-    Suspicion,
-    Reachability,
-    NameConflict,
-    LinkTest,
-    Sweep,
-    ObserverPoll,
-}
-
-impl Reply {
-    /// Who gets this reply, in order. The prober keeps no list of open probes, so a receiver that
-    /// used a nonce must compare it.
-    pub(crate) fn purposes(&self) -> &'static [Purpose] {
-        use Purpose::{
-            Address, LinkTest, NameConflict, ObserverPoll, Reachability, Suspicion, Sweep,
-        };
-        match self.relay {
-            // The sweep is missing here because it has seen this reply already: it takes any
-            // datagram from a member as a reply.
-            None => &[Address, LinkTest, NameConflict, Suspicion, Reachability, ObserverPoll],
-            // The sweep asks no relays, but a reply that another caller gets through one also
-            // shows that the member runs.
-            Some(_) => &[LinkTest, Sweep, Suspicion, Reachability],
-        }
-    }
 }
 
 /// Sending. `peers` is the number of nodes to which this one sends heartbeats, on which the budget

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use super::checks::{Cause, Target};
+use super::scheduler::{Cause, Target};
 use super::{Change, ReachabilityTracker, Surroundings};
 use crate::core::context::route_to;
 use crate::core::membership::unreachable::Mark;
@@ -57,7 +57,7 @@ impl ReachabilityTracker {
         source: InstanceId,
     ) {
         if let Some(mark) = env.known.members().unreachable().mark_or_tombstone(key) {
-            self.checks.start(env, Target::of(mark, Cause::Rumoured(source)));
+            self.start_check(env, Target::of(mark, Cause::Rumoured(source)));
         }
     }
 
@@ -65,9 +65,11 @@ impl ReachabilityTracker {
     /// come.
     pub(crate) fn check_at(&mut self, env: &mut Surroundings<'_>, key: Key, addr: SocketAddr) {
         if let Some(mark) = env.known.members().unreachable().mark(key) {
-            self.checks.cancel(key);
-            self.checks
-                .start(env, Target { addr, ..Target::of(mark, Cause::Rumoured(mark.instance)) });
+            self.cancel_check(key);
+            self.start_check(
+                env,
+                Target { addr, ..Target::of(mark, Cause::Rumoured(mark.instance)) },
+            );
         }
     }
 

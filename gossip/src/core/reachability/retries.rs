@@ -1,6 +1,6 @@
 //! Trying unreachable and forgotten members again, so that a partition of any length heals.
 
-use super::checks::{Cause, Target};
+use super::scheduler::{Cause, Target};
 use super::{ReachabilityTracker, Surroundings};
 use crate::core::membership::unreachable::Mark;
 use crate::wire::{Head, Item};
@@ -54,7 +54,7 @@ impl ReachabilityTracker {
     }
 
     fn retry(&mut self, env: &mut Surroundings<'_>, mark: &Mark) {
-        self.checks.start(env, Target::of(mark, Cause::Retry));
+        self.start_check(env, Target::of(mark, Cause::Retry));
 
         // The member may have left while it was out of reach. Anti-entropy does not cover it, so a
         // random neighbour is asked.

@@ -3,10 +3,9 @@
 //! While a majority of the voters is available, they remove crashed members, and hardly any check
 //! starts here.
 
-use std::collections::BTreeSet;
-
-use super::checks::{CHECKS_MAX, Cause, Target};
-use super::{ReachabilityTracker, Surroundings};
+use super::entry::ROUND_INTERVALS;
+use super::scheduler::{Cause, Target};
+use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::mass_failure::thresholds::observers_may_be_lost;
 use crate::core::status::knowledge::Knowledge;
 use crate::core::types::identity::Key;
@@ -23,6 +22,11 @@ const VERDICT_TIMEOUT_INTERVALS: u32 = 300;
 /// How many members a new node probes as it learns of them. That covers a small cluster, and keeps
 /// a join to a large one cheap.
 const NEW_MEMBERS_PROBED_MAX: u32 = 32;
+/// A report is verified once it is this old. By then a member that has really failed has its
+/// verdict, with default leases.
+const VERIFIED_AFTER_INTERVALS: u32 = 15;
+/// The most reports that are verified in an interval, so that this costs about as much as heartbeats.
+const VERIFIED_MAX: usize = 16;
 
 impl ReachabilityTracker {
     /// Once an interval: starts the checks that are called for. Returns whether any neighbour is
@@ -58,7 +62,7 @@ impl ReachabilityTracker {
         if !has_majority
             && !known.membership.is_full_mesh()
             && observers_may_be_lost(env.cx, known.members(), known.detection.peers(), |key| {
-                self.checks.is_failing(key)
+                self.checks.get(&key).is_some_and(|check| check.rounds > 2)
             })
         {
             self.check_unobserved(env);
@@ -74,7 +78,7 @@ impl ReachabilityTracker {
             Some(from) => from,
             None => Key(env.cx.rng.word()),
         };
-        for _ in 0..CHECKS_MAX.min(members.len()) {
+        for _ in 0..MEMBERS_MAX.min(members.len()) {
             let Some((key, _)) = members.at_or_after(from) else { break };
             from = Key(key.0.wrapping_add(1));
             if runs_unobserved(env.known, key) {
@@ -90,7 +94,7 @@ impl ReachabilityTracker {
         let (known, members) = (env.known, env.known.members());
         if members.has_legacy() && members.doubt_targets().len() > 0 && !known.has_majority() {
             for key in
-                members.doubt_targets().filter(|&key| runs_unobserved(known, key)).take(CHECKS_MAX)
+                members.doubt_targets().filter(|&key| runs_unobserved(known, key)).take(MEMBERS_MAX)
             {
                 self.check(env, key, Cause::Silent);
             }
@@ -101,34 +105,50 @@ impl ReachabilityTracker {
     /// majority, a suspected member has to answer a check before it takes work again.
     fn check_formerly_suspected(&mut self, env: &mut Surroundings<'_>) {
         let (known, members) = (env.known, env.known.members());
-        if self.unsure.is_empty()
+        if self.table.is_empty()
             && members.doubt_targets().len() == 0
             && members.reports().is_empty()
         {
             return;
         }
-        // With a majority the set becomes empty, because the voters decide.
-        let mut unsure = BTreeSet::new();
-        if !known.has_majority() {
-            for &key in &self.unsure {
-                if members.of(key).is_some() && !known.detection.trusts(key) {
-                    unsure.insert(key);
-                }
-            }
-            for &key in &unsure {
-                if !is_suspected(known, key) {
-                    self.check(env, key, Cause::Silent);
-                }
-            }
-            for key in members.doubt_targets().chain(members.reported().map(|(key, _)| key)) {
-                if is_suspected(known, key) && !members.reports().is_refuted(key) {
-                    unsure.insert(key);
-                }
+        let has_majority = known.has_majority();
+        let waiting =
+            self.table.iter().filter(|(_, entry)| entry.needs_reply && !entry.is_broken());
+        for key in Vec::from_iter(waiting.map(|(&key, _)| key)) {
+            if members.of(key).is_none() || known.detection.trusts(key) {
+                self.set_needs_reply(env.cx, key, false);
+            } else if !is_suspected(known, key) {
+                // With a majority, it is for the voters to give the member up.
+                let cause = if has_majority { Cause::Unconfirmed } else { Cause::Silent };
+                self.check(env, key, cause);
             }
         }
-        if unsure != self.unsure {
-            self.unsure = unsure;
-            env.cx.note_change();
+        for key in members.doubt_targets().chain(members.reported().map(|(key, _)| key)) {
+            if !has_majority && is_suspected(known, key) && !members.reports().is_refuted(key) {
+                self.set_needs_reply(env.cx, key, true);
+            }
+        }
+    }
+
+    /// Probes reported members, in case this node has missed a refutation. If others were refuted,
+    /// a partition may have healed, so it probes more and sooner.
+    pub(crate) fn verify_reports(&mut self, env: &mut Surroundings<'_>, is_mass_failure: bool) {
+        let (members, refuted) = (env.known.members(), env.known.members().reports().refuted());
+        let mut due = Vec::new();
+        if refuted > 0 || self.tick.is_multiple_of(ROUND_INTERVALS / 2) {
+            let age = if refuted > 0 { CHECK_AFTER_INTERVALS } else { VERIFIED_AFTER_INTERVALS };
+            let old = members.reported_for(age * env.cx.config.interval, env.cx.now.boot);
+            due.extend(old.map(|(key, _)| key));
+        }
+        if is_mass_failure {
+            // A withdrawal that was on its way is not forwarded, so suspicions can be stale too.
+            due.extend(
+                members.doubt_targets().filter(|&it| members.is_suspected_without_reports(it)),
+            );
+        }
+        for _ in 0..due.len().min(1 + refuted).min(VERIFIED_MAX) {
+            let key = due.swap_remove(env.cx.rng.below(due.len()));
+            self.check(env, key, Cause::Retry);
         }
     }
 
@@ -159,7 +179,7 @@ impl ReachabilityTracker {
         if key != env.cx.key && !is_needless {
             let (instance, addr) =
                 (slot.record.identity.instance_id(), known.addr_of(key, &slot.record));
-            self.checks.start(env, Target { key, instance, addr, cause });
+            self.start_check(env, Target { key, instance, addr, cause });
         }
     }
 }

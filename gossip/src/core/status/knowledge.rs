@@ -4,6 +4,7 @@
 use std::net::SocketAddr;
 
 use super::verdicts::InTouch;
+use crate::core::context::Route;
 use crate::core::detection::Detection;
 use crate::core::membership::Membership;
 use crate::core::membership::members::Members;
@@ -29,6 +30,12 @@ impl<'a> Knowledge<'a> {
     /// The address in use for a peer, or the one in the record of another member.
     pub(crate) fn addr_of(self, key: Key, record: &Record) -> SocketAddr {
         self.detection.peers().get(key).map_or(record.addr, |peer| peer.addr)
+    }
+
+    /// Where to send a datagram for a listed member.
+    pub(crate) fn route_to(self, key: Key) -> Option<Route> {
+        let record = &self.members().listed(key)?.record;
+        Some((self.addr_of(key, record), record.identity.instance_id().tag()))
     }
 
     /// The current and the next voters. None before the bootstrap.

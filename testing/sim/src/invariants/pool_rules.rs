@@ -1,4 +1,4 @@
-//! The checkers of what the pools of all nodes do during one unchanging network fault.
+//! The checkers of what the pools of all nodes do during a network fault and a second event.
 //! `docs/reference/pools.md` states the rules, under the names that the violations have here.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +30,8 @@ struct Pool {
     keeper: PoolKeeper,
     /// The members that have left it and were declared dead.
     out: BTreeSet<NodeId>,
+    /// The hosts that must not enter it, each with the start of its node to which that applies.
+    forbidden: Vec<(usize, u64)>,
 }
 
 impl Pool {
@@ -38,7 +40,37 @@ impl Pool {
         let mut keeper = PoolKeeper::with(&world.hosts[host], tracker);
         keeper.bug = world.mutants.pools;
         keeper.update(&world.hosts[host], world.now);
-        Self { host, filter, keeper, out: BTreeSet::new() }
+        Self { host, filter, keeper, out: BTreeSet::new(), forbidden: Vec::new() }
+    }
+
+    /// The pools of an evicted or partially connected node promise nothing.
+    fn is_judged(&self, world: &World) -> bool {
+        is_active(&world.hosts[self.host]) && !metadata(world, self.host).is_partially_connected()
+    }
+
+    /// Forbids the present processes of those `hosts` that the pool does not have.
+    fn forbid(&mut self, world: &World, hosts: &[usize]) {
+        for &host in hosts {
+            let process = (host, world.hosts[host].starts);
+            if !self.keeper.names().contains(&world.hosts[host].id)
+                && !self.forbidden.contains(&process)
+            {
+                self.forbidden.push(process);
+            }
+        }
+    }
+
+    /// Names a forbidden member. One that asks to stay out may enter by the limit of half.
+    fn unfounded_member(&self, world: &World) -> Option<String> {
+        let &(host, _) = self.forbidden.iter().find(|&&(host, starts)| {
+            let host = &world.hosts[host];
+            host.starts == starts
+                && self.keeper.names().contains(&host.id)
+                && !host.node.as_ref().is_some_and(asks_to_stay_out)
+        })?;
+        self.is_judged(world).then(|| {
+            format!("the pool of n{} has gained {}", self.host, seen(world, self.host, host))
+        })
     }
 
     /// The hosts that pass the filter, and that this pool's node has no verdict against.
@@ -63,9 +95,61 @@ impl PoolRules {
     }
 
     pub fn update(&mut self, world: &World) {
+        let crashed: Vec<usize> =
+            self.hosts.iter().copied().filter(|&host| !world.hosts[host].is_up()).collect();
+        let mut unfounded = None;
         for pool in &mut self.pools {
             pool.keeper.update(&world.hosts[pool.host], world.now);
+            unfounded = unfounded.or(pool.unfounded_member(world));
+            pool.forbid(world, &crashed);
         }
+        self.violate("evidence", unfounded);
+    }
+
+    /// From now on, no pool may gain a process that its node has no link to.
+    pub fn forbid_unreached(&mut self, world: &World) {
+        for pool in &mut self.pools {
+            let mut unreached = self.hosts.clone();
+            unreached.retain(|&host| !world.network.connects(pool.host, host));
+            pool.forbid(world, &unreached);
+        }
+    }
+
+    pub fn allow_all(&mut self) {
+        self.pools.iter_mut().for_each(|pool| pool.forbidden.clear());
+    }
+
+    /// Names a member that a pool has gained or lost since `before`.
+    pub fn differs_from(&self, world: &World, before: &Self) -> Option<String> {
+        self.has_shrunk(world, before).or(before.has_shrunk(world, self))
+    }
+
+    /// Names a member that a pool has lost since `before`.
+    pub fn has_shrunk(&self, world: &World, before: &Self) -> Option<String> {
+        let mut pairs =
+            self.pools.iter().zip(&before.pools).filter(|(pool, _)| pool.is_judged(world));
+        pairs.find_map(|(pool, before)| {
+            let id = before.keeper.names().difference(pool.keeper.names()).next()?;
+            let member = seen(world, pool.host, id.as_str()[1..].parse().ok()?);
+            Some(format!("the pool of n{} has changed in {member}", pool.host))
+        })
+    }
+
+    /// Names a node that says that it is flapping.
+    pub fn flapping(&self, world: &World) -> Option<String> {
+        let (host, _) = active(world)
+            .find(|(_, node)| node.record().metadata.value(Metadata::FLAPPING).is_some())?;
+        Some(format!("n{host} says that it is flapping"))
+    }
+
+    /// Whether a host has links to most voters, if there are any.
+    pub fn reaches_voters(&self, world: &World, host: usize) -> bool {
+        let reaches = |disk: &StorageId| {
+            let mut voters = self.hosts.iter().filter(|&&voter| world.hosts[voter].disk == *disk);
+            voters.any(|&voter| world.network.connects(host, voter))
+        };
+        let view = self.hosts.iter().find_map(|&host| world.view(host));
+        view.is_none_or(|view| view.electorate.majority(reaches))
     }
 
     /// Builds a host's pools anew, as after a restart of its process.
@@ -102,6 +186,7 @@ impl PoolRules {
     pub fn check_settled(&mut self, world: &World) {
         self.violate("agreement", self.disagreement(world));
         self.violate("half", self.excess(world));
+        self.violate("precedence", self.cancelled_exclusion(world));
         self.violate("reason", self.unexplained(world));
     }
 
@@ -149,6 +234,22 @@ impl PoolRules {
             }
         }
         None
+    }
+
+    /// Names a pool that has partially connected members, although it could spare them all.
+    fn cancelled_exclusion(&self, world: &World) -> Option<String> {
+        self.active_pools(world).find_map(|pool| {
+            let (mut partial, mut others) = (0, 0);
+            for host in pool.keeper.names().iter().filter_map(|id| world.host_called(id)) {
+                let metadata = &host.node.as_ref()?.record().metadata;
+                if metadata.is_partially_connected() {
+                    partial += metadata.weight();
+                } else {
+                    others += metadata.weight();
+                }
+            }
+            (1..=others).contains(&partial).then(|| format!("n{} keeps such a member", pool.host))
+        })
     }
 
     fn unexplained(&self, world: &World) -> Option<String> {
@@ -224,13 +325,8 @@ impl PoolRules {
     /// A member that was evicted does not return to a pool, unless it reaches most voters. The
     /// observers that had it evicted may have been evicted themselves since.
     pub fn check_stays_out(&mut self, world: &World) {
-        let Some(view) = self.hosts.iter().find_map(|&host| world.view(host)) else { return };
-        let reaches = |host: usize, disk: &StorageId| {
-            let mut voters = self.hosts.iter().filter(|&&voter| world.hosts[voter].disk == *disk);
-            voters.any(|&voter| world.network.connects(host, voter))
-        };
         let mut cut_off = self.hosts.clone();
-        cut_off.retain(|&host| !view.electorate.majority(|disk| reaches(host, disk)));
+        cut_off.retain(|&host| !self.reaches_voters(world, host));
         let mut returned = None;
         for pool in &mut self.pools {
             let host = &world.hosts[pool.host];
@@ -283,7 +379,8 @@ fn seen(world: &World, by: usize, host: usize) -> String {
     let Some(Member { record, opinion, accusers, verdict, .. }) = member else {
         return format!("n{host} (not listed)");
     };
-    format!("n{host} ({opinion:?}, {accusers} accusers, {verdict}, {:?})", record.metadata)
+    let (metadata, ms) = (&record.metadata, world.now / crate::MS);
+    format!("n{host} at {ms} ms ({opinion:?}, {accusers} accusers, {verdict}, {metadata:?})")
 }
 
 fn asks_to_stay_out(node: &Node) -> bool {

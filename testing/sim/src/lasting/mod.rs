@@ -19,13 +19,15 @@ use crate::{MS, SECOND};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LastingFault {
+    /// The link between two members fails.
+    OneLink,
     /// A member has a path to only one other.
     PartialLinks,
     /// The link between two zones fails, and one member reaches both.
     TwoZones,
     /// Most members take no work, and reach only one of those that do.
     IdleSubnet,
-    /// A member is paused, cut off or unheard for 2 s in every 5.
+    /// The members of one host are paused, cut off or unheard again and again.
     Flapping,
     /// Most members stall twice.
     Stalls,
@@ -40,7 +42,7 @@ pub enum LastingFault {
 const MEMBERS_MIN: usize = 3;
 
 impl LastingFault {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::PartialLinks,
         Self::Flapping,
         Self::NarrowPath,
@@ -48,6 +50,7 @@ impl LastingFault {
         Self::TwoZones,
         Self::IdleSubnet,
         Self::Stalls,
+        Self::OneLink,
     ];
 
     /// The fault that follows the schedule of this seed, if any. The modulus is a prime that no
@@ -67,6 +70,7 @@ impl LastingFault {
         let sick = others.remove(rng.index(others.len()));
         match self {
             Self::PartialLinks => Stage::new(run, seed)?.one_path().map(drop),
+            Self::OneLink => Stage::new(run, seed)?.one_link().map(drop),
             Self::TwoZones => Stage::new(run, seed)?.two_zones().map(drop),
             Self::IdleSubnet => Stage::new(run, seed)?.idle_subnet().map(drop),
             Self::Flapping => Stage::new(run, seed)?.flapping().map(drop),

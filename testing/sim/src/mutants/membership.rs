@@ -139,6 +139,13 @@ pub fn stays_cut(world: &mut World) {
 /// The same in the other direction: n0, which the checker examines first, does not hear n1.
 pub fn stays_deaf(world: &mut World) {
     world.network.rules.push((usize::MAX, crate::network::Rule::OneWay(vec![1], vec![0])));
+    // Nor do relays help.
+    let config = world.config.clone();
+    world.mutants.tamper = Some(forge(&config, |_, frame, _| {
+        if let Head::Alive { life, .. } = &mut frame.head {
+            *life = frame.from;
+        }
+    }));
 }
 
 /// A node whose heartbeats all have the same sequence number.

@@ -4,12 +4,14 @@ use gossip::Metadata;
 use gossip::wire::{Head, Item, More, Tag};
 use gossip_sim::fault::Scenario;
 use gossip_sim::lasting::LastingFault;
+use gossip_sim::lasting::pools::SecondEvent;
 use gossip_sim::mutants::{PoolBug, forge};
 use gossip_sim::run::{Failure, Run};
 use gossip_sim::seeds::seed_range;
 use gossip_sim::world::{World, config};
 
-const POOL_FAULTS: [LastingFault; 5] = [
+const POOL_FAULTS: [LastingFault; 6] = [
+    LastingFault::OneLink,
     LastingFault::PartialLinks,
     LastingFault::TwoZones,
     LastingFault::IdleSubnet,
@@ -110,9 +112,9 @@ fn a_node_that_rejoins_while_it_is_cut_off_is_caught() {
 }
 
 /// The rules for pools hold in clusters of these sizes, with and without voters.
-fn pool_rules_hold(sizes: &[usize], is_economy: bool) {
+fn pool_rules_hold(sizes: &[usize], seeds: u64, is_economy: bool) {
     let mut failures = Vec::new();
-    for seed in seed_range(0, 1) {
+    for seed in seed_range(0, seeds) {
         for &hosts in sizes {
             for voters in [0, 3] {
                 let mut scenario = calm(seed, hosts, voters);
@@ -127,10 +129,13 @@ fn pool_rules_hold(sizes: &[usize], is_economy: bool) {
                     }
                 });
                 run.finish().unwrap_or_else(|failure| panic!("{}", failure.what));
-                for fault in POOL_FAULTS {
+                for (at, fault) in POOL_FAULTS.into_iter().enumerate() {
+                    // So each size meets other second events.
+                    let seed = seed + (at + hosts) as u64;
+                    let event = SecondEvent::ALL[seed as usize % SecondEvent::ALL.len()];
                     if let Err(Failure { what, .. }) = fault.play(&mut run.clone(), seed) {
                         failures.push(format!(
-                            "{fault:?}, {hosts} nodes, {voters} voters, seed {seed}: {what}"
+                            "{fault:?} and {event:?}, {hosts} nodes, {voters} voters, seed {seed}: {what}"
                         ));
                     }
                 }
@@ -142,19 +147,25 @@ fn pool_rules_hold(sizes: &[usize], is_economy: bool) {
 
 #[test]
 fn the_rules_for_pools_hold_in_small_clusters() {
-    pool_rules_hold(&[3, 4, 6, 9, 20], false);
+    pool_rules_hold(&[3, 4, 6], 1, false);
+}
+
+#[test]
+fn the_rules_for_pools_hold_after_each_second_event() {
+    pool_rules_hold(&[8], SecondEvent::ALL.len() as u64, false);
 }
 
 #[test]
 fn the_rules_for_pools_hold_in_the_economy_profile() {
-    pool_rules_hold(&[3, 6, 12], true);
+    pool_rules_hold(&[3, 6], 1, true);
 }
 
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn the_rules_for_pools_hold_in_large_clusters() {
-    pool_rules_hold(&[40, 100], false);
-    pool_rules_hold(&[40], true);
+    pool_rules_hold(&[4, 6, 9, 20], SecondEvent::ALL.len() as u64, false);
+    pool_rules_hold(&[40, 100], 1, false);
+    pool_rules_hold(&[12, 40], 1, true);
 }
 
 #[test]

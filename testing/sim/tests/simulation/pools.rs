@@ -147,3 +147,20 @@ fn a_process_that_is_killed_again_and_again_returns_at_once() {
 fn a_killed_process_skips_the_default_hold_time_and_no_other() {
     for_each_cluster(|cluster| _ = kill(cluster));
 }
+
+#[test]
+fn flapping_members_do_not_let_a_partially_connected_one_back_in() {
+    let mut cluster = Cluster::new(8, 0, 0);
+    let last = cluster.last();
+    cluster.set_rules(cut(vec![last], (1..last).collect()));
+    cluster.run_for(5 * SECOND);
+    for pair in [[1, 2], [3, 4], [1, 2], [3, 4]] {
+        pair.iter().for_each(|&host| cluster.world.pause(host));
+        cluster.run_for(SECOND);
+        pair.iter().for_each(|&host| _ = cluster.world.unpause(host));
+        cluster.run_for(4 * SECOND);
+    }
+    let nodes = cluster.world.hosts.iter().filter_map(|host| host.node.as_ref());
+    let flapping = nodes.filter(|node| node.record().metadata.value(Metadata::FLAPPING).is_some());
+    assert_eq!((flapping.count(), cluster.pools_with_last()), (4, 0));
+}

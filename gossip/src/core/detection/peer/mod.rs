@@ -70,8 +70,6 @@ pub(crate) struct Peer {
     pub(super) reports: u8,
     /// The probes since the peer's last heartbeat.
     pub(super) probes: Option<ProbeRounds>,
-    /// When a relay last forwarded a reply of the peer, to a probe of any purpose.
-    pub(super) relayed_reply_at: Option<Duration>,
     pub(super) refusals: Refusals,
     /// When to examine the peer's current silence. `Duration::MAX` leaves that to the next
     /// heartbeats.
@@ -101,7 +99,6 @@ impl Peer {
             turn: Turn::default(),
             reports: 0,
             probes: None,
-            relayed_reply_at: None,
             refusals: Refusals::default(),
             examine_at: Duration::MAX,
         }

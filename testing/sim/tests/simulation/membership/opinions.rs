@@ -83,7 +83,7 @@ fn a_pause_is_no_time_in_which_a_new_acquaintance_could_have_been_heard() {
     let own = world.hosts[3].id.clone();
     let knows = |world: &World| {
         let member = world.hosts[3].node.as_ref().and_then(|node| node.member(&world.hosts[1].id));
-        member.is_some_and(|member| member.opinion == Some(Opinion::Unsure))
+        member.is_some_and(|member| member.link.is_none())
     };
     assert!(knows(&world), "it has met the one that it cannot hear");
     world.pause(3);

@@ -4,12 +4,9 @@
 //! reach. So the news crosses any member that reaches both sides, gets to nodes that start later,
 //! and ends when its source does. Earlier releases only answer the probes.
 
-use super::link::ROUND_INTERVALS;
+use super::entry::FRESH_INTERVALS;
 use crate::core::probing::{FOUND_NONCE, NO_NONCE, PASSED_ON_NONCE};
 use crate::wire::Tag;
-
-/// For how long a notice counts: three rounds, so that a lost one changes nothing.
-const VALID_INTERVALS: u64 = 3 * ROUND_INTERVALS;
 
 /// What a probe says about a partial partition.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,12 +38,21 @@ pub(super) struct Notices {
 
 impl Notices {
     pub(super) fn receive(&mut self, nonce: Tag, now: u64, slowness: u32) {
-        let until = now + VALID_INTERVALS * u64::from(slowness);
+        let until = now + FRESH_INTERVALS * u64::from(slowness);
         if nonce == FOUND_NONCE || nonce == PASSED_ON_NONCE {
             self.any_until = until;
         }
         if nonce == FOUND_NONCE {
             self.found_until = until;
+        }
+    }
+
+    /// Renews the notices that still count, while this node cannot receive any.
+    pub(super) fn hold(&mut self, now: u64) {
+        for until in [&mut self.any_until, &mut self.found_until] {
+            if now < *until {
+                *until = (now + FRESH_INTERVALS).max(*until);
+            }
         }
     }
 

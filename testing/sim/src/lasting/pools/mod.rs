@@ -2,9 +2,12 @@
 //!
 //! Times are counted in *ticks*: the heartbeat interval, or 100 ms if that is shorter.
 
-use gossip::Metadata;
-use gossip::voters::View;
+mod second_event;
 
+use gossip::Metadata;
+use gossip::lease::Epoch;
+
+pub use self::second_event::SecondEvent;
 use crate::fault::Fault;
 use crate::invariants::pool_rules::{PoolRules, ROLE, is_active};
 use crate::network::Rule;
@@ -40,11 +43,13 @@ pub struct Stage<'a, 'b> {
     hosts: Vec<usize>,
     rng: Rng,
     faults: Vec<Begun>,
+    second_event: SecondEvent,
     timing: Timing,
 }
 
 impl<'a, 'b> Stage<'a, 'b> {
-    /// Gives the running hosts random roles and weights.
+    /// Gives the running hosts random roles and weights. Consecutive seeds have different second
+    /// events.
     pub fn new(run: &'a mut Run<'b>, seed: u64) -> Result<Self, Failure> {
         let mut rng = Rng::new(seed.rotate_left(24));
         let all = &run.world.hosts;
@@ -52,7 +57,8 @@ impl<'a, 'b> Stage<'a, 'b> {
         let hosts = (0..running.len()).map(|_| running.remove(rng.index(running.len()))).collect();
         let rules = PoolRules::new(&run.world);
         let timing = Timing::default();
-        let mut stage = Self { run, rules, hosts, rng, faults: Vec::new(), timing };
+        let second_event = SecondEvent::ALL[seed as usize % SecondEvent::ALL.len()];
+        let mut stage = Self { run, rules, hosts, rng, faults: Vec::new(), second_event, timing };
         for host in stage.hosts.clone() {
             if stage.rng.chance(0.5) {
                 stage.set(host, ROLE, "db");
@@ -72,12 +78,23 @@ impl<'a, 'b> Stage<'a, 'b> {
         Ok(stage)
     }
 
+    /// The link between two members fails.
+    pub fn one_link(mut self) -> Result<Timing, Failure> {
+        let hosts = self.hosts.clone();
+        self.cut(&hosts[..1], &hosts[1..2])?;
+        self.watch_fault(|stage, _| {
+            stage.rules.violate("one link", stage.rules.lacks(&stage.run.world, &hosts, &hosts));
+        })?;
+        self.play_second_event(Some(hosts[2]))?;
+        self.repair()
+    }
+
     /// One member keeps a path to only one other.
     pub fn one_path(mut self) -> Result<Timing, Failure> {
         let hosts = self.hosts.clone();
         let (sick, others) = (hosts[0], &hosts[1..]);
         // A sole voter decides who is alive, however bad its links are.
-        if self.decides_alone(sick) {
+        if self.decides_alone(&[sick]) {
             return self.finish();
         }
         self.cut(&[sick], &others[1..])?;
@@ -90,6 +107,7 @@ impl<'a, 'b> Stage<'a, 'b> {
             let late = offering.filter(|_| is_removed && tick >= PROMPT_TICKS);
             rules.violate("one path", late.map(|host| format!("n{host} still offers n{sick}")));
         })?;
+        self.play_second_event(Some(others[0]))?;
         self.repair()
     }
 
@@ -116,7 +134,7 @@ impl<'a, 'b> Stage<'a, 'b> {
                 }
             }
         })?;
-        self.restart_one()?;
+        self.play_second_event(Some(bridge))?;
         self.repair()
     }
 
@@ -138,47 +156,63 @@ impl<'a, 'b> Stage<'a, 'b> {
                 rules.violate("idle members", rules.lacks(world, working, working));
             }
         })?;
+        self.play_second_event(Some(working[0]))?;
         self.repair()
     }
 
-    /// One member is paused, cut off or unheard for 2 s in every 5.
+    /// One member, or a few that share a host, are paused, cut off or unheard once in 5 s, for 0.8
+    /// or 2 s.
     pub fn flapping(mut self) -> Result<Timing, Failure> {
         let hosts = self.hosts.clone();
-        let (sick, others) = (hosts[0], &hosts[1..]);
-        if self.decides_alone(sick) {
+        // At twice the weight of the others, the group must still be less than half.
+        let (group, others) = hosts.split_at(1 + self.rng.index((hosts.len() / 4).clamp(1, 3)));
+        let sick = group[0];
+        if self.decides_alone(group) {
             return self.finish();
         }
-        let fault = match self.rng.index(3) {
-            0 => Fault::Pause(sick),
-            1 => Fault::Net(Rule::Partition(vec![sick])),
-            _ => Fault::Net(Rule::OneWay(vec![sick], others.to_vec())),
+        let (faults, ticks) = match self.rng.index(5) {
+            kind @ (0 | 1) => {
+                (group.iter().map(|&host| Fault::Pause(host)).collect(), [8, 20][kind])
+            }
+            kind @ (2 | 3) => {
+                (vec![Fault::Net(Rule::Partition(group.to_vec()))], [8, 20][kind - 2])
+            }
+            _ => (vec![Fault::Net(Rule::OneWay(group.to_vec(), others.to_vec()))], 20),
         };
         self.rules = PoolRules::new(&self.run.world);
         for _ in 0..4 {
-            self.flap([fault.clone()], 20)?;
-            self.pass(30)?;
+            self.flap(faults.clone(), ticks)?;
+            self.pass(50 - ticks)?;
         }
         // The default pools come first, in the order of the hosts.
         let mut sorted = hosts.clone();
         sorted.sort_unstable();
         for (host, changes) in sorted.into_iter().zip(self.rules.changes()) {
             let what = format!("n{sick} has changed the pool of n{host} {changes} times");
-            self.rules.violate("flapping", (host != sick && changes > 4).then_some(what));
+            self.rules.violate(
+                "flapping",
+                (others.contains(&host) && changes > 4 * group.len() as u32).then_some(what),
+            );
         }
         self.pass(AGREE_TICKS - 30)?;
         self.rules.check_settled(&self.run.world);
         let offering = self.rules.offers(&self.run.world, &hosts, sick);
         self.rules.violate("flapping", offering.map(|host| format!("n{host} offers n{sick}")));
-        self.restart_one()?;
+        self.restart(others[0])?;
+        self.pass(2 * AGREE_TICKS)?;
+        self.rules.check_settled(&self.run.world);
         self.await_return(sick, FLAPPING_TICKS - 3 * AGREE_TICKS)
     }
 
-    /// Most members stall twice for 1.5 s.
+    /// Most members stall twice for 1.5 s, a minority at a time.
     pub fn stalls(mut self) -> Result<Timing, Failure> {
         let stalled = self.hosts[..=self.hosts.len() / 2].to_vec();
         for _ in 0..2 {
-            self.flap(stalled.iter().map(|&host| Fault::Pause(host)), 15)?;
-            self.pass(SETTLE_TICKS)?;
+            for group in stalled.chunks(self.hosts.len() / 3) {
+                self.flap(group.iter().map(|&host| Fault::Pause(host)), 15)?;
+                self.pass(AGREE_TICKS)?;
+            }
+            self.pass(SETTLE_TICKS - AGREE_TICKS)?;
             self.rules.check_settled(&self.run.world);
         }
         self.await_return(stalled[0], FLAPPING_TICKS - SETTLE_TICKS)
@@ -197,8 +231,7 @@ impl<'a, 'b> Stage<'a, 'b> {
             let world = &self.run.world;
             self.rules.check_self_exclusion(world);
             self.rules.check_stays_out(world);
-            let newest =
-                self.hosts.iter().filter_map(|&host| world.view(host)).map(|it| it.epoch).max();
+            let newest = self.newest_epoch();
             if std::mem::replace(&mut epoch, newest) != newest {
                 quiet_from = quiet_from.max(tick + AGREE_TICKS);
             }
@@ -224,31 +257,6 @@ impl<'a, 'b> Stage<'a, 'b> {
             let what = format!("{} was declared dead {deaths} times", host.id);
             self.rules.violate("return", (deaths > 2).then_some(what));
         }
-        Ok(())
-    }
-
-    /// Restarts a node that reaches a seed, and checks that it comes to the same pools.
-    fn restart_one(&mut self) -> Result<(), Failure> {
-        let world = &self.run.world;
-        let is_voter = |host: usize| {
-            world.view(host).is_some_and(|view| view.electorate.vouches(&world.hosts[host].disk))
-        };
-        let reaches_seed = |host: usize| {
-            (0..3).any(|seed| {
-                seed != host && is_active(&world.hosts[seed]) && world.network.connects(host, seed)
-            })
-        };
-        // The first host is the bridge, or the one that flaps.
-        let mut hosts = self.hosts[1..].iter().copied();
-        let chosen = hosts
-            .find(|&host| is_active(&world.hosts[host]) && !is_voter(host) && reaches_seed(host));
-        let Some(host) = chosen else { return self.pass(2 * AGREE_TICKS) };
-        let crash = self.run.begin(Fault::Crash { host, disk: true })?;
-        self.run.end(&crash)?;
-        self.rules.rebuild(&self.run.world, host);
-        // Its status changes until it has joined, and the others have learnt of that.
-        self.pass(2 * AGREE_TICKS)?;
-        self.rules.check_settled(&self.run.world);
         Ok(())
     }
 
@@ -307,17 +315,24 @@ impl<'a, 'b> Stage<'a, 'b> {
         Ok(())
     }
 
+    fn newest_epoch(&self) -> Option<Epoch> {
+        self.hosts.iter().filter_map(|&host| self.run.world.view(host)).map(|it| it.epoch).max()
+    }
+
     fn tick(&self) -> Nanos {
         self.run.world.interval().max(100 * MS)
     }
 
     fn set(&mut self, host: usize, key: &str, value: &str) {
         self.run.world.command(host, |node, now| node.set_metadata(now, key, value).is_ok());
+        // For its next start.
+        self.run.world.hosts[host].metadata.set(key, value).expect("it fits");
     }
 
-    fn decides_alone(&self, host: usize) -> bool {
+    /// Whether these hosts have a majority of the voters.
+    fn decides_alone(&self, hosts: &[usize]) -> bool {
         let world = &self.run.world;
-        let alone = |view: &View| view.electorate.majority(|id| *id == world.hosts[host].disk);
-        world.view(host).is_some_and(|view| alone(view))
+        let is_theirs = |disk: &_| hosts.iter().any(|&host| world.hosts[host].disk == *disk);
+        world.view(hosts[0]).is_some_and(|view| view.electorate.majority(is_theirs))
     }
 }
