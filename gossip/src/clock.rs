@@ -38,7 +38,7 @@
 //! [`OnWrongClock`] sets what a node does with its leases while its own wall clock is known to be
 //! wrong.
 
-pub use crate::core::clock_offset::{Bounds, ClockOffset, MemberClock, Order};
+pub use crate::core::clocks::{Bounds, ClockOffset, MemberClock, Order};
 #[cfg(feature = "tokio")]
 pub use crate::driver::OnWrongClock;
 #[cfg(feature = "tokio")]

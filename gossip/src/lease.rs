@@ -45,8 +45,8 @@
 //! stops during sleep, as on macOS, **a holder that wakes up still considers its leases valid**,
 //! and only the resource's token check protects the resource.
 
-pub use crate::core::holder::{Holder, LeaseWait};
+pub use crate::core::node::holder::{Holder, LeaseWait};
 pub use crate::core::types::quorum_status::{Denial, LeaseState};
-pub use crate::core::view::{ClusterId, Epoch, LeaseName};
+pub use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 #[cfg(feature = "tokio")]
 pub use crate::handle::{Expired, HolderWatch, Lease, Permit};

@@ -57,11 +57,11 @@
 
 pub use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 pub use crate::core::quorum::hard_state::StorageState;
-pub use crate::core::status::cluster_version::ClusterVersion;
 pub use crate::core::types::quorum_status::QuorumStatus;
-pub use crate::core::view::{
+pub use crate::core::types::view::{
     Cause, Grant, LeaseLength, Suspension, Table, Tombstone, View, VoterConfig, Voters,
 };
+pub use crate::core::voting::status::cluster_version::ClusterVersion;
 #[cfg(feature = "tokio")]
 pub use crate::driver::OnEviction;
 #[cfg(feature = "tokio")]

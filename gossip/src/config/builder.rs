@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::settings::{Config, ConfigBuilder, Settings};
 use crate::core::quorum::LeaseConstraints;
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 use crate::input_error::ConfigError;
 
 impl Config {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::core::types::identity::NodeId;
-use crate::core::view::VOTERS_MAX;
+use crate::core::types::view::VOTERS_MAX;
 use crate::input_error::ConfigError;
 use crate::range::{count, duration, number};
 

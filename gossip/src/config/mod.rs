@@ -14,7 +14,7 @@ pub use self::settings::{Config, ConfigBuilder};
 use crate::codec::limits::{DATAGRAM_MAX, SEAL_LEN, SKIPS_MAX};
 use crate::core::quorum::Settings;
 use crate::core::types::identity::NodeId;
-use crate::core::view::LeaseLength;
+use crate::core::types::view::LeaseLength;
 use crate::hash;
 use crate::input_error::ConfigError;
 

@@ -12,7 +12,7 @@ use super::check::{duration_or_never, factor, initial_voters, up_to_threshold, w
 use super::table::settings;
 use super::text::{ClusterIdText, Time, TimeOrNever, present};
 use crate::core::types::identity::NodeId;
-use crate::core::view::{ClusterId, LeaseLength};
+use crate::core::types::view::{ClusterId, LeaseLength};
 use crate::input_error::ConfigError;
 use crate::range::{count, duration, number};
 

@@ -1,5 +1,5 @@
 use super::*;
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 
 #[test]
 fn defaults_and_the_economy_profile_are_valid() {

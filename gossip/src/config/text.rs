@@ -112,7 +112,7 @@ impl<'de> Deserialize<'de> for TimeOrNever {
 }
 
 /// A cluster id in hexadecimal digits, as a view shows it.
-pub(super) struct ClusterIdText(pub(super) crate::core::view::ClusterId);
+pub(super) struct ClusterIdText(pub(super) crate::core::types::view::ClusterId);
 
 impl FromStr for ClusterIdText {
     type Err = crate::input_error::IdError;

@@ -85,29 +85,20 @@
 
 // `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
 // state, and reads the others through arguments.
-pub(crate) mod clock_offset;
+pub(crate) mod clocks;
+pub(crate) mod consensus;
 pub(crate) mod context;
 #[cfg(feature = "seal")]
 pub(crate) mod crypto;
-mod detection;
 pub(crate) mod events;
-mod flaps;
-pub(crate) mod holder;
+pub(crate) mod failure_detection;
 mod lifecycle;
-mod mass_failure;
 mod membership;
 pub(crate) mod node;
-pub(crate) mod paxos;
-pub(crate) mod peer_clock;
 pub(crate) mod pool;
-mod probing;
-pub mod quorum;
-mod reachability;
 pub(crate) mod state;
-pub(crate) mod status;
 pub(crate) mod types;
-pub(crate) mod view;
-mod voting;
+pub(crate) mod voting;
 
 /// Consensus on the next view: the trait [`Register`](register::Register) and its built-in engine,
 /// [`Paxos`](register::Paxos).
@@ -116,13 +107,14 @@ mod voting;
 /// engine that agrees on opaque values, such as a key-value store with transactions.
 #[doc(hidden)]
 pub mod register {
-    pub use super::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
+    pub use super::consensus::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
     pub use super::quorum::{Register, RegisterContext, RegisterContext as Desk};
 }
 
-pub use self::clock_offset::Clock;
+pub use self::clocks::Clock;
+pub use self::consensus::quorum;
 pub use self::context::outbox::Transmit;
-pub use self::detection::{DetectorReading, read_delay_max};
+pub use self::failure_detection::heartbeats::{DetectorReading, read_delay_max};
 pub use self::lifecycle::rejoin_backoff::RejoinBackoff;
 pub use self::lifecycle::{End, Rejoin, RejoinReason};
 pub use self::membership::roster::Roster;

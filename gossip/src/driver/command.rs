@@ -15,7 +15,7 @@ use crate::core::Node as Core;
 use crate::core::crypto::{Entry, Keys};
 use crate::core::types::quorum_status::Denial;
 use crate::core::types::time::Now;
-use crate::core::view::LeaseName;
+use crate::core::types::view::LeaseName;
 use crate::error::SetError;
 use crate::input_error::CommandError;
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::core::crypto::KeysError;
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use crate::input_error::{ConfigError, IdError, MetadataError, shown_as_messages};
 use crate::{Incarnation, NodeId};
 
@@ -385,7 +385,7 @@ pub enum StopReason {
     )]
     StoreReplaced {
         /// The cluster id in the record.
-        cluster_id: crate::core::view::ClusterId,
+        cluster_id: crate::core::types::view::ClusterId,
     },
     /// The node has joined a cluster that does not use the node's [store](crate::store). It has
     /// written nothing about that cluster.
@@ -395,7 +395,7 @@ pub enum StopReason {
     )]
     WrongStore {
         /// The id of that cluster.
-        cluster_id: crate::core::view::ClusterId,
+        cluster_id: crate::core::types::view::ClusterId,
     },
     /// The socket no longer works.
     #[error("its socket failed: {0}")]

@@ -10,9 +10,9 @@ use std::time::Duration;
 use tokio::sync::{oneshot, watch};
 
 use crate::core::Node as Core;
-use crate::core::holder::Holder;
+use crate::core::node::holder::Holder;
 use crate::core::pool::{Snapshot, Tracker};
-use crate::core::view::{ClusterId, Epoch, LeaseName, View};
+use crate::core::types::view::{ClusterId, Epoch, LeaseName, View};
 
 /// The pause after reading the members: this much for each member, within the bounds below. Shorter
 /// pauses spend more CPU time on scans while the cluster changes, and longer ones leave a failed

@@ -14,7 +14,7 @@ use super::command::{AcquireError, Command, LeaseReply, OwnedLease};
 use crate::core::Node as Core;
 use crate::core::quorum::{LEASES_MAX, Wanted};
 use crate::core::types::quorum_status::Denial;
-use crate::core::view::{Epoch, LeaseName};
+use crate::core::types::view::{Epoch, LeaseName};
 use crate::driver::shared_status::{LeaseCell, SharedStatus};
 use crate::input_error::CommandError;
 

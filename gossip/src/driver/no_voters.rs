@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::core::Node as Core;
-use crate::core::holder::LeaseWait;
+use crate::core::node::holder::LeaseWait;
 use crate::core::types::time::Now;
 
 /// In heartbeat intervals: a node that has just joined a cluster with voters has received a view by

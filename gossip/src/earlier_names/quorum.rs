@@ -6,7 +6,7 @@ use crate::codec::Minor;
 use crate::core::quorum::{Message, Quorum, QuorumStatus, Register};
 use crate::core::types::identity::{Incarnation, NodeId};
 use crate::core::types::time::Now;
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use crate::error::ConfigError;
 
 #[doc(hidden)]

@@ -3,7 +3,7 @@
 use crate::codec::Minor;
 use crate::config::{Config, ConfigBuilder};
 use crate::core::types::identity::{Identity, InstanceId, NodeId};
-use crate::core::view::View;
+use crate::core::types::view::View;
 use crate::wire::Hint;
 
 #[doc(hidden)]

@@ -10,7 +10,7 @@ mod text;
 pub(crate) use text::event::log_problem;
 
 use crate::core::quorum::Voters;
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use crate::{NodeId, Verdict};
 
 /// The voters' names in alphabetical order. A view itself sorts voters by storage id.

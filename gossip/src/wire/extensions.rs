@@ -24,7 +24,7 @@ use super::membership::{Caller, Reachability};
 use super::state::{Message, StateMessage, StateRounds, StateSummary};
 use crate::codec::Tag;
 use crate::core::types::exit_notice::ExitNotice;
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 use crate::wire::broadcast::Hint;
 
 /// An extension item, encoded as kind, length and bytes. A known kind ignores trailing bytes, so

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::codec::bounded::{Age, Count, HeartbeatInterval, Micros, Tag};
 use crate::core::types::identity::Key;
 use crate::core::types::quorum_status::QuorumStatus;
-use crate::core::view::{Epoch, LeaseLength, VOTERS_MAX};
+use crate::core::types::view::{Epoch, LeaseLength, VOTERS_MAX};
 
 /// A heartbeat to one neighbour.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

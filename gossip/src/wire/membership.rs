@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::core::types::identity::{Incarnation, Key};
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 
 /// The sender's report on one member. The receiver treats it as a reason to probe the member, not
 /// as a fact.

@@ -47,7 +47,7 @@ pub use message::{Bucket, Head, Item, Stamp, Sums};
 pub use state::{StateMessage, StateRounds, StateSummary};
 
 pub use crate::codec::limits::DATAGRAM_MAX;
-pub use crate::core::paxos::{Ballot, RegisterMessage, Round};
+pub use crate::core::consensus::paxos::{Ballot, RegisterMessage, Round};
 pub use crate::core::quorum::{Envelope, Message, QuorumStatus};
 pub use crate::core::types::exit_notice::ExitNotice;
 pub use crate::core::types::identity::{InstanceId, Key};

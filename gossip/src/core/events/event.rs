@@ -13,7 +13,7 @@ use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::store::StoreError;
 use crate::core::types::time::ClockOffset;
-use crate::core::view::{ClusterId, Epoch, LeaseName, View};
+use crate::core::types::view::{ClusterId, Epoch, LeaseName, View};
 use crate::input_error::ConfigError;
 use crate::wire::Minor;
 pub use crate::wire::membership::Refusal;

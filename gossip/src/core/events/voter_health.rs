@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::core::types::identity::NodeId;
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 
 /// The health of one voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -22,7 +22,7 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, Version};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::record::{Record, Status};
-use crate::core::view::{ClusterId, Epoch, View};
+use crate::core::types::view::{ClusterId, Epoch, View};
 use crate::input_error::CommandError;
 use crate::wire::{Head, Item};
 

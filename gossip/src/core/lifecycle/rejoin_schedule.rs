@@ -6,7 +6,7 @@ use super::RejoinReason;
 use super::rejoin_backoff::RejoinBackoff;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::reachability::Prospect;
+use crate::core::failure_detection::reachability::Prospect;
 
 /// For how long an evicted node that lacks most voters or members looks for proof that they run.
 /// It is four rounds of the link test, which are enough for seven voters.

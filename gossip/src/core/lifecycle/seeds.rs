@@ -10,8 +10,8 @@ use super::seed_load::is_chosen;
 use super::unmet_seeds::UnmetSeeds;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::detection::Detection;
 use crate::core::events::event::Event;
+use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
 

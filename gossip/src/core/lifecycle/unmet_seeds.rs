@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use super::seed_load::is_chosen;
 use crate::core::context::{Context, is_same_addr};
-use crate::core::detection::Detection;
+use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::membership::Membership;
 
 /// The gap between two attempts is this part of the time since the first, and at least an interval.

@@ -8,7 +8,7 @@ use crate::core::context::outbox::Outgoing;
 use crate::core::context::{Context, Route};
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
 
 /// The bytes that the padding's own tag and length take.

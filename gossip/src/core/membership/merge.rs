@@ -10,7 +10,7 @@ use crate::core::events::event::Event;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 use crate::core::types::record::Record;
-use crate::core::view::View;
+use crate::core::types::view::View;
 
 impl Membership {
     /// Merges another node's record if it is newer than the known one, and emits the resulting

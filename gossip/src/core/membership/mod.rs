@@ -43,7 +43,7 @@ use super::context::Context;
 use crate::core::types::identity::{Identity, Key, StorageId};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
-use crate::core::view::{ClusterId, Subject, View};
+use crate::core::types::view::{ClusterId, Subject, View};
 use crate::input_error::SetError;
 use crate::wire::Encoder;
 

@@ -12,7 +12,7 @@ use super::storage_rollback::{self, KnownStorage};
 use super::voter_addrs::is_voter;
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::record::Record;
-use crate::core::view::View;
+use crate::core::types::view::View;
 
 impl Membership {
     /// The incarnation that the node must exceed, if this one has a tombstone or is outranked by a

@@ -6,7 +6,7 @@
 //! id.
 
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, StorageId};
-use crate::core::view::VOTERS_MAX;
+use crate::core::types::view::VOTERS_MAX;
 
 /// The storage ids of voters whose records are gone, and those with a detected rollback.
 #[derive(Debug, Clone, Default)]

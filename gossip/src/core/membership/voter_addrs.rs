@@ -4,7 +4,7 @@
 use std::net::SocketAddr;
 
 use crate::core::types::identity::StorageId;
-use crate::core::view::{VOTERS_MAX, View};
+use crate::core::types::view::{VOTERS_MAX, View};
 
 /// Whether a storage id belongs to one of the current or the next voters.
 pub(super) fn is_voter(view: Option<&View>, storage: StorageId) -> bool {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 
 use super::Node;
-use crate::core::detection::peer::Peer;
 use crate::core::events::event::Event;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::lifecycle::own_address::{Observation, Trusted};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::Frame;

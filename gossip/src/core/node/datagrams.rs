@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::Node;
 use super::incoming::Incoming;
-use crate::core::detection::peer::Peer;
 use crate::core::events::event::{Event, Refusal};
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::lifecycle::End;
 use crate::core::membership::anti_entropy;
 use crate::core::membership::members::Merged;

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use super::Node;
 use crate::core::context::route_to;
+use crate::core::failure_detection::reachability::MEMBERS_MAX;
 use crate::core::pool::{Filter, HOLD_DEFAULT, exclusion_test};
-use crate::core::reachability::MEMBERS_MAX;
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::metadata::Metadata;

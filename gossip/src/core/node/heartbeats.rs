@@ -4,8 +4,8 @@ use std::net::SocketAddr;
 
 use super::Node;
 use crate::core::context::is_same_addr;
-use crate::core::detection::{TrustChange, written_after};
 use crate::core::events::event::{Event, Refusal};
+use crate::core::failure_detection::heartbeats::{TrustChange, written_after};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Survey};
 

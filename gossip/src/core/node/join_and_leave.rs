@@ -4,14 +4,14 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use super::Node;
-use crate::core::detection::name_conflict_probe::Liveness;
-use crate::core::detection::peer::Peer;
 use crate::core::events::event::{Event, Refusal};
+use crate::core::failure_detection::heartbeats::name_conflict_probe::Liveness;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::Record;
-use crate::core::view::{ClusterId, Epoch};
+use crate::core::types::view::{ClusterId, Epoch};
 use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
 
 /// A datagram of another cluster is answered only if it is longer than this, and so longer than the

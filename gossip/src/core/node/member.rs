@@ -75,7 +75,7 @@ mod tests {
     use super::*;
     use crate::core::context::tests::record;
     use crate::core::types::record::Pause;
-    use crate::core::view::Epoch;
+    use crate::core::types::view::Epoch;
 
     fn member(change: impl FnOnce(&mut Member)) -> bool {
         let mut member = Member {

@@ -1,8 +1,8 @@
 //! Choosing the neighbours, and publishing opinions of them.
 
 use super::Node;
-use crate::core::detection::OpinionChange;
 use crate::core::events::event::Event;
+use crate::core::failure_detection::heartbeats::OpinionChange;
 use crate::core::types::opinion::Opinion;
 
 impl Node {

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::probing::{NO_NONCE, OUTAGE_NONCE, Reply};
+use crate::core::failure_detection::probing::{NO_NONCE, OUTAGE_NONCE, Reply};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Item};
 

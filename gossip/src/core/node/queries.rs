@@ -8,21 +8,21 @@ use std::time::Duration;
 use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
-use crate::core::clock_offset::{Clock, MemberClock};
-use crate::core::detection::{DetectorReading, read_delay_max};
+use crate::core::clocks::{Clock, MemberClock};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
+use crate::core::failure_detection::heartbeats::{DetectorReading, read_delay_max};
+use crate::core::failure_detection::reachability::Status;
 use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Quorum, QuorumStatus};
-use crate::core::reachability::Status;
-use crate::core::status::cluster_version::ClusterVersion;
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
+use crate::core::voting::status::cluster_version::ClusterVersion;
 
 /// For how many times [`read_delay_max`] a node keeps reading promptly after a datagram other than
 /// a heartbeat. With less, the next message of an exchange could wait. With more, the driver sleeps

@@ -4,10 +4,10 @@
 use std::net::SocketAddr;
 
 use super::Node;
-use crate::core::membership::members::Merged;
-use crate::core::reachability::{
+use crate::core::failure_detection::reachability::{
     CHECK_AFTER_INTERVALS, Change, Failure, ReachabilityTracker, Surroundings,
 };
+use crate::core::membership::members::Merged;
 use crate::core::types::identity::{InstanceId, Key, NodeId};
 use crate::core::types::time::Now;
 use crate::input_error::CommandError;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::Node;
 use crate::core::context::outbox::Transmit;
 use crate::core::context::{Context, is_same_addr};
-use crate::core::detection::Detection;
+use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::membership::Membership;
 use crate::core::state::{
     Batch, CatchUp, Cluster, Departures, Flushed, Members, Replicator, Snapshot, Stats, Topology,

@@ -8,7 +8,7 @@ use super::*;
 use crate::core::Link;
 use crate::core::types::identity::{BootId, StorageId, Version};
 use crate::core::types::record::Pause;
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use crate::{
     Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict, hash,
 };

@@ -10,3 +10,4 @@ pub(crate) mod record;
 mod reserved_keys;
 pub(crate) mod store;
 pub(crate) mod time;
+pub(crate) mod view;

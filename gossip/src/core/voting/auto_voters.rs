@@ -10,11 +10,11 @@ use crate::core::events::voter_health::VoterCondition;
 use crate::core::membership::Membership;
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Names, View};
-use crate::core::status::voter_choice::{Candidate, choose};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
+use crate::core::voting::status::voter_choice::{Candidate, choose};
 
 /// While no change is wanted, a voter looks at all members only once in this many intervals. With
 /// fewer, an idle voter of a large cluster spends more CPU time. With more, a change starts later.

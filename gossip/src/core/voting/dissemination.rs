@@ -1,8 +1,8 @@
 //! Sending decisions to the peers that lack them, or that wait for a lease.
 
 use super::{Surroundings, Voting};
-use crate::core::detection::peer::Peer;
-use crate::core::mass_failure::Audience;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::mass_failure::Audience;
 use crate::core::quorum::{Message, View};
 use crate::core::types::identity::InstanceId;
 

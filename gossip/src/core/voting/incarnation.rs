@@ -3,7 +3,7 @@
 use super::Voting;
 use crate::core::quorum::QuorumHandover;
 use crate::core::types::identity::Incarnation;
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 
 impl Voting {
     /// Says whether this node still waits for its seeds, which may know of a cluster.

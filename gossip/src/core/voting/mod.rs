@@ -14,6 +14,7 @@ mod incarnation;
 mod messages;
 mod observations;
 mod requests;
+pub(crate) mod status;
 mod store;
 mod verdicts;
 mod voter_leave;
@@ -27,21 +28,21 @@ use self::auto_voters::AutoVoters;
 use self::store::StoreState;
 pub(crate) use self::voter_leave::LeaveStep;
 use self::voter_leave::VoterLeave;
+use crate::core::consensus::paxos::Paxos;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::detection::Detection;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::lifecycle::Lifecycle;
-use crate::core::mass_failure::MassFailure;
 use crate::core::membership::Membership;
-use crate::core::paxos::Paxos;
 use crate::core::quorum::{Durable, Output, Quorum, QuorumStatus, Start};
-use crate::core::status::cluster_version::VersionUpgrade;
-use crate::core::status::verdicts::Verdicts;
-use crate::core::status::voter_monitor::VoterMonitor;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::Incarnation;
 use crate::core::types::time::Now;
-use crate::core::view::View;
+use crate::core::types::view::View;
+use crate::core::voting::status::cluster_version::VersionUpgrade;
+use crate::core::voting::status::verdicts::Verdicts;
+use crate::core::voting::status::voter_monitor::VoterMonitor;
 
 /// The shortest time between two runs of the quorum's timer. With none, a deadline that has passed
 /// would make the driver spin. More would delay ballots.

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
-use crate::core::detection::Detection;
-use crate::core::detection::peer::Peer;
-use crate::core::mass_failure::MassFailure;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::membership::Membership;
 use crate::core::quorum::{Observation, Observations, Quorum, Subject};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};

@@ -8,8 +8,8 @@ use super::auto_voters::names_of;
 use crate::codec::Minor;
 use crate::core::context::Context;
 use crate::core::membership::Membership;
-use crate::core::status::cluster_version;
 use crate::core::types::identity::NodeId;
+use crate::core::voting::status::cluster_version;
 use crate::input_error::{CommandError, SetError};
 
 /// The grace period spans at least this many lease lengths. Vouchers must end within it (K2), so

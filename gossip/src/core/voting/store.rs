@@ -11,7 +11,7 @@ use crate::core::quorum::{Mismatch, Situation, StoreEngine, read_period};
 use crate::core::types::identity::Identity;
 use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use crate::input_error::CommandError;
 
 /// For how many intervals a node must know of no majority before it turns to the store (K3). With

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
-use crate::core::detection::Detection;
 use crate::core::events::event::Verdict;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::membership::Membership;
-use crate::core::status::knowledge::Knowledge;
 use crate::core::types::identity::{Key, NodeId};
-use crate::core::view::View;
+use crate::core::types::view::View;
 use crate::wire::Contact;
 
 impl Voting {

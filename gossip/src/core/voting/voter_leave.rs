@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
-use crate::core::view::View;
+use crate::core::types::view::View;
 
 /// A leaving voter waits this many lease lengths for a successor. A change of voters takes one, and
 /// may have to be tried again. More only delay a leave that finds none.

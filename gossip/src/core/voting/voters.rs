@@ -4,13 +4,13 @@ use std::net::SocketAddr;
 
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
-use crate::core::detection::Detection;
 use crate::core::events::voter_health::VoterHealth;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::knowledge::voter_keys;
 use crate::core::membership::Membership;
-use crate::core::status::knowledge::voter_keys;
-use crate::core::status::voter_monitor::HealthSources;
 use crate::core::types::identity::{Key, NodeId};
-use crate::core::view::View;
+use crate::core::types::view::View;
+use crate::core::voting::status::voter_monitor::HealthSources;
 
 impl Voting {
     pub(crate) fn is_voter(&self, cx: &Context) -> bool {

@@ -8,7 +8,7 @@ use std::time::Duration;
 use tokio::sync::Notify;
 
 use super::{Published, SharedStatus};
-use crate::core::view::{ClusterId, Epoch, LeaseName};
+use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 
 /// What the task and the owner of one granted lease share.
 #[derive(Debug)]

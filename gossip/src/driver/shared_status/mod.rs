@@ -157,7 +157,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::core::view::{ClusterId, Epoch, LeaseName};
+    use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 
     fn status(until: Duration) -> (Arc<SharedStatus>, LeaseCell) {
         let status = Arc::new(SharedStatus::new(None, Clocks::start()));

@@ -27,7 +27,7 @@ use crate::NodeId;
 use crate::core::quorum::Durable;
 use crate::core::register::{Ballot, Ballots};
 use crate::core::types::identity::StorageId;
-use crate::core::view::{Delta, InitialVoters, LeaseLength, View};
+use crate::core::types::view::{Delta, InitialVoters, LeaseLength, View};
 use crate::driver::error::StorageError;
 use crate::wire::{self, Minor};
 

@@ -15,7 +15,7 @@ use self::directory::{Directory, STATE};
 use self::format::{parse, serialize};
 use crate::core::quorum::Durable;
 use crate::core::types::identity::StorageId;
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 use crate::driver::error::StorageError;
 use crate::driver::platform::Platform;
 use crate::{Incarnation, NodeId};

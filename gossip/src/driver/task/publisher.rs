@@ -5,7 +5,7 @@ use std::sync::Arc;
 use tokio::sync::{broadcast, watch};
 
 use crate::core::Node as Core;
-use crate::core::view::ClusterId;
+use crate::core::types::view::ClusterId;
 use crate::driver::error::StopReason;
 use crate::driver::shared_status::SharedStatus;
 use crate::output::log_problem;

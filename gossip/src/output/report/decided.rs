@@ -4,7 +4,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::is_zero;
 use crate::core::quorum::Cause;
-use crate::core::view::{ClusterId, Epoch, LeaseName};
+use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 use crate::output::sorted_names;
 use crate::{Incarnation, NodeId};
 
@@ -64,8 +64,8 @@ pub struct Grant {
     pub token: Epoch,
 }
 
-impl From<&crate::core::view::View> for View {
-    fn from(view: &crate::core::view::View) -> Self {
+impl From<&crate::core::types::view::View> for View {
+    fn from(view: &crate::core::types::view::View) -> Self {
         let instance =
             |node: &NodeId, incarnation, epoch| Instance { node: node.clone(), incarnation, epoch };
         let gone = |cause: Cause| {

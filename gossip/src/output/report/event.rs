@@ -6,9 +6,9 @@ use std::net::SocketAddr;
 use super::{Counters, Member, Opinion, QuorumStatus, Report, Storage, View, rounded};
 use crate::core::events::voter_health::VoterHealth;
 use crate::core::quorum::StorageState;
-use crate::core::status::cluster_version::ClusterVersion;
 use crate::core::types::quorum_status::LeaseState;
-use crate::core::view::{Epoch, LeaseName};
+use crate::core::types::view::{Epoch, LeaseName};
+use crate::core::voting::status::cluster_version::ClusterVersion;
 #[cfg(feature = "tokio")]
 use crate::driver::error::StopReason;
 use crate::output::deciding_epoch;
@@ -270,7 +270,7 @@ impl Report {
     #[cfg(feature = "tokio")]
     pub fn clocks(
         clock: &crate::handle::Clock,
-        members: &[crate::core::clock_offset::MemberClock],
+        members: &[crate::core::clocks::MemberClock],
     ) -> Self {
         let mut members: Vec<_> = members.iter().map(super::MemberClock::from).collect();
         members.sort_by(|a, b| a.node.cmp(&b.node));
@@ -284,7 +284,7 @@ impl Report {
     }
 
     /// The newest view.
-    pub fn view(view: &crate::core::view::View) -> Self {
+    pub fn view(view: &crate::core::types::view::View) -> Self {
         Self::View(View::from(view))
     }
 

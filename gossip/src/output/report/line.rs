@@ -11,7 +11,7 @@ use super::{
     Counters, DenialReason, KeyUse, LeaseState, Member, MemberClock, MetadataChange, Opinion,
     QuorumStatus, RefusalReason, Status, Storage, Suspicion, SuspicionReason, Verdict, View, Voter,
 };
-use crate::core::view::{Epoch, LeaseName};
+use crate::core::types::view::{Epoch, LeaseName};
 use crate::{Incarnation, NodeId};
 
 /// One line: a time and a report.

@@ -45,7 +45,7 @@ pub use word::{
 pub use self::{Instance as Life, QuorumStatus as Standing};
 
 /// Bounds in microseconds, as seconds.
-fn seconds(ahead: crate::core::clock_offset::ClockOffset) -> [f64; 2] {
+fn seconds(ahead: crate::core::clocks::ClockOffset) -> [f64; 2] {
     [ahead.at_least, ahead.at_most].map(|micros| micros as f64 / 1e6)
 }
 

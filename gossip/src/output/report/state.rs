@@ -110,8 +110,8 @@ pub struct MemberClock {
     pub age: f64,
 }
 
-impl From<&crate::core::clock_offset::MemberClock> for MemberClock {
-    fn from(clock: &crate::core::clock_offset::MemberClock) -> Self {
+impl From<&crate::core::clocks::MemberClock> for MemberClock {
+    fn from(clock: &crate::core::clocks::MemberClock) -> Self {
         Self {
             node: clock.id.clone(),
             ahead: super::seconds(clock.ahead),

@@ -15,7 +15,7 @@ use crate::core::events::voter_health::VoterCondition;
 use crate::core::quorum::StorageState;
 use crate::core::types::opinion::SuspicionReason;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
-use crate::core::view::View;
+use crate::core::types::view::View;
 use crate::{Member, Metadata, NodeId, Opinion, Status, Suspicion, Verdict};
 
 /// A name from another node, escaped for use in the middle of a line.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::core::types::identity::{BootId, StorageId, Version};
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use crate::{
     Event, Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict,
 };

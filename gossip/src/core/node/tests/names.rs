@@ -10,7 +10,7 @@ use crate::core::quorum::Durable;
 use crate::core::types::identity::{BootId, Identity, Incarnation, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
-use crate::core::view::{ClusterId, InitialVoters, LeaseLength, Voters};
+use crate::core::types::view::{ClusterId, InitialVoters, LeaseLength, Voters};
 use crate::core::{Node, Setup};
 
 impl Cluster<Perfect> {

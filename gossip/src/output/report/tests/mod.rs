@@ -10,10 +10,10 @@ use serde_json::{Value, json};
 
 use super::{Line, Opinion, Report, Verdict};
 use crate::Event;
-use crate::core::clock_offset::ClockOffset;
+use crate::core::clocks::ClockOffset;
 use crate::core::quorum::StorageState;
 use crate::core::types::quorum_status::QuorumStatus;
-use crate::core::view::Epoch;
+use crate::core::types::view::Epoch;
 use samples::{addr, id, instance};
 
 /// Written by the `node` example of commit 781e4e6 from the same samples. Never change these lines:

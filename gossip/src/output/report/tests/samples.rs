@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::core::clock_offset::ClockOffset;
+use crate::core::clocks::ClockOffset;
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health::{VoterCondition, VoterHealth};
@@ -13,7 +13,7 @@ use crate::core::types::identity::{BootId, StorageId, Version};
 use crate::core::types::opinion::SuspicionReason;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::record::Pause;
-use crate::core::view::{Epoch, View};
+use crate::core::types::view::{Epoch, View};
 use crate::crypto::Entry;
 use crate::driver::error::StopReason;
 use crate::handle::HeldOpinion;

@@ -1,0 +1,390 @@
+//! The commands and queries of [`Quorum`]. Each delegates to the part that holds the rule.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::hard_state::StorageState;
+use super::leases::holder::Wanted;
+use super::machine::Quorum;
+use super::message::{Envelope, Message, Recipient, RequestKind};
+use super::register::Register;
+use super::vouchers::MissingVoucher;
+use crate::codec::Minor;
+use crate::core::types::identity::{Identity, Incarnation, NodeId, StorageId};
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::types::time::{Moment, Now};
+use crate::core::types::view::{ClusterId, Epoch, LeaseLength, LeaseName, Names, View};
+use crate::input_error::ConfigError;
+
+/// Views, storage and bootstrap.
+impl<R: Register> Quorum<R> {
+    /// The view that this node has stored.
+    pub fn view(&self) -> Option<&Arc<View>> {
+        self.cx.view()
+    }
+
+    /// How many messages were refused.
+    pub fn refused(&self) -> u64 {
+        self.cx.refused
+    }
+
+    /// Whether the storage has failed, so that this node neither votes nor vouches.
+    #[doc(alias = "is_broken")]
+    pub fn storage_failed(&self) -> bool {
+        self.cx.hard_state.is_broken()
+    }
+
+    /// Whether this node has stable storage, and whether it has failed.
+    pub fn storage(&self) -> StorageState {
+        self.cx.hard_state.storage()
+    }
+
+    /// Puts a message into an envelope with this node's cluster id and storage id.
+    #[doc(hidden)]
+    pub fn envelope(&self, message: Message) -> Envelope {
+        let cluster_id = self.view().map_or(ClusterId(0), |view| view.genesis);
+        Envelope { genesis: cluster_id, from: self.cx.identity.storage, message }
+    }
+
+    /// Sets whether this node delays the bootstrap until its seeds answer, since they may know of
+    /// an existing cluster.
+    #[doc(alias = "set_waiting")]
+    #[doc(hidden)]
+    pub fn set_awaiting_seeds(&mut self, waits: bool) {
+        self.bootstrap.set_waiting(waits);
+    }
+
+    /// Records the epoch that any other node reports. If there is one, a cluster exists and this
+    /// node bootstraps none.
+    #[doc(alias = "hear_of_history")]
+    #[doc(hidden)]
+    pub fn note_cluster_epoch(&mut self, epoch: Option<Epoch>) {
+        self.bootstrap.note_epoch(epoch);
+    }
+
+    /// Handles the epoch that a neighbour has stored, and fetches the views that this node lacks.
+    #[doc(hidden)]
+    pub fn handle_epoch(&mut self, from: Recipient, epoch: Option<Epoch>) {
+        self.bootstrap.note_epoch(epoch);
+        if let Some(epoch) = epoch
+            && Some(epoch) > self.newest_epoch()
+            && self.cx.may_follow(epoch)
+        {
+            self.catchup.fetch(&mut self.cx, from);
+        }
+    }
+
+    /// Polls the voters in turn for new views, for a node that has no neighbours to learn them
+    /// from.
+    pub(crate) fn poll_voters(&mut self, turn: u64) {
+        self.catchup.poll_voter(&mut self.cx, turn);
+    }
+
+    /// The decision that made this view, if it is still in memory.
+    pub(crate) fn decision(&self, epoch: Epoch) -> Option<Message> {
+        self.catchup.decision(epoch)
+    }
+
+    /// The epoch of the newest view, which may not be stored yet.
+    pub(crate) fn newest_epoch(&self) -> Option<Epoch> {
+        self.cx.hard_state.newest_epoch()
+    }
+
+    /// The newest decision, for nodes that have the view before it.
+    #[doc(alias = "newest_step")]
+    #[doc(hidden)]
+    pub fn newest_decision(&self) -> Option<Message> {
+        self.catchup.newest_decision()
+    }
+}
+
+/// Evidence about other nodes.
+impl<R: Register> Quorum<R> {
+    /// Handles the reply to this voter's direct probe. Any incarnation of the subject may have sent
+    /// it.
+    #[doc(alias = "handle_pong")]
+    #[doc(hidden)]
+    pub fn handle_probe_reply(
+        &mut self,
+        now: Now,
+        question: u32,
+        id: &NodeId,
+        incarnation: Incarnation,
+    ) {
+        self.advance(now);
+        self.eviction.on_probe_reply(&mut self.cx, &self.vouchers, question, id, incarnation);
+    }
+
+    /// Records that a probe could not be sent, because this node does not know the subject's
+    /// address.
+    #[doc(alias = "handle_uncallable")]
+    #[doc(hidden)]
+    pub fn handle_address_unknown(&mut self, question: u32) {
+        self.eviction.on_address_unknown(question);
+    }
+
+    /// Records a local pause of `length`, which does not count as silence of other nodes (S8).
+    #[doc(alias = "stalled")]
+    #[doc(hidden)]
+    pub fn handle_local_pause(&mut self, length: Duration) {
+        self.eviction.on_local_pause(length);
+    }
+}
+
+/// Vouchers and quorum status.
+impl<R: Register> Quorum<R> {
+    /// This node's quorum status, as of the last call that took a time.
+    pub fn quorum_status(&self) -> QuorumStatus {
+        self.vouchers.quorum_status()
+    }
+
+    /// Until when this node stays in quorum if it receives no more vouchers. In the past if it is
+    /// not in quorum.
+    pub fn lease_until(&self) -> Moment {
+        self.vouchers.in_quorum_until()
+    }
+
+    /// Vouches for the sender of a heartbeat that was received at `receipt`. Returns the epoch of
+    /// the voter configuration and the length to put into the voucher, or `None` if this node does
+    /// not vouch for the sender.
+    #[doc(hidden)]
+    pub fn vouch(&mut self, whom: &Identity, receipt: Moment) -> Option<(Epoch, LeaseLength)> {
+        if self.is_confirmed(receipt) { self.vouchers.give(&self.cx, whom, receipt) } else { None }
+    }
+
+    /// Counts a voucher that acknowledges a heartbeat which this incarnation sent at `sent`.
+    ///
+    /// The caller has checked that the voucher is bound to this cluster, this incarnation and that
+    /// voter.
+    #[doc(hidden)]
+    pub fn handle_voucher(
+        &mut self,
+        voter: StorageId,
+        voter_config: Epoch,
+        length: LeaseLength,
+        sent: Moment,
+    ) {
+        self.vouchers.receive(&self.cx, voter, voter_config, length, sent);
+        self.update_status();
+    }
+
+    /// Gives this voter its own voucher, which is recorded and counted like any other.
+    #[doc(hidden)]
+    pub fn vouch_for_self(&mut self, sent: Moment) {
+        if self.is_confirmed(sent)
+            && let Some((voter_config, length)) =
+                self.vouchers.give(&self.cx, &self.cx.identity, sent)
+        {
+            self.handle_voucher(self.cx.identity.storage, voter_config, length, sent);
+        }
+    }
+
+    /// Sets whether this node always exchanges heartbeats with the voters, rather than only while
+    /// it needs a lease.
+    #[doc(hidden)]
+    pub fn set_renewing(&mut self, renews: bool) {
+        self.vouchers.set_renewing(renews);
+    }
+
+    /// Whether this node holds, requests or is releasing a lease, and so needs vouchers.
+    pub fn wants_vouchers(&self) -> bool {
+        self.leases.needs_vouchers()
+    }
+
+    /// Whether the voters are expected to vouch for this node.
+    #[doc(hidden)]
+    pub fn relies_on_vouchers(&self) -> bool {
+        self.vouchers.are_expected(&self.leases)
+    }
+
+    /// Drops all received vouchers, unless this node relies on them.
+    pub(crate) fn drop_unused_vouchers(&mut self) {
+        self.vouchers.drop_unrenewed(&mut self.cx, &mut self.leases);
+    }
+
+    /// Whether this node lacks a voucher that it expects from this voter.
+    pub(crate) fn missing_voucher(&self, voter: &StorageId) -> Option<MissingVoucher> {
+        self.vouchers.missing(&self.cx, &self.leases, voter)
+    }
+
+    /// Whether this node has been in quorum for so long that all voters should vouch for it.
+    pub(crate) fn is_steadily_in_quorum(&self) -> bool {
+        self.vouchers.is_steadily_in_quorum(&self.cx)
+    }
+
+    /// Whether this node is in quorum, and will have warned of the expiry by `then` unless new
+    /// vouchers arrive.
+    pub(crate) fn warns_of_expiry_by(&self, then: Duration) -> bool {
+        self.vouchers.warns_by(then)
+    }
+
+    /// Records that a member has refused this incarnation as ended. If it was never in quorum, it
+    /// merely started too low.
+    #[doc(alias = "hear_of_own_end")]
+    #[doc(hidden)]
+    pub fn handle_own_refusal(&mut self) {
+        self.vouchers.on_refused(&mut self.cx, &mut self.leases);
+    }
+
+    /// Whether the incarnation `whom`, which has reported the epoch `shown`, would know if it had
+    /// been evicted.
+    ///
+    /// Once the low-water mark has passed an incarnation, its tombstone may have been dropped, so
+    /// other nodes cannot tell. The incarnation itself knows if it has stored the view that raised
+    /// the floor, or a later one. It is also safe if this node has all deltas since `shown`, and
+    /// none of them ends it.
+    #[doc(hidden)]
+    pub fn has_seen_floor(&self, whom: &Identity, shown: Option<Epoch>) -> bool {
+        let Some(view) = self.view() else { return true };
+        if view.floor < Some(whom.incarnation) {
+            return true;
+        }
+        let since = self.vouchers.lifecycle().floor_since();
+        shown.is_some_and(|shown| shown >= since || self.catchup.survives(whom, shown, view.epoch))
+    }
+
+    /// Whether this incarnation has seen the low-water mark rise to `floor` without getting a
+    /// tombstone itself (S4).
+    #[doc(hidden)]
+    pub fn outlives_floor(&self, floor: Incarnation) -> bool {
+        self.vouchers.lifecycle().outlives_floor(&self.cx, floor)
+    }
+
+    /// Whether this incarnation ignores a refusal for being below the low-water mark `floor`.
+    ///
+    /// It does if it has outlived that floor. If it has not seen that floor yet, it does so for a
+    /// limited time, provided that it is in quorum or was once above a floor: the refusing member
+    /// may be a few views ahead and know few nodes. Waiting is safe. In quorum, this incarnation
+    /// cannot be dead (S4); otherwise it may not use a lease anyway.
+    #[doc(alias = "spared_by_floor")]
+    #[doc(hidden)]
+    pub fn ignores_floor_refusal(&mut self, floor: Incarnation) -> bool {
+        let unseen = self.view().is_some_and(|view| view.floor < Some(floor));
+        let waits = unseen && self.vouchers.lifecycle().may_await_floor(self.quorum_status());
+        if self.outlives_floor(floor) {
+            return true;
+        }
+        // The first such refusal starts the wait.
+        waits && self.catchup.awaits_floor(&self.cx)
+    }
+}
+
+/// Leases and other requests to the voters.
+impl<R: Register> Quorum<R> {
+    /// Requests a lease until it is granted, or until [`release`](Self::release) is called.
+    ///
+    /// If the lease is being released, the node requests it again afterwards. Returns false if the
+    /// node already holds or requests the lease, or if it has too many leases.
+    #[doc(hidden)]
+    pub fn acquire(&mut self, lease: &LeaseName) -> bool {
+        self.leases.acquire(&mut self.cx, self.vouchers.quorum_status(), lease)
+    }
+
+    /// Releases a lease, or stops requesting it. Returns false if there was nothing to release.
+    ///
+    /// The handle is invalid before any message is sent.
+    #[doc(hidden)]
+    pub fn release(&mut self, lease: &LeaseName) -> bool {
+        self.leases.release(&mut self.cx, self.vouchers.quorum_status(), lease)
+    }
+
+    /// Releases all leases and, if `on_record`, asks the voters to record that this node has left.
+    ///
+    /// All handles are invalid before any message is sent.
+    #[doc(hidden)]
+    pub fn leave(&mut self, on_record: bool) {
+        self.leases.cancel_all(&mut self.cx, self.vouchers.quorum_status());
+        if on_record {
+            self.submit(RequestKind::Leave);
+        }
+    }
+
+    /// Asks for these nodes to become the voters.
+    #[doc(hidden)]
+    pub fn change_voters(&mut self, voters: Names) {
+        // The epoch is a placeholder. The request is bound to the current configuration each time
+        // that it is sent.
+        self.submit(RequestKind::Change { voters, since: Epoch::GENESIS });
+    }
+
+    /// On a voter: starts or continues a change to these voters without a request, or gives it up
+    /// (K7).
+    pub(crate) fn enlist(&mut self, voters: Option<&Names>) {
+        self.reconfig.on_choice(&mut self.cx, voters);
+    }
+
+    /// Whether a candidate of that change has replied and, if there is a store, has registered.
+    pub(crate) fn is_enlisted(&self, name: &NodeId) -> bool {
+        let Some(id) = self.reconfig.enlisted(name) else { return false };
+        self.store().is_none_or(|store| store.is_registered(id))
+    }
+
+    /// Asks for another lease length. A voter proposes it only if its own settings allow that
+    /// length. No node changes the length on its own initiative.
+    ///
+    /// # Errors
+    ///
+    /// [`ConfigError`] if this node's own settings do not allow that length. No request is sent
+    /// then.
+    #[doc(alias = "set_vouch")]
+    #[doc(hidden)]
+    pub fn set_lease_length(&mut self, length: Duration) -> Result<(), ConfigError> {
+        self.cx.settings.check_vouch(length)?;
+        self.leases.set_length(
+            &mut self.cx,
+            self.vouchers.quorum_status(),
+            LeaseLength::clamped(length),
+        );
+        Ok(())
+    }
+
+    /// Asks for this cluster version ([`View::cluster_version`]). A voter proposes it only if it
+    /// hears all voters, and all support it.
+    #[doc(alias = "raise_level")]
+    #[doc(hidden)]
+    pub fn raise_cluster_version(&mut self, version: Minor) {
+        if let Some(view) = self.view() {
+            self.submit(RequestKind::SetVouch { length: view.vouch_for.at(version) });
+        }
+    }
+
+    /// Asks the voters to abort a joint configuration before it times out. No node asks for this on
+    /// its own initiative.
+    #[doc(alias = "unseal")]
+    #[doc(hidden)]
+    pub fn abort_reconfig(&mut self) {
+        self.submit(RequestKind::Unseal { since: Epoch::GENESIS });
+    }
+
+    fn submit(&mut self, kind: RequestKind) {
+        self.leases.submit(&mut self.cx, self.vouchers.quorum_status(), kind);
+    }
+
+    /// The fencing token of a lease whose handle is valid now. It stays valid until
+    /// [`lease_until`](Self::lease_until).
+    pub fn holds(&self, lease: &LeaseName) -> Option<Epoch> {
+        if self.quorum_status() == QuorumStatus::InQuorum { self.leases.token(lease) } else { None }
+    }
+
+    /// All leases that this node holds, requests or is releasing.
+    pub fn leases(&self) -> impl Iterator<Item = (&LeaseName, Wanted)> {
+        self.leases.iter()
+    }
+
+    /// Whether this node is idle: it holds, requests and releases no lease, and has no other
+    /// pending request.
+    #[doc(alias = "owes_nothing")]
+    pub fn is_idle(&self) -> bool {
+        self.leases.is_idle()
+    }
+
+    /// Whether `view` grants a node a lease, or frees one that it has asked this voter for.
+    pub(crate) fn concerns(&self, node: &NodeId, before: &View, view: &View) -> bool {
+        self.requests.concerns(node, before, view)
+    }
+
+    /// The voters that this node has requested and not yet obtained, and since when.
+    pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
+        self.leases.requested_voters()
+    }
+}

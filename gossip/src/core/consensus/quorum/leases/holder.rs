@@ -1,0 +1,562 @@
+//! This node's own leases, and its other pending requests to the voters.
+//!
+//! A lease has two parts (T1). The entry in the view is removed only by a release, an eviction or a
+//! graceful leave. The handle in this process becomes invalid as soon as no majority vouches for
+//! the node, and never becomes valid again.
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+use std::time::Duration;
+
+use crate::core::events::event::Event;
+use crate::core::quorum::context::Context;
+use crate::core::quorum::message::{Message, Recipient, RequestKind};
+use crate::core::quorum::observations::Observations;
+use crate::core::types::identity::Identity;
+use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
+use crate::core::types::view::{
+    Epoch, Grant, LEASES_MAX, LeaseLength, LeaseName, Names, View, Voters,
+};
+
+/// A request for other voters or for a higher cluster version expires after this time, so that it
+/// cannot take effect when the operator no longer expects it. It leaves time for a candidate to
+/// start, or for a voter to restart.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// How often a node tells all voters that it waits for a held lease, so that one lost datagram does
+/// not cost its place. Each further announcement would cost a datagram to every voter from every
+/// waiter (T5).
+const ANNOUNCEMENTS: u8 = 3;
+
+/// After how many ballot timeouts a node repeats its requests, to the next voter. That allows one
+/// for each phase of a ballot. With fewer, two voters would compete for one request. With more, a
+/// dead voter would delay it for longer (L3).
+const RETRY_TIMEOUTS: u32 = 2;
+
+/// The local state of a lease.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Wanted {
+    /// The node is waiting to be granted the lease.
+    Grant {
+        /// The number of its request.
+        request: u64,
+    },
+    /// The node holds the lease.
+    Held {
+        /// The fencing token of the lease.
+        token: Epoch,
+    },
+    /// The node is releasing the lease. The handle is invalid.
+    Return {
+        /// The fencing token of the lease.
+        token: Epoch,
+        /// Whether to request the lease again afterwards.
+        again: bool,
+    },
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Leases {
+    wanted: BTreeMap<LeaseName, Wanted>,
+    /// The requests that are not about a lease: to leave, to change the voters (or abort a change),
+    /// to change the lease length, and to raise the cluster version. There is at most one of each.
+    pending: Vec<PendingRequest>,
+    /// For each recently requested lease: how many announcements are left, and the earliest time of
+    /// the next.
+    announcements: BTreeMap<LeaseName, (u8, Duration)>,
+    last_number: u64,
+    /// When to send the requests again.
+    due: Option<Duration>,
+    /// The position of the voter that gets requests first.
+    first_voter: usize,
+    /// How many voters have been tried without success, and since when the current one has been
+    /// tried.
+    tries: usize,
+    tried_since: Option<Duration>,
+}
+
+#[derive(Debug, Clone)]
+struct PendingRequest {
+    number: u64,
+    kind: RequestKind,
+    /// The voters and the time when the request was submitted.
+    voters: Option<Voters>,
+    since: Duration,
+}
+
+/// Commands and queries.
+impl Leases {
+    /// Request numbers start at a random value, so that a denial for a previous incarnation matches
+    /// no request.
+    pub(crate) fn new(last_number: u64) -> Self {
+        Self { last_number, ..Self::default() }
+    }
+
+    pub(crate) fn acquire(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        lease: &LeaseName,
+    ) -> bool {
+        let full = self.wanted.len() >= LEASES_MAX;
+        match self.wanted.get_mut(lease) {
+            Some(Wanted::Return { again: again @ false, .. }) => {
+                *again = true;
+                true
+            }
+            None if !full => {
+                self.want(lease.clone());
+                self.send_now(cx, status);
+                true
+            }
+            _ => false,
+        }
+    }
+
+    pub(crate) fn release(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        lease: &LeaseName,
+    ) -> bool {
+        match self.wanted.get_mut(lease) {
+            // If the lease is granted after all, the grant matches no request and is released at
+            // once.
+            Some(Wanted::Grant { .. }) => {
+                self.wanted.remove(lease);
+                true
+            }
+            Some(&mut Wanted::Held { token }) => {
+                // The handle ends before any other node is told that the lease is free (T1).
+                self.wanted.insert(lease.clone(), Wanted::Return { token, again: false });
+                self.send_now(cx, status);
+                true
+            }
+            Some(Wanted::Return { again, .. }) => std::mem::take(again),
+            None => false,
+        }
+    }
+
+    /// Releases all leases, and drops all other requests.
+    pub(crate) fn cancel_all(&mut self, cx: &mut Context, status: QuorumStatus) {
+        for lease in self.wanted.keys().cloned().collect::<Vec<_>>() {
+            self.release(cx, status, &lease);
+        }
+        self.pending.clear();
+    }
+
+    pub(crate) fn set_length(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        length: LeaseLength,
+    ) {
+        // A request for the current length would never complete, since no view follows from it. It
+        // would stay pending and undo a later change by another node.
+        if cx.view().is_some_and(|view| view.vouch_for == length) {
+            self.pending.retain(|p| {
+                !matches!(p.kind, RequestKind::SetVouch { .. }) || p.kind.raises_to().is_some()
+            });
+            cx.emit(Event::RequestDenied { reason: Denial::Unchanged });
+        } else {
+            self.submit(cx, status, RequestKind::SetVouch { length });
+        }
+    }
+
+    /// Submits a request, which replaces any earlier one about the same thing.
+    pub(crate) fn submit(&mut self, cx: &mut Context, status: QuorumStatus, kind: RequestKind) {
+        self.pending.retain(|earlier| !replaces(&kind, &earlier.kind));
+        let number = self.next_number();
+        let voters = cx.view().map(|view| view.electorate.voters.clone());
+        self.pending.push(PendingRequest { number, kind, voters, since: cx.now.boot });
+        self.send_now(cx, status);
+    }
+
+    /// Continues with the leases of the previous process of this incarnation (H1).
+    pub(crate) fn take_over(&mut self, leases: Vec<(LeaseName, Epoch)>) {
+        for (lease, token) in leases {
+            self.wanted.insert(lease, Wanted::Held { token });
+        }
+    }
+
+    pub(crate) fn token(&self, lease: &LeaseName) -> Option<Epoch> {
+        if let Wanted::Held { token } = self.wanted.get(lease)? { Some(*token) } else { None }
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&LeaseName, Wanted)> {
+        self.wanted.iter().map(|(lease, wanted)| (lease, *wanted))
+    }
+
+    pub(crate) fn is_idle(&self) -> bool {
+        self.wanted.is_empty() && self.pending.is_empty()
+    }
+
+    pub(crate) fn needs_vouchers(&self) -> bool {
+        !self.wanted.is_empty()
+    }
+
+    pub(crate) fn requested_voters(&self) -> Option<(&Names, Duration)> {
+        for request in &self.pending {
+            if let RequestKind::Change { voters, .. } = &request.kind {
+                return Some((voters, request.since));
+            }
+        }
+        None
+    }
+
+    pub(crate) fn due(&self) -> Option<Duration> {
+        self.due
+    }
+
+    pub(crate) fn hash_state(&self, into: &mut impl Hasher) {
+        (&self.wanted, self.last_number).hash(into);
+        for request in &self.pending {
+            (request.number, &request.kind, &request.voters).hash(into);
+        }
+    }
+
+    fn want(&mut self, lease: LeaseName) {
+        let request = self.next_number();
+        self.announcements.insert(lease.clone(), (ANNOUNCEMENTS, Duration::ZERO));
+        self.wanted.insert(lease, Wanted::Grant { request });
+    }
+
+    fn next_number(&mut self) -> u64 {
+        self.last_number = self.last_number.wrapping_add(1);
+        self.last_number
+    }
+}
+
+/// The effects of the quorum status and of new views.
+impl Leases {
+    /// Handles a change of the quorum status. Outside the quorum, all handles become invalid for
+    /// good.
+    pub(crate) fn on_status(&mut self, cx: &mut Context, status: QuorumStatus) {
+        // A change can make a request due: a release outside the quorum, or a request for a lease
+        // in it.
+        self.due = Some(cx.now.boot);
+        let how = match status {
+            QuorumStatus::InQuorum => return,
+            QuorumStatus::Evicted => LeaseState::Lost,
+            _ => LeaseState::Expired,
+        };
+        for (lease, wanted) in &mut self.wanted {
+            if let Wanted::Held { token } = *wanted {
+                *wanted = Wanted::Return { token, again: false };
+                report(cx, lease, Some(token), how);
+            }
+        }
+    }
+
+    /// Warns that all held leases expire in `remaining`. With `None`, withdraws that warning.
+    pub(crate) fn report_danger(&self, cx: &mut Context, remaining: Option<Duration>) {
+        for (lease, wanted) in self.iter() {
+            let Wanted::Held { token } = wanted else { continue };
+            match remaining {
+                Some(remaining) => {
+                    report(cx, lease, Some(token), LeaseState::Endangered { remaining });
+                }
+                None => cx.emit(Event::LeaseSafe { lease: lease.clone(), token }),
+            }
+        }
+    }
+
+    /// Applies a newly stored view, which may grant, revoke or release leases, and complete other
+    /// requests.
+    pub(crate) fn on_stored(&mut self, cx: &mut Context, view: &View, status: QuorumStatus) {
+        let own = cx.identity.clone();
+        for (lease, grant) in view.leases.iter() {
+            if grant.owner == own {
+                self.on_grant(cx, status, lease, grant);
+            }
+        }
+        let owns = |lease: &LeaseName, token: Epoch| {
+            view.leases.get(lease).is_some_and(|grant| grant.owner == own && grant.token == token)
+        };
+        let ended = self.wanted.extract_if(.., |lease, wanted| match *wanted {
+            Wanted::Grant { .. } => false,
+            Wanted::Held { token } | Wanted::Return { token, .. } => !owns(lease, token),
+        });
+        for (lease, wanted) in ended.collect::<Vec<_>>() {
+            match wanted {
+                Wanted::Held { token } => report(cx, &lease, Some(token), LeaseState::Lost),
+                Wanted::Return { token, again } => {
+                    report(cx, &lease, Some(token), LeaseState::Released);
+                    if again {
+                        self.want(lease);
+                    }
+                }
+                Wanted::Grant { .. } => {}
+            }
+        }
+        debug_assert!(
+            self.iter().all(|(lease, wanted)| match wanted {
+                Wanted::Held { token } => status == QuorumStatus::InQuorum && owns(lease, token),
+                _ => true,
+            }),
+            "a handle is valid only in quorum, and while the stored view has its grant (T1)"
+        );
+        self.pending.retain(|request| !request.is_done(&own, view));
+        self.drop_superseded(cx, view);
+        if self.is_idle() {
+            self.reset_voter();
+        } else {
+            // The view may have removed an obstacle, so retry. Keep the current voter: otherwise
+            // every decision would send this node back to the first voter, even if that one is
+            // unreachable (L3).
+            self.due = Some(cx.now.boot);
+        }
+    }
+
+    /// Handles a lease that the view grants to this process. Any grant but the requested one is
+    /// released at once.
+    fn on_grant(
+        &mut self,
+        cx: &mut Context,
+        status: QuorumStatus,
+        lease: &LeaseName,
+        grant: &Grant,
+    ) {
+        let token = grant.token;
+        let next = match self.wanted.get(lease) {
+            Some(&Wanted::Grant { request })
+                if request == grant.request && status == QuorumStatus::InQuorum =>
+            {
+                report(cx, lease, Some(token), LeaseState::Granted);
+                Wanted::Held { token }
+            }
+            Some(Wanted::Held { token } | Wanted::Return { token, .. })
+                if *token == grant.token =>
+            {
+                return;
+            }
+            // The grant came too late to be used, or answers an earlier request. Request the lease
+            // again if it is wanted.
+            Some(Wanted::Grant { .. } | Wanted::Return { again: true, .. }) => {
+                Wanted::Return { token, again: true }
+            }
+            _ => Wanted::Return { token, again: false },
+        };
+        self.wanted.insert(lease.clone(), next);
+    }
+
+    pub(crate) fn on_denied(&mut self, cx: &mut Context, number: u64, reason: Denial) {
+        let denied = Wanted::Grant { request: number };
+        if let Some((lease, _)) = self.wanted.extract_if(.., |_, wanted| *wanted == denied).next() {
+            report(cx, &lease, None, LeaseState::Denied(reason));
+        }
+        self.deny(cx, reason, |request| request.number == number);
+    }
+
+    /// Drops the pending requests that match, and reports the reason if there were any.
+    fn deny(
+        &mut self,
+        cx: &mut Context,
+        reason: Denial,
+        matches: impl Fn(&PendingRequest) -> bool,
+    ) {
+        let before = self.pending.len();
+        self.pending.retain(|request| !matches(request));
+        if self.pending.len() < before {
+            cx.emit(Event::RequestDenied { reason });
+        }
+    }
+
+    /// Drops a request for other voters once the voters have changed in another way. The newest
+    /// decision stands.
+    fn drop_superseded(&mut self, cx: &mut Context, view: &View) {
+        let Some(request) = self.pending.iter_mut().find(|request| request.changes_voters()) else {
+            return;
+        };
+        // A request that was made before the first view refers to the voters of that view.
+        let voters = request.voters.get_or_insert_with(|| view.electorate.voters.clone());
+        if view.electorate.next.is_none() && *voters != view.electorate.voters {
+            self.deny(cx, Denial::Overtaken, PendingRequest::changes_voters);
+        }
+    }
+
+    /// Drops expired requests for a higher cluster version, and for other voters unless the change
+    /// is in progress.
+    fn drop_expired(&mut self, cx: &mut Context) {
+        let now = cx.now.boot;
+        let joint = cx.is_joint();
+        let expired = |request: &PendingRequest| now >= request.since + REQUEST_TIMEOUT;
+        self.deny(cx, Denial::Lapsed, |request| {
+            !joint && request.changes_voters() && expired(request)
+        });
+        self.deny(cx, Denial::Lapsed, |request| {
+            request.kind.raises_to().is_some() && expired(request)
+        });
+    }
+}
+
+/// Sending requests.
+impl Leases {
+    fn send_now(&mut self, cx: &mut Context, status: QuorumStatus) {
+        self.due = Some(cx.now.boot);
+        self.send_requests(cx, status);
+    }
+
+    /// Sends all requests that can be granted now to one voter, if the retry timer is due.
+    pub(crate) fn send_requests(&mut self, cx: &mut Context, status: QuorumStatus) {
+        let now = cx.now.boot;
+        let timeout = RETRY_TIMEOUTS * cx.settings.ballot_timeout;
+        self.announce(cx, status);
+        if self.due.is_none_or(|due| now < due) {
+            return;
+        }
+        self.due = None;
+        self.drop_expired(cx);
+        let Some(view) = cx.view().cloned() else {
+            // The voters are not known yet.
+            self.due = (!self.is_idle()).then_some(now + timeout);
+            return;
+        };
+        let requests = self.requests(&view, status);
+        if requests.is_empty() {
+            return self.reset_voter();
+        }
+        // Voters ignore an evicted incarnation, and the eviction has freed its leases.
+        if status == QuorumStatus::Evicted {
+            return;
+        }
+        self.due = Some(now + timeout);
+        // Each new view makes the requests due too, so a timer of its own says when to try the next
+        // voter (L3).
+        let tried_since = *self.tried_since.get_or_insert(now);
+        if tried_since + timeout <= now {
+            self.tries += 1;
+            self.tried_since = Some(now);
+        }
+        let voters = &view.electorate.voters;
+        let turn = (self.first_voter + self.tries) % voters.len().max(1);
+        let Some(&voter) = voters.keys().nth(turn) else {
+            return;
+        };
+        for (number, kind) in requests {
+            cx.send(
+                Recipient::Voter(voter),
+                Message::Request { owner: cx.identity.clone(), number, wish: kind },
+            );
+        }
+    }
+
+    /// Sends the request for a lease that another node holds to all voters, which record its place
+    /// in the queue (T5).
+    fn announce(&mut self, cx: &mut Context, status: QuorumStatus) {
+        self.announcements.retain(|lease, (left, not_before)| {
+            let Some(&Wanted::Grant { request: number }) = self.wanted.get(lease) else {
+                return false;
+            };
+            // The lease may be free by the time that the request arrives, and a grant outside the
+            // quorum is lost.
+            let due = status == QuorumStatus::InQuorum && cx.now.boot >= *not_before;
+            if due
+                && let Some(view) = cx.view()
+                && view.leases.contains(lease)
+            {
+                let view = view.clone();
+                let kind = RequestKind::Acquire { lease: lease.clone() };
+                cx.send_voters(
+                    &view,
+                    &Message::Request { owner: cx.identity.clone(), number, wish: kind },
+                );
+                *left -= 1;
+                *not_before = cx.now.boot + cx.settings.ballot_timeout;
+            }
+            *left > 0
+        });
+    }
+
+    fn requests(&self, view: &View, status: QuorumStatus) -> Vec<(u64, RequestKind)> {
+        let mut requests = Vec::new();
+        for (lease, wanted) in self.iter() {
+            match wanted {
+                // Request only a free lease, and only in quorum: a grant that arrives outside the
+                // quorum is lost.
+                Wanted::Grant { request }
+                    if status == QuorumStatus::InQuorum && !view.leases.contains(lease) =>
+                {
+                    requests.push((request, RequestKind::Acquire { lease: lease.clone() }));
+                }
+                // A release needs no number, because its token identifies it.
+                Wanted::Return { token, .. } => {
+                    requests.push((0, RequestKind::Release { lease: lease.clone(), token }));
+                }
+                Wanted::Grant { .. } | Wanted::Held { .. } => {}
+            }
+        }
+        // Name the current voter configuration each time, since a request may outlive the one that
+        // it began under.
+        for request in &self.pending {
+            requests.push((request.number, request.kind.clone().bound_to(view.electorate.since)));
+        }
+        requests
+    }
+
+    /// Chooses the voter that gets requests first: the first that this node trusts and that is not
+    /// suspended, as in D4.
+    pub(crate) fn choose_first_voter(&mut self, cx: &Context, observations: &dyn Observations) {
+        // Changing the order during an attempt could skip a voter again and again (L3).
+        if self.tried_since.is_some() {
+            return;
+        }
+        let Some(view) = cx.view() else { return };
+        let first_up = view.electorate.voters.iter().position(|(storage, name)| {
+            !view.suspended.contains(name)
+                && (*storage == cx.identity.storage || observations.trusts(storage, name))
+        });
+        self.first_voter = first_up.unwrap_or_default();
+    }
+
+    /// Sends the next request to the first voter again, which so receives the requests of all
+    /// nodes.
+    fn reset_voter(&mut self) {
+        self.tries = 0;
+        self.tried_since = None;
+    }
+}
+
+impl PendingRequest {
+    fn changes_voters(&self) -> bool {
+        matches!(self.kind, RequestKind::Change { .. })
+    }
+
+    fn is_done(&self, own: &Identity, view: &View) -> bool {
+        let config = &view.electorate;
+        match &self.kind {
+            RequestKind::Leave => view.is_gone(&own.id, own.incarnation),
+            RequestKind::SetVouch { length } => match self.kind.raises_to() {
+                Some(version) => view.cluster_version() >= version,
+                None => view.vouch_for == *length,
+            },
+            RequestKind::Unseal { .. } => config.next.is_none(),
+            // The same names may stand for new storage ids, so the ids must have changed. An abort
+            // changes neither.
+            RequestKind::Change { voters, .. } => {
+                self.voters.as_ref() != Some(&config.voters)
+                    && config.next.is_none()
+                    && config.voters.len() == voters.len()
+                    && config.voters.iter().all(|(_, name)| voters.contains(name))
+            }
+            RequestKind::Acquire { .. } | RequestKind::Release { .. } => false,
+        }
+    }
+}
+
+/// Whether two requests are about the same thing, so that the later one replaces the earlier.
+fn replaces(later: &RequestKind, earlier: &RequestKind) -> bool {
+    use RequestKind::{Change, SetVouch, Unseal};
+    match (later, earlier) {
+        (Change { .. } | Unseal { .. }, Change { .. } | Unseal { .. }) => true,
+        // This kind stands for two requests: another lease length, and a higher cluster version.
+        (SetVouch { .. }, SetVouch { .. }) => {
+            later.raises_to().is_some() == earlier.raises_to().is_some()
+        }
+        _ => std::mem::discriminant(later) == std::mem::discriminant(earlier),
+    }
+}
+
+fn report(cx: &mut Context, lease: &LeaseName, token: Option<Epoch>, state: LeaseState) {
+    cx.emit(Event::Lease { lease: lease.clone(), token, state });
+}

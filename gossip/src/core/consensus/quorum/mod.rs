@@ -1,0 +1,102 @@
+//! What a node knows of the voters' decisions: its view, its quorum status and its leases.
+//!
+//! A driver needs three types from this module:
+//!
+//! - [`Quorum`], which [`Node::quorum`](crate::core::Node::quorum) lends out, answers queries.
+//!   [`Quorum::holds`] gives the fencing token of a lease, and [`Quorum::lease_until`] the
+//!   [`Moment`] from which the lease must not be used.
+//! - [`Wanted`] says whether the node requests, holds or is releasing a lease.
+//! - [`Durable`] is the state that the driver writes to stable storage, and reads back at the next
+//!   start.
+//!
+//! All input and all commands go through the [`Node`](crate::core::Node). The view and its parts
+//! are documented in [`voters`](crate::voters).
+//!
+//! # Implementation
+//!
+//! The state machine takes messages, time and the node's local observations. It produces messages,
+//! adopted views and events through one queue that waits for stable storage. It does no I/O, keeps
+//! no member list and forms no opinions from heartbeats. Consensus on the next view is left to a
+//! `Register`, which knows none of the rules here.
+//!
+//! | folder | subject | uses |
+//! | --- | --- | --- |
+//! | `bootstrap` | agreement on the initial voters | |
+//! | `catchup` | fetching and serving decisions and snapshots | |
+//! | `reconfig` | replacing voters through a joint configuration | |
+//! | `store` | deciding views in an external store, in place of `bootstrap` and the `Register` | |
+//! | `leases` | this node's leases and requests, and a voter's queue of requests | `catchup`, `reconfig` |
+//! | `vouchers` | vouchers given and received, and when a holder steps down | `leases` |
+//! | `eviction` | suspending, restoring and evicting nodes | `vouchers` |
+//!
+//! Each folder keeps its state private and shares only the `context`. `machine` owns the parts and
+//! takes the inputs. `dispatch` routes messages to them, `consensus` proposes the next view, and
+//! `adoption` brings a decided one into effect. `api` exposes the commands and queries.
+//!
+//! Comments cite the numbered rules (D, V, I, P, T, E, X) of `docs/design/protocol.md`, which also
+//! says why each is needed. The K rules are in `docs/design/store-protocol.md`.
+
+mod adoption;
+mod api;
+mod bootstrap;
+mod catchup;
+mod consensus;
+mod context;
+mod deferred;
+mod dispatch;
+mod eviction;
+mod exits;
+mod handover;
+pub(crate) mod hard_state;
+mod inspect;
+mod leases;
+mod machine;
+mod message;
+mod observations;
+mod output;
+mod reconfig;
+mod register;
+mod settings;
+mod store;
+mod vouchers;
+mod with_store;
+
+pub(crate) use handover::QuorumHandover;
+pub use hard_state::Durable;
+pub use leases::holder::Wanted;
+pub use machine::Quorum;
+pub(crate) use settings::LeaseConstraints;
+pub(crate) use store::{Mismatch, Situation, StoreEngine, read_period, record};
+pub(crate) use vouchers::MissingVoucher;
+
+pub use crate::core::types::time::Moment;
+
+// What a simulator or a model checker needs to drive a `Quorum` alone. The types that applications
+// use are documented in the modules `lease` and `voters`.
+#[doc(hidden)]
+pub use {
+    crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus},
+    crate::core::types::view::{
+        Cause, ClusterId, Delta, Epoch, GONE_MAX, Grant, Inapplicable, InitialVoters, LEASES_MAX,
+        LeaseLength, LeaseName, Names, SUSPENDED_MAX, Subject, Subjects, Suspension, Table,
+        Tombstone, VOTERS_MAX, View, VoterConfig, Voters, majority,
+    },
+    hard_state::{HardState, StorageState},
+    inspect::Load,
+    machine::Start,
+    message::{Envelope, Message, Recipient, RequestKind},
+    observations::{Observation, Observations},
+    output::{Output, Outputs},
+    register::{Register, RegisterContext},
+    settings::{Settings, lease_of},
+    vouchers::{given::Vouching, received::Vouched},
+};
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ClusterId as GenesisId, HardState as Journal, InitialVoters as Founders,
+    LeaseLength as VouchFor, Observation as Sighting, Observations as Witness,
+    QuorumStatus as Standing, RegisterContext as Desk, RequestKind as Wish, Tombstone as Gone,
+    VoterConfig as Electorate,
+};

@@ -1,0 +1,107 @@
+//! The quorum's settings, and the checks and arithmetic of the lease length.
+
+use std::time::Duration;
+
+use crate::core::types::identity::NodeId;
+use crate::core::types::view::LeaseLength;
+use crate::input_error::ConfigError;
+use crate::range::duration;
+
+/// The shortest lease length, and the shortest W, in intervals. With fewer, a short burst of lost
+/// heartbeats would end a lease.
+const LEASE_INTERVALS_MIN: u32 = 5;
+/// How many intervals of a lease length drift and margin must leave. With fewer, a voucher could
+/// expire after one lost heartbeat, before the next is acknowledged.
+const USABLE_INTERVALS_MIN: u32 = 3;
+/// The margin is at most the lease length divided by this. It only has to cover the granularity of
+/// clocks, so a larger one is taken for a mistake.
+const MARGIN_DIVISOR: u32 = 4;
+/// The longest W. It is above the longest lease length, which W must be able to reach.
+const DEAF_AFTER_MAX: Duration = Duration::from_secs(3600);
+
+/// The quorum settings of a node. All durations are measured on its own clocks.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Settings {
+    /// The initial voters, by their configured names. Empty for a node that only joins an existing
+    /// cluster.
+    #[doc(alias = "initial_voters")]
+    pub founders: Vec<NodeId>,
+    /// The lease length, L_v, of a cluster that this node bootstraps.
+    #[doc(alias = "lease_length")]
+    pub vouch_for: LeaseLength,
+    /// The largest relative error of a clock's rate, ρ.
+    pub rho: f64,
+    /// How much of each voucher its holder leaves unused.
+    pub margin: Duration,
+    /// The heartbeat interval.
+    pub interval: Duration,
+    /// How long a ballot may take before another is tried.
+    pub ballot_timeout: Duration,
+    /// How old an answer may be and still count: T.
+    pub answer_max: Duration,
+    /// How long a node must be deaf or isolated to count as silent: W. The lease length applies if
+    /// it is longer.
+    pub deaf_after: Duration,
+}
+
+impl Settings {
+    /// Whether vouchers of this length are compatible with the rest of these settings.
+    ///
+    /// # Errors
+    ///
+    /// [`ConfigError`] if they are not. It names the setting that does not fit.
+    pub fn check_vouch(&self, length: Duration) -> Result<(), ConfigError> {
+        // W grows with the lease length.
+        let &Self { rho: drift, margin, interval, deaf_after, .. } = self;
+        LeaseConstraints { interval, drift, margin, deaf_after: deaf_after.max(length) }
+            .check(length)
+    }
+
+    /// Whether leases of this length are long enough for the heartbeat interval.
+    ///
+    /// # Errors
+    ///
+    /// [`ConfigError`] if they are too short.
+    pub fn check_lease(&self, length: Duration) -> Result<(), ConfigError> {
+        self.check_vouch(length)
+    }
+}
+
+/// How long the holder of a voucher may rely on it, L_n: its length, minus the drift of two clocks
+/// that each err by a rate of `rho`, minus a margin.
+pub fn lease_of(voucher: LeaseLength, rho: f64, margin: Duration) -> Duration {
+    // At worst, the voter's clock runs fast and the holder's runs slow (section 7).
+    let length = voucher.get().as_secs_f64() * (1.0 - rho) / (1.0 + rho);
+    Duration::try_from_secs_f64(length).unwrap_or_default().saturating_sub(margin)
+}
+
+/// The constraints that a configuration puts on the initial lease length and on any later one.
+pub(crate) struct LeaseConstraints {
+    pub(crate) interval: Duration,
+    pub(crate) drift: f64,
+    pub(crate) margin: Duration,
+    pub(crate) deaf_after: Duration,
+}
+
+impl LeaseConstraints {
+    /// Checks a lease length against these constraints.
+    pub(crate) fn check(&self, lease: Duration) -> Result<(), ConfigError> {
+        let &Self { interval, drift, margin, deaf_after } = self;
+        // A view holds the length in whole milliseconds.
+        if !lease.subsec_nanos().is_multiple_of(1_000_000) {
+            return Err(ConfigError::Millis { field: "lease", value: lease });
+        }
+        let shortest = LEASE_INTERVALS_MIN * interval;
+        duration("lease", lease, shortest.max(LeaseLength::MIN), LeaseLength::MAX)?;
+        duration("lease_margin", margin, Duration::ZERO, lease / MARGIN_DIVISOR)?;
+        let usable = lease_of(LeaseLength::clamped(lease), drift, margin);
+        duration(
+            "what drift and margin leave of lease",
+            usable,
+            USABLE_INTERVALS_MIN * interval,
+            lease,
+        )?;
+        duration("deaf_after", deaf_after, shortest.max(lease), DEAF_AFTER_MAX)?;
+        Ok(())
+    }
+}

@@ -1,0 +1,195 @@
+//! Whether this node is *flapping*: twice within a short time, most members stayed together and
+//! lost it.
+//!
+//! The node says so in its metadata, and so all pools keep it out for the same time, whenever they
+//! were built. Its neighbours stand for all members. The constants are for an interval of 100 ms or
+//! less, and grow with a longer one.
+
+use std::time::Duration;
+
+use crate::core::context::Context;
+use crate::core::failure_detection::heartbeats::UNACKNOWLEDGED_INTERVALS;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::probing::{OUTAGE_NONCE, Prober};
+use crate::core::types::exclusion::Flapping;
+use crate::core::types::identity::Key;
+use crate::core::types::record::Status;
+
+/// The interval up to which the times below are fixed.
+const INTERVAL_MIN: Duration = Duration::from_millis(100);
+/// A neighbour is lost after this long without a heartbeat, which the reduced rate cannot explain.
+const LOST_INTERVALS: u32 = 5;
+/// An outage counts from this length on. It is about the detection time plus the default hold time,
+/// so a shorter one moves no key.
+const OUTAGE_INTERVALS: u32 = 8;
+/// For how long after an outage the nodes tell each other of it. They may have to rejoin first.
+const NOTICE_INTERVALS: u32 = 25;
+/// Two outages that begin within this time count as flapping. With less, a node that fails once a
+/// minute would never count.
+const REMEMBERED_INTERVALS: u32 = 1200;
+/// A flapping node returns this long after its last outage began. A longer time damps slower
+/// flapping too, and leaves a repaired node idle for longer.
+const KEPT_OUT_INTERVALS: u32 = 295;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Flaps {
+    latest: Option<Outage>,
+    /// The last outage before it that counts.
+    previous: Option<Outage>,
+    /// Only the neighbours that have had a round trip since then can be lost.
+    ignores_before: Duration,
+}
+
+#[derive(Debug, Clone)]
+struct Outage {
+    began: Duration,
+    ended: Option<Duration>,
+    /// How many of the neighbours and this node are a majority.
+    majority: usize,
+    lost: Vec<Lost>,
+    /// What this node says if the outage counts. `None` for a first one.
+    entry: Option<Flapping>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Lost {
+    key: Key,
+    is_back: bool,
+    /// Whether it has had an outage too, or has restarted.
+    has_failed: bool,
+}
+
+impl Outage {
+    fn holds_for_most(&self, condition: fn(&Lost) -> bool) -> bool {
+        self.lost.iter().filter(|lost| condition(lost)).count() >= self.majority
+    }
+
+    fn length(&self, cx: &Context) -> Duration {
+        self.ended.unwrap_or(cx.now.boot).saturating_sub(self.began)
+    }
+
+    fn counts(&self, cx: &Context) -> bool {
+        self.length(cx) >= intervals(cx, OUTAGE_INTERVALS)
+            && self.holds_for_most(|it| !it.has_failed)
+    }
+
+    fn is_recent(&self, cx: &Context) -> bool {
+        self.ended.is_none_or(|ended| cx.now.boot < ended + intervals(cx, NOTICE_INTERVALS))
+    }
+}
+
+impl Flaps {
+    /// Returns whether this ends an outage.
+    pub(crate) fn note_round_trip(&mut self, now: Duration, key: Key) -> bool {
+        let Some(outage) = self.latest.as_mut().filter(|it| it.ended.is_none()) else {
+            return false;
+        };
+        outage.lost.iter_mut().for_each(|lost| lost.is_back |= lost.key == key);
+        if !outage.holds_for_most(|lost| !lost.is_back) {
+            outage.ended = Some(now);
+        }
+        outage.ended.is_some()
+    }
+
+    /// Notes that a member has had an outage too, or has restarted.
+    pub(crate) fn note_failure_of(&mut self, cx: &Context, key: Key) {
+        if let Some(outage) = self.latest.as_mut().filter(|outage| outage.is_recent(cx)) {
+            outage.lost.iter_mut().for_each(|lost| lost.has_failed |= lost.key == key);
+        }
+    }
+
+    /// Once an interval: tells the lost neighbours of an outage that has just ended, a few times.
+    pub(crate) fn send_notices(&self, cx: &mut Context, known: Knowledge<'_>) {
+        if let Some(outage) =
+            self.latest.as_ref().filter(|it| it.ended.is_some() && it.is_recent(cx))
+            && known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into())
+            && !known.detection.local_health.is_starved()
+        {
+            for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
+                Prober::probe(cx, route, OUTAGE_NONCE);
+            }
+        }
+    }
+
+    /// Finds out whether an outage has begun. Runs once per interval, and after a local pause.
+    pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
+        let now = cx.now.boot;
+        if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
+            // The lost neighbours may be gone for good.
+            outage.ended =
+                (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
+            return;
+        }
+        // An announced pause is no fault.
+        if known.membership.own().status != Status::Running {
+            self.ignores_before = now;
+            return;
+        }
+        // Links that were broken before say nothing.
+        let neighbours = || known.detection.peers().neighbours();
+        let newest =
+            neighbours().filter_map(|peer| peer.acks.advanced_at()).max().unwrap_or_default();
+        let oldest =
+            newest.saturating_sub(intervals(cx, NOTICE_INTERVALS)).max(self.ignores_before);
+        let witnesses = || neighbours().filter(|peer| peer.acks.advanced_at() >= Some(oldest));
+        let lost = || witnesses().filter_map(|peer| Some((peer.key, lost_since(cx, known, peer)?)));
+        let Some(began) = lost().map(|(_, since)| since).max() else { return };
+        let majority = witnesses().count().div_ceil(2) + 1;
+        // After one more interval, all that were lost together have been silent for long enough.
+        // The loss of a single witness does not count, but that one has to be told.
+        if lost().count() < majority.min(witnesses().count())
+            || now < began + intervals(cx, LOST_INTERVALS + 1)
+        {
+            return;
+        }
+        let lost = lost().map(|(key, _)| Lost { key, is_back: false, has_failed: false }).collect();
+        self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
+        let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
+        self.latest = Some(Outage { began, ended: None, majority, lost, entry });
+        self.ignores_before = now;
+    }
+
+    pub(crate) fn is_in_outage(&self) -> bool {
+        self.latest.as_ref().is_some_and(|outage| outage.ended.is_none())
+    }
+
+    /// What this node's metadata should say.
+    pub(crate) fn flapping(&self, cx: &Context) -> Option<Flapping> {
+        let outage = self.latest.as_ref().filter(|it| it.counts(cx)).or(self.previous.as_ref())?;
+        outage.entry.filter(|_| cx.now.boot < outage.began + intervals(cx, KEPT_OUT_INTERVALS))
+    }
+
+    fn entry_for(&self, cx: &Context, began: Duration, is_starved: bool) -> Option<Flapping> {
+        let previous = self.previous.as_ref()?;
+        if began >= previous.began + intervals(cx, REMEMBERED_INTERVALS) {
+            return None;
+        }
+        let present = self.flapping(cx).map(|flapping| flapping.outage);
+        if is_starved {
+            // The entry then stays as it is. On an overloaded machine, spreading each node's
+            // changes would cause the next outages.
+            return Some(Flapping::new(present.unwrap_or(previous.length(cx)), None));
+        }
+        let left = (began + intervals(cx, KEPT_OUT_INTERVALS)).saturating_sub(cx.now.boot);
+        let until = cx.now.wall.map(|wall| wall.saturating_add(left));
+        // A pool that heeds the present entry must heed the next one too.
+        Some(Flapping::new(previous.length(cx).max(present.unwrap_or_default()), until))
+    }
+}
+
+/// Since when a neighbour is not heard or, on a network without much loss, does not hear this node.
+fn lost_since(cx: &Context, known: Knowledge<'_>, peer: &Peer) -> Option<Duration> {
+    // The peer may have another profile.
+    let (now, interval) = (cx.now.boot, intervals(cx, 1).max(peer.silence.detector.interval()));
+    let heard = peer.silence.last_contact();
+    if now >= heard + LOST_INTERVALS * interval {
+        return peer.silence.paused_until().is_none().then_some(heard);
+    }
+    let acknowledged = peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?;
+    (now >= acknowledged + UNACKNOWLEDGED_INTERVALS * interval).then_some(acknowledged)
+}
+
+fn intervals(cx: &Context, count: u32) -> Duration {
+    count * cx.config.interval.max(INTERVAL_MIN)
+}

@@ -1,0 +1,94 @@
+//! Probes the known process of a name when another process claims that name.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use crate::core::context::Context;
+use crate::core::failure_detection::probing::{NO_NONCE, Prober};
+use crate::core::types::identity::InstanceId;
+
+/// A known process that answers no probe for this long has ended. Twenty probes outlast heavy loss
+/// and short pauses, and a process that restarts at another address waits only two seconds by
+/// default.
+const TIMEOUT_INTERVALS: u32 = 20;
+/// A probe is dropped after this long without a new claim. The result must outlast the backoff
+/// between the claimant's join requests, or each would start over.
+const KEPT_INTERVALS: u32 = 200;
+/// The most processes probed at a time, which bounds the traffic that false claims can cause.
+/// Further claims wait.
+const PROBES_MAX: usize = 64;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct NameProbes(Vec<NameProbe>);
+
+#[derive(Debug, Clone)]
+struct NameProbe {
+    instance: InstanceId,
+    addr: SocketAddr,
+    /// The time of the last reply, or else of the first probe.
+    since: Duration,
+    answered: bool,
+    claimed: Duration,
+}
+
+/// Whether the known process of a name still runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Liveness {
+    /// It has replied since another process claimed its name.
+    Alive,
+    Ended,
+    /// Its reply is outstanding.
+    Unknown,
+}
+
+impl NameProbes {
+    /// The result of probing the known process of a claimed name. It is probed now, and once per
+    /// interval until the claims end.
+    pub(crate) fn on_claim(
+        &mut self,
+        cx: &mut Context,
+        instance: InstanceId,
+        addr: SocketAddr,
+    ) -> Liveness {
+        let now = cx.now.boot;
+        if let Some(probe) = self.find(instance) {
+            probe.claimed = now;
+            if probe.has_timed_out(cx) {
+                return Liveness::Ended;
+            }
+            return if probe.answered { Liveness::Alive } else { Liveness::Unknown };
+        }
+        if self.0.len() < PROBES_MAX {
+            self.0.push(NameProbe { instance, addr, since: now, answered: false, claimed: now });
+            Prober::probe(cx, (addr, instance.tag()), NO_NONCE);
+        }
+        Liveness::Unknown
+    }
+
+    /// Probes the known process of every claimed name. Called once per interval.
+    pub(crate) fn tick(&mut self, cx: &mut Context) {
+        self.0.retain(|probe| cx.now.boot < probe.claimed + KEPT_INTERVALS * cx.config.interval);
+        for probe in &self.0 {
+            if !probe.has_timed_out(cx) {
+                Prober::probe(cx, (probe.addr, probe.instance.tag()), NO_NONCE);
+            }
+        }
+    }
+
+    pub(crate) fn on_probe_reply(&mut self, from: InstanceId, now: Duration) {
+        if let Some(probe) = self.find(from) {
+            probe.since = now;
+            probe.answered = true;
+        }
+    }
+
+    fn find(&mut self, instance: InstanceId) -> Option<&mut NameProbe> {
+        self.0.iter_mut().find(|probe| probe.instance == instance)
+    }
+}
+
+impl NameProbe {
+    fn has_timed_out(&self, cx: &Context) -> bool {
+        cx.now.boot >= self.since + TIMEOUT_INTERVALS * cx.config.interval
+    }
+}

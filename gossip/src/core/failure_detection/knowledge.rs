@@ -1,0 +1,122 @@
+//! What follows from the member list, this node's opinions and the view together: whom to believe,
+//! and whether verdicts can be expected.
+
+use std::net::SocketAddr;
+
+use crate::core::context::Route;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::membership::Membership;
+use crate::core::membership::members::Members;
+use crate::core::types::identity::Key;
+use crate::core::types::record::Record;
+use crate::core::types::view::InTouch;
+use crate::core::types::view::View;
+
+/// Read access to what this node knows about the others.
+#[derive(Clone, Copy)]
+pub(crate) struct Knowledge<'a> {
+    pub(crate) own: Key,
+    pub(crate) membership: &'a Membership,
+    pub(crate) detection: &'a Detection,
+    pub(crate) view: Option<&'a View>,
+    pub(crate) in_touch: InTouch,
+}
+
+impl<'a> Knowledge<'a> {
+    pub(crate) fn members(self) -> &'a Members {
+        &self.membership.members
+    }
+
+    /// The address in use for a peer, or the one in the record of another member.
+    pub(crate) fn addr_of(self, key: Key, record: &Record) -> SocketAddr {
+        self.detection.peers().get(key).map_or(record.addr, |peer| peer.addr)
+    }
+
+    /// Where to send a datagram for a listed member.
+    pub(crate) fn route_to(self, key: Key) -> Option<Route> {
+        let record = &self.members().listed(key)?.record;
+        Some((self.addr_of(key, record), record.identity.instance_id().tag()))
+    }
+
+    /// The current and the next voters. None before the bootstrap.
+    pub(crate) fn voter_keys(self) -> Vec<Key> {
+        self.view.map(voter_keys).unwrap_or_default()
+    }
+
+    /// Whether a majority of the voters has been alive lately and is not accused, so that verdicts
+    /// can be expected.
+    pub(crate) fn has_majority(self) -> bool {
+        let Some(view) = self.view else { return false };
+        let voters = &view.electorate.voters;
+        let mut available = 0;
+        for (at, (_, name)) in voters.iter().enumerate() {
+            if self.in_touch.has(at) && (name.key() == self.own || self.is_unaccused(name.key())) {
+                available += 1;
+            }
+        }
+        2 * available > voters.len()
+    }
+
+    /// Whether a member is reachable, and neither this node nor two others have anything against
+    /// it.
+    fn is_unaccused(self, key: Key) -> bool {
+        let members = self.members();
+        members.of(key).is_some()
+            && members.accusers(key) < 2
+            && !members.reports().is_reported_twice(key)
+            && !self.detection.doubts(key)
+    }
+
+    /// Whether an observer's opinions may be current: neither this node nor two others doubt the
+    /// observer.
+    pub(crate) fn is_credible(self, observer: Key) -> bool {
+        self.members().of(observer).is_some_and(|slot| slot.doubted_by < 2)
+            && !self.detection.doubts(observer)
+    }
+
+    /// Whether at least half of a member's credible observers trust it. For a full mesh, where
+    /// every node knows all opinions.
+    pub(crate) fn is_trusted(self, member: Key) -> bool {
+        let mut trusting = 0;
+        let mut doubting = 0;
+        for observer in self.membership.observers_of(member) {
+            if !self.is_credible(observer) {
+                continue;
+            }
+            let doubts = if observer == self.own {
+                self.detection.doubts(member)
+            } else {
+                self.members().doubt(observer, member).is_some()
+            };
+            if doubts {
+                doubting += 1;
+            } else {
+                trusting += 1;
+            }
+        }
+        trusting > 0 && trusting >= doubting
+    }
+
+    /// Whether two credible observers suspect another member, which this node does not observe
+    /// itself.
+    pub(crate) fn is_suspected_by_two(self, key: Key) -> bool {
+        if key == self.own
+            || self.members().of(key).is_none()
+            || self.detection.neighbour(key).is_some()
+        {
+            return false;
+        }
+        let accusers = self
+            .members()
+            .doubts_about(key)
+            .filter(|(observer, doubt)| doubt.is_suspicion() && self.is_credible(*observer));
+        accusers.take(2).count() == 2
+    }
+}
+
+/// The current and the next voters of a view.
+pub(crate) fn voter_keys(view: &View) -> Vec<Key> {
+    let config = &view.electorate;
+    let next = config.next.iter().flat_map(|next| next.iter());
+    config.voters.iter().chain(next).map(|(_, name)| name.key()).collect()
+}

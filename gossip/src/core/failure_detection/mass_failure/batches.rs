@@ -1,0 +1,50 @@
+//! Batches: the queries, answers, certificates and decisions for one peer share datagrams.
+
+use super::MassFailure;
+use crate::core::context::{Context, Route};
+use crate::core::failure_detection::heartbeats::peer::Peers;
+use crate::core::quorum::{Message, Quorum};
+use crate::wire::{self, Batch, Head, Item, Minor, More};
+
+/// The messages that wait until the quorum has no more output, by receiver.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Batches(Vec<(Route, Vec<Message>)>);
+
+impl MassFailure {
+    /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go
+    /// alone.
+    pub(crate) fn batch(&mut self, peers: &Peers, to: Route, message: Message) -> Option<Message> {
+        if !self.is_active() || !Batch::takes(&message) {
+            return Some(message);
+        }
+        // Only of a peer is it known that it can read a batch.
+        if !peers.iter().any(|peer| peer.instance.tag() == to.1 && peer.reads >= Minor::REPORTS) {
+            return Some(message);
+        }
+        match self.batches.0.iter_mut().find(|(known, _)| *known == to) {
+            Some((_, messages)) => messages.push(message),
+            None => self.batches.0.push((to, vec![message])),
+        }
+        None
+    }
+
+    pub(crate) fn send_batches(&mut self, cx: &mut Context, quorum: &Quorum) {
+        for ((addr, tag), messages) in self.batches.0.drain(..) {
+            let mut messages = messages.into_iter().peekable();
+            // The first message of a datagram is its head, and as many as fit follow in one item.
+            while let Some(first) = messages.next() {
+                let mut bytes = wire::pack(&first).len();
+                let mut batch = Batch::default();
+                while let Some(next) = messages.peek() {
+                    bytes += wire::pack(next).len();
+                    if bytes > Batch::BYTES_MAX {
+                        break;
+                    }
+                    batch.messages.extend(messages.next());
+                }
+                let head = Head::Quorum(Box::new(quorum.envelope(first)));
+                cx.send_newest(addr, tag, &head, &[Item::More(More::Batch(batch))]);
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+//! Failure detection: what one node finds out about the others by itself. It makes no verdicts.
+//!
+//! | module | finds out |
+//! | --- | --- |
+//! | `heartbeats` | which neighbours are silent |
+//! | `reachability` | which members answer probes, and the status of each |
+//! | `flaps` | whether this node keeps failing |
+//! | `mass_failure` | whether many members have failed together |
+//!
+//! `probing` sends and relays their probes, and `knowledge` is what they read of the rest of the node.
+
+pub(crate) mod flaps;
+pub(crate) mod heartbeats;
+pub(crate) mod knowledge;
+pub(crate) mod mass_failure;
+pub(crate) mod probing;
+pub(crate) mod reachability;

@@ -1,0 +1,269 @@
+//! The scheduler: which probes leave in each interval.
+//!
+//! | target | direct probes | through relays |
+//! | --- | --- | --- |
+//! | a member that is being *checked* | one in each interval, for a few | from the second on |
+//! | every member, while the links are tested | one in each round, or in each interval until it answers | two for each relay and round |
+//! | a neighbour without a round trip | its heartbeats | one in each interval, for all of them |
+//!
+//! A node marks a member as unreachable, or as reachable again, when a check of its own says so.
+//! What other nodes report only starts a check.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use super::entry::{Entry, ROUND_INTERVALS};
+use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
+use crate::core::context::{Context, Route};
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::probing::Prober;
+use crate::core::membership::unreachable::Mark;
+use crate::core::types::identity::{InstanceId, Key};
+use crate::core::types::opinion::Opinion;
+use crate::wire::Tag;
+
+/// Whom to probe, and why.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Target {
+    pub(super) key: Key,
+    pub(super) instance: InstanceId,
+    pub(super) addr: SocketAddr,
+    pub(super) cause: Cause,
+}
+
+impl Target {
+    /// A member that is unreachable or forgotten.
+    pub(super) fn of(mark: &Mark, cause: Cause) -> Self {
+        Self { key: mark.key, instance: mark.instance, addr: mark.addr, cause }
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// This node misses the member's heartbeats, or no observer may be left to miss them.
+    Silent,
+    /// Another node has found the member unreachable.
+    ReportedUnreachable,
+    /// The same, and an operator has asked to forget the member.
+    ReportedForgotten,
+    /// The member is unreachable or forgotten here, but this node, which may be the member itself,
+    /// suggests that it runs.
+    Rumoured(InstanceId),
+    /// The member is unreachable, forgotten or reported, and it is its turn to be probed.
+    Retry,
+    /// The member was doubted, and takes no work until it answers. Silence has no effect.
+    Unconfirmed,
+    /// This node has just learnt of the member. Only a refusal of a probe has any effect.
+    New,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Check {
+    pub(super) target: Target,
+    pub(super) nonce: Tag,
+    pub(super) rounds: u32,
+    /// When the last round was sent.
+    pub(super) sent: Duration,
+}
+
+impl Check {
+    /// `probes_needed` is the number of rounds that the present loss calls for.
+    fn has_sent_all(&self, probes_needed: u32) -> bool {
+        // One round is sent in each interval. In five, an observer asks all its other neighbours to
+        // relay. A second opinion needs fewer rounds than a first one, and a retry is repeated
+        // anyway.
+        let rounds = match self.target.cause {
+            Cause::Silent | Cause::Unconfirmed => probes_needed.max(5),
+            Cause::ReportedUnreachable | Cause::ReportedForgotten | Cause::Rumoured(_) => {
+                probes_needed.max(3)
+            }
+            Cause::Retry => 1,
+            // A killed process may still have had its socket at the first probe.
+            Cause::New => 2,
+        };
+        self.rounds >= rounds
+    }
+}
+
+impl ReachabilityTracker {
+    /// Starts a check and sends its first probe, unless the member is being checked or has answered
+    /// lately, or there is no room.
+    pub(super) fn start_check(&mut self, env: &mut Surroundings<'_>, target: Target) {
+        let has_answered =
+            self.table.get(&target.key).is_some_and(|it| self.tick < it.checked_until);
+        if let Some(open) = self.checks.get_mut(&target.key) {
+            // Any cause outranks these, and an operator's request outranks any other.
+            if matches!(open.target.cause, Cause::Retry | Cause::Unconfirmed | Cause::New)
+                || target.cause == Cause::ReportedForgotten
+            {
+                open.target = target;
+            }
+        } else if self.checks.len() < MEMBERS_MAX && !has_answered {
+            let nonce = Prober::random_nonce(env.cx);
+            self.checks
+                .insert(target.key, Check { target, nonce, rounds: 0, sent: env.cx.now.boot });
+            self.send_round(env, target.key);
+        }
+    }
+
+    /// Sends the next round of each check, and returns the targets that have answered none.
+    pub(super) fn send_rounds(&mut self, env: &mut Surroundings<'_>) -> Vec<Target> {
+        let (now, interval, detection) =
+            (env.cx.now.boot, env.cx.config.interval, env.known.detection);
+        // After a local pause, replies may still wait in the socket.
+        if self.checks.is_empty() || now < detection.local_health.quiet_until() {
+            return Vec::new();
+        }
+        // An indirect probe takes two round trips.
+        let rtt = detection.trusted().filter_map(|peer| peer.acks.rtt()).max().unwrap_or_default();
+        let timeout = (interval / 2).max(2 * rtt).min(env.cx.config.silence_max);
+
+        let probes_needed = detection.probes_needed();
+        let (mut failed, mut due) = (Vec::new(), Vec::new());
+        for (&key, check) in &self.checks {
+            if check.has_sent_all(probes_needed) {
+                if now >= check.sent + timeout {
+                    failed.push(check.target);
+                }
+            } else if now >= check.sent + interval / 2 {
+                due.push(key);
+            }
+        }
+        for target in &failed {
+            self.checks.remove(&target.key);
+        }
+        for key in due {
+            self.send_round(env, key);
+        }
+        failed
+    }
+
+    /// Sends a direct probe and, from the second round on, indirect ones.
+    fn send_round(&mut self, env: &mut Surroundings<'_>, key: Key) {
+        let Some(check) = self.checks.get_mut(&key) else { return };
+        check.rounds += 1;
+        check.sent = env.cx.now.boot;
+        let Check { target, nonce, rounds, .. } = *check;
+        Prober::probe(env.cx, (target.addr, target.instance.tag()), nonce);
+
+        let detection = env.known.detection;
+        let neighbour = detection.neighbour(key);
+        if rounds == 1 || neighbour.is_some_and(Peer::is_reported_twice) {
+            return;
+        }
+        // An observer's check is the first opinion, and asks every peer in the course of its
+        // rounds. Other nodes ask one in each.
+        let mut count = env.cx.config.indirect_probes;
+        if neighbour.is_none() {
+            count = count.min(1);
+        }
+        // The node that has heard the member, or the relay that reached it last time, is asked
+        // first.
+        let promising = match target.cause {
+            Cause::Rumoured(source) if source != target.instance => detection.route(source),
+            _ => self.table.get(&key).and_then(|entry| entry.relayed).map(|(_, relay)| relay),
+        };
+        let mut others: Vec<Route> = detection
+            .peers()
+            .iter()
+            .filter(|peer| peer.is_trusted() && peer.key != key)
+            .map(Peer::route)
+            .collect();
+        // The nonce picks the first of the others at random, and each round goes on where the last
+        // one stopped.
+        let first = (nonce.0 as usize).wrapping_add(rounds as usize * count) % others.len().max(1);
+        others.rotate_left(first);
+        for relay in promising.into_iter().chain(others).take(count) {
+            env.prober.probe_through(env.cx, relay, key, nonce, detection.peers().len());
+        }
+    }
+
+    /// Makes the probes of these tested links due.
+    pub(super) fn probe_soon(&mut self, condition: impl Fn(&Entry) -> bool) {
+        for entry in self.table.values_mut().filter(|entry| condition(entry)) {
+            entry.next_probe = 0;
+        }
+    }
+
+    /// Probes the tested links that are due. A node that `is_starved` probes only the one that has
+    /// waited longest, and working links only to tell of a partial partition.
+    pub(super) fn probe_directly(
+        &mut self,
+        cx: &mut Context,
+        known: Knowledge<'_>,
+        is_starved: bool,
+    ) {
+        let is_due = |entry: &Entry| entry.is_tested && self.tick >= entry.next_probe;
+        let mut due = Vec::from_iter(self.table.iter_mut().filter(|(_, entry)| is_due(entry)));
+        if is_starved {
+            due.retain(|(_, entry)| !entry.is_reached() || self.partition.is_found);
+            due.sort_by_key(|(_, entry)| entry.next_probe);
+            due.truncate(1);
+        }
+        for (&key, entry) in due {
+            if let Some(route) = known.route_to(key) {
+                entry.note_probe(self.tick);
+                Prober::probe(cx, route, self.partition.notice.nonce());
+            }
+        }
+    }
+
+    /// Asks each member that this node reaches about two that it does not. With two, the relays of
+    /// a partially connected node prove in one round that it misses more members than it reaches.
+    pub(super) fn probe_indirectly(
+        &mut self,
+        cx: &mut Context,
+        known: Knowledge<'_>,
+        is_evicted: bool,
+    ) {
+        let silent = self.table.iter().filter(|(_, entry)| entry.is_silent());
+        let mut targets: Vec<Key> = silent.map(|(&key, _)| key).collect();
+        if is_evicted && !self.has_voters(cx, known, Entry::is_reached) {
+            let voters = known.voter_keys();
+            targets.retain(|key| voters.contains(key));
+        } else if !self.is_many(targets.len()) {
+            return;
+        }
+        // A starved node asks only the relays that it knows to have a path.
+        let is_choosy = known.detection.local_health.is_starved() && self.partition.is_found;
+        for (&key, relay) in &mut self.table {
+            // The requests are an interval apart, which tells their replies apart.
+            let round =
+                relay.requested.map(|(at, _)| at).filter(|at| self.tick < at + ROUND_INTERVALS);
+            if relay.is_reached()
+                && round.is_none_or(|began| self.tick == began + 1)
+                && (!is_choosy || self.tick < relay.relaying.end)
+                && let Some(&target) = targets.get(self.turn % targets.len().max(1))
+                && let Some(route) = known.route_to(key)
+            {
+                relay.requested = Some((round.unwrap_or(self.tick), target));
+                self.turn = self.turn.wrapping_add(1);
+                Prober::probe_through_unlimited(cx, route, target);
+            }
+        }
+        // Otherwise a relay could be asked about the same members in every round.
+        if self.tick.is_multiple_of(ROUND_INTERVALS) {
+            self.turn = self.turn.wrapping_add(cx.rng.below(2));
+        }
+    }
+
+    /// Probes the next neighbour without a round trip through a peer that has one. A single one
+    /// that is suspected has probably crashed.
+    pub(super) fn probe_broken_link(&self, cx: &mut Context, known: Knowledge<'_>) {
+        let broken = known
+            .detection
+            .broken_links(cx)
+            .filter(|(peer, _)| !peer.silence.is_pausing(cx.now.boot));
+        let targets = Vec::from_iter(broken.map(|(peer, _)| (peer.key, peer.opinion())));
+        if matches!(targets[..], [] | [(_, Opinion::Suspect)]) {
+            return;
+        }
+        let relays: Vec<Route> = known.detection.working_links(cx).map(Peer::route).collect();
+        if !relays.is_empty() {
+            let (target, _) = targets[self.tick as usize % targets.len()];
+            let relay = relays[cx.rng.below(relays.len())];
+            Prober::probe_through_unlimited(cx, relay, target);
+        }
+    }
+}

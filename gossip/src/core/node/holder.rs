@@ -1,0 +1,150 @@
+//! What the newest view says about a lease: who holds it, and why a request for it waits.
+
+use std::fmt;
+
+use super::Node as Core;
+use crate::core::pool::Peer;
+use crate::core::quorum::LEASES_MAX;
+use crate::core::types::time::Now;
+use crate::core::types::view::{ClusterId, Epoch, LeaseName};
+use crate::{Identity, NodeId};
+
+/// The holder of a lease, according to the newest view that the local node has.
+///
+/// Use it to route requests. It is no permission to act: the view may be out of date, and a holder
+/// that has crashed is listed until the voters declare it dead. Only the holder's own
+/// `Lease::check` says whether it may act.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Holder {
+    /// The process that holds the lease.
+    pub identity: Identity,
+    /// The fencing token of the grant.
+    pub token: Epoch,
+    /// The cluster id, within which tokens can be compared.
+    #[doc(alias = "cluster_id")]
+    pub genesis: ClusterId,
+    /// The holder's address and metadata. `None` if the local node does not know this incarnation
+    /// of it.
+    pub peer: Option<Peer>,
+}
+
+impl Holder {
+    /// The holder's name.
+    pub fn id(&self) -> &NodeId {
+        &self.identity.id
+    }
+}
+
+/// The name and the token: `n1 with token 7`.
+impl fmt::Display for Holder {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} with token {}", self.id(), self.token)
+    }
+}
+
+/// Why a request for a lease has to wait. Its `Display` form says what to do.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LeaseWait {
+    /// The node has not caught up with any of its seeds yet.
+    Joining,
+    /// The node knows of no voters, and was told of no initial voters. It waits until other nodes
+    /// bootstrap the cluster.
+    NoVoters,
+    /// The initial voters have not agreed on the first view, or this node has not received it yet.
+    Bootstrapping {
+        /// The initial voters that this node was told of.
+        #[doc(alias = "initial_voters")]
+        founders: Vec<NodeId>,
+    },
+    /// No majority of the voters vouches for this node.
+    NoQuorum,
+    /// Another process holds the lease.
+    Held(Holder),
+    /// The node has no view from its [store](crate::store) yet.
+    Store,
+    /// The cluster has the most leases that it can, so a request for another is denied.
+    Full,
+}
+
+impl fmt::Display for LeaseWait {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Joining => f.write_str(
+                "this node has not joined its cluster yet: check that a seed is running and \
+                 reachable",
+            ),
+            Self::Store => f.write_str(
+                "this node has no view yet: it cannot use its store, or the record is missing and \
+                 it waits for the grace period",
+            ),
+            Self::NoVoters => f.write_str(
+                "this node knows of no voters, and only voters grant leases: start one, three or \
+                 five nodes with a data directory and the same list of founders",
+            ),
+            Self::Bootstrapping { founders } => {
+                let names: Vec<&str> = founders.iter().map(NodeId::as_str).collect();
+                let names = names.join(", ");
+                write!(
+                    f,
+                    "there are no voters yet: all initial voters ({names}) must run at the same \
+                     time, each with a data directory"
+                )
+            }
+            Self::NoQuorum => f.write_str(
+                "no majority of the voters vouches for this node: check that they are running and \
+                 reachable",
+            ),
+            Self::Full => write!(
+                f,
+                "the cluster has {LEASES_MAX} leases, which is the most: release some, or use one \
+                 for several resources"
+            ),
+            Self::Held(holder) => write!(f, "the lease is held by {holder}"),
+        }
+    }
+}
+
+/// Leases of any node.
+impl Core {
+    /// Who holds a lease. `None` if it is free, or if this node has no view.
+    pub fn holder(&self, lease: &LeaseName) -> Option<Holder> {
+        let view = self.quorum().view()?;
+        let grant = view.leases.get(lease)?;
+        // The address of a later incarnation would lead to a process that does not hold the lease.
+        let peer = match self.member(&grant.owner.id) {
+            Some(member) if member.record.identity == grant.owner => Some(member.record.into()),
+            _ => None,
+        };
+        Some(Holder {
+            identity: grant.owner.clone(),
+            token: grant.token,
+            genesis: view.genesis,
+            peer,
+        })
+    }
+
+    /// Why a request of this node for a lease has to wait at `now`. `None` if this node holds the
+    /// lease or knows of no obstacle.
+    pub fn why_waiting(&self, now: Now, lease: &LeaseName) -> Option<LeaseWait> {
+        if self.quorum().view().is_none() {
+            return Some(match self.config().voters() {
+                _ if self.quorum().store().is_some() => LeaseWait::Store,
+                _ if !self.is_ready() => LeaseWait::Joining,
+                [] => LeaseWait::NoVoters,
+                initial_voters => LeaseWait::Bootstrapping { founders: initial_voters.to_vec() },
+            });
+        }
+        // In a large cluster, the voters vouch only for nodes that vote or want a lease.
+        if self.quorum().relies_on_vouchers()
+            && self.quorum().lease_until().passed_on_either(now.into())
+        {
+            return Some(LeaseWait::NoQuorum);
+        }
+        let Some(holder) = self.holder(lease) else {
+            return (self.quorum().view()?.leases.len() >= LEASES_MAX).then_some(LeaseWait::Full);
+        };
+        if holder.identity == *self.identity() { None } else { Some(LeaseWait::Held(holder)) }
+    }
+}

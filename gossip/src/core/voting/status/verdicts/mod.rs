@@ -1,0 +1,227 @@
+//! The verdict on each member: taken from the view, or else estimated from the voters' published
+//! opinions. Nothing here decides.
+
+mod liveness;
+mod voter_contact;
+mod voter_opinions;
+
+use self::liveness::{Estimates, Inputs, Round, SharedInputs};
+use self::voter_contact::Contacts;
+use self::voter_opinions::{VoterOpinions, is_majority};
+use crate::core::context::Context;
+use crate::core::events::event::{Event, Verdict};
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::membership::Membership;
+use crate::core::membership::dirty_set::DirtySet;
+use crate::core::types::identity::{Key, NodeId};
+use crate::core::types::quorum_status::QuorumStatus;
+use crate::core::types::view::InTouch;
+use crate::core::types::view::{Cause, Tombstone, View};
+
+/// A voter is in touch if it was alive at most this long ago (E3). That is enough for the report to
+/// pass through several neighbours. With more, a node that has lost the voters would go on calling
+/// members alive for longer.
+const IN_TOUCH_INTERVALS: u32 = 20;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Verdicts {
+    estimates: Estimates,
+    pub(crate) contacts: Contacts,
+    /// The voters that were in touch at the last update.
+    pub(crate) in_touch: InTouch,
+}
+
+impl Verdicts {
+    /// The verdict on a member, or on a former member.
+    pub(crate) fn verdict(
+        &self,
+        membership: &Membership,
+        view: Option<&View>,
+        id: &NodeId,
+    ) -> Verdict {
+        let Some(view) = view else { return Verdict::Undecided };
+        let key = id.key();
+        let incarnation = membership.members.record(key).map(|record| record.identity.incarnation);
+        // A tombstone says nothing about a later incarnation.
+        if let Some(gone) = view.gone.get(id)
+            && incarnation.is_none_or(|known| known <= gone.incarnation)
+        {
+            return final_verdict(gone);
+        }
+        if let Some(incarnation) = incarnation
+            && let Some(suspension) = view.suspension(id, incarnation)
+        {
+            return Verdict::Suspended { epoch: suspension.since };
+        }
+        if membership.members.of(key).is_some() && self.estimates.is_alive(key) {
+            Verdict::Alive
+        } else {
+            Verdict::Undecided
+        }
+    }
+
+    /// Forgets the estimate for a member, so that the next one is reported.
+    pub(crate) fn reset_estimate(&mut self, key: Key) {
+        self.estimates.reset_estimate(key);
+    }
+
+    /// Reports the verdicts that are new in `view`.
+    pub(crate) fn report_decided(&mut self, cx: &mut Context, view: &View, before: Option<&View>) {
+        let mut decided = Vec::new();
+        for (id, gone) in view.gone.iter() {
+            if view.is_new_since(gone.epoch, before) {
+                decided.push((gone.epoch, id.clone(), gone.incarnation, final_verdict(gone)));
+            }
+        }
+        for (id, suspension) in view.suspended.iter() {
+            if view.is_new_since(suspension.since, before) {
+                let verdict = Verdict::Suspended { epoch: suspension.since };
+                decided.push((suspension.since, id.clone(), suspension.incarnation, verdict));
+            }
+        }
+        // A node that catches up skips views, but its events must still come in the order of the
+        // decisions.
+        decided.sort_by_key(|(epoch, ..)| *epoch);
+        for (_, id, incarnation, verdict) in decided {
+            self.estimates.reset_estimate(id.key());
+            cx.events.push(Event::Verdict { id, incarnation, verdict });
+        }
+    }
+
+    /// Updates the estimates if their inputs have changed. Called once per interval, with the
+    /// members changed since the last call.
+    pub(crate) fn update(
+        &mut self,
+        cx: &mut Context,
+        (membership, detection): (&Membership, &Detection),
+        dirty: DirtySet,
+        view: &View,
+        quorum_status: QuorumStatus,
+    ) {
+        self.estimates.mark_dirty(dirty.keys);
+        if dirty.all {
+            self.estimates.mark_all_dirty();
+        }
+        let in_touch = self.voters_in_touch(cx, detection, view);
+        self.in_touch = in_touch;
+        let shared = SharedInputs {
+            in_touch,
+            quorum_status,
+            voter_config: view.electorate.since,
+            full_mesh: membership.is_full_mesh(),
+        };
+        let voters = &view.electorate.voters;
+        // Every voter in touch trusts a member that no observer doubts.
+        let undoubted = is_majority(in_touch.count(), voters.len());
+        let inputs = Inputs { revision: cx.revision(), epoch: view.epoch, shared };
+        let Some(round) = self.estimates.begin(inputs, undoubted) else { return };
+        let opinions =
+            VoterOpinions::new(cx, membership, detection, voters.len(), in_touch.keys(voters));
+        let individually = self.members_to_estimate(membership, detection, view, round);
+        for key in members_to_report(cx, membership, round.report, &individually) {
+            let Some(slot) = membership.members.of(key) else { continue };
+            let identity = &slot.record.identity;
+            let report = if individually.binary_search(&key).is_ok() {
+                let undecided = view.is_good(&identity.id, identity.incarnation);
+                let alive = undecided.then(|| opinions.trust(key, slot));
+                self.estimates.estimate(round, key, alive)
+            } else {
+                round.report
+            };
+            if report {
+                let alive = self.estimates.is_alive(key);
+                let verdict = if alive { Verdict::Alive } else { Verdict::Undecided };
+                cx.events.push(Event::Verdict {
+                    id: identity.id.clone(),
+                    incarnation: identity.incarnation,
+                    verdict,
+                });
+            }
+        }
+        // This node's own opinions and neighbours can change without marking a member dirty.
+        self.estimates.mark_dirty(doubted_by(detection));
+    }
+
+    /// The voters known to have been alive recently, including this node if it is one. Called once
+    /// per interval.
+    fn voters_in_touch(&mut self, cx: &Context, detection: &Detection, view: &View) -> InTouch {
+        let now = cx.now.boot;
+        self.contacts.set_voters(view.electorate.since, view.electorate.voters.len());
+        for (at, (storage, name)) in view.electorate.voters.iter().enumerate() {
+            // A vote belongs to a storage id (I3), so a node with the voter's name and other
+            // storage does not count.
+            if *storage == cx.identity.storage {
+                self.contacts.note_alive(at, now);
+            } else if let Some(peer) = detection.peers().get(name.key())
+                && peer.storage == *storage
+                && let Some(alive_at) = detection.answered(peer, cx.config.interval)
+            {
+                self.contacts.note_alive(at, alive_at);
+            }
+        }
+        // Reports travel at the other nodes' heartbeat intervals.
+        let mut slowest = cx.config.interval;
+        for peer in detection.trusted() {
+            slowest = slowest.max(peer.silence.detector.interval());
+        }
+        let window = cx.deaf_after.min(IN_TOUCH_INTERVALS * slowest);
+        self.contacts.since(now.saturating_sub(window))
+    }
+
+    /// The members whose estimate may differ from the common one, sorted. A full round covers all
+    /// that are doubted, have a decided verdict or differed before. Other rounds cover only those
+    /// of them that have changed.
+    fn members_to_estimate(
+        &mut self,
+        membership: &Membership,
+        detection: &Detection,
+        view: &View,
+        round: Round,
+    ) -> Vec<Key> {
+        let is_member = |key: &Key| membership.members.of(*key).is_some();
+        let mut keys = self.estimates.take_dirty(round, |key| is_member(&key));
+        keys.extend(doubted_by(detection).filter(is_member));
+        if round.is_full {
+            let decided = view.suspended.keys().chain(view.gone.keys()).map(NodeId::key);
+            keys.extend(decided.filter(is_member));
+            keys.extend(membership.members.doubt_targets());
+            keys.extend(membership.members.reported().map(|(key, _)| key));
+        }
+        // The keys are mostly sorted runs already.
+        keys.sort();
+        keys.dedup();
+        keys
+    }
+}
+
+fn doubted_by(detection: &Detection) -> impl Iterator<Item = Key> {
+    detection.peers().iter().filter(|peer| !peer.is_trusted()).map(|peer| peer.key)
+}
+
+fn final_verdict(gone: &Tombstone) -> Verdict {
+    match gone.cause {
+        Cause::Dead => Verdict::Dead { epoch: gone.epoch },
+        Cause::Left => Verdict::Left { epoch: gone.epoch },
+    }
+}
+
+/// The members to report, sorted: those estimated `individually` and, if `all` are reported, as
+/// many of the last as the event queue holds. The queue would drop the events of the rest at once,
+/// so they are only counted as lost.
+fn members_to_report(
+    cx: &mut Context,
+    membership: &Membership,
+    all: bool,
+    individually: &[Key],
+) -> Vec<Key> {
+    if !all {
+        return individually.to_vec();
+    }
+    let last = membership.members.last_keys(cx.events.max() + individually.len());
+    // Estimates must be updated even if their events will be dropped.
+    let earlier = last.first().map_or(0, |first| individually.partition_point(|key| key < first));
+    let mut keys = individually[..earlier].to_vec();
+    cx.events.lose(membership.members.len() - last.len() - earlier);
+    keys.extend(last);
+    keys
+}
