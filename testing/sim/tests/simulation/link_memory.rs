@@ -12,7 +12,7 @@ use crate::support::{suspects, time_until};
 const MEMBER: usize = 4;
 
 fn cluster(seed: u64) -> World {
-    let config = Config::builder("sim").voters(["n0", "n1", "n2"]).build().unwrap();
+    let config = Config::builder("sim").voters(["n0", "n1", "n2"]).build().expect("valid");
     let mut world = World::new(config, MEMBER + 1, seed);
     world.give_disks();
     world.start_all();

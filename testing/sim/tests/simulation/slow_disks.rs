@@ -94,7 +94,8 @@ fn writes_taken(voters: usize, slow: Range<usize>, holder: usize) -> (f64, f64) 
 #[test]
 fn grants_and_failovers_take_little_more_than_their_writes() {
     let cases = [(1, 0..1, 1), (3, 0..3, 3), (3, 0..3, 0), (3, 0..2, 3), (5, 0..5, 5)];
-    for (grant, failover) in cases.map(|(voters, slow, holder)| writes_taken(voters, slow, holder)) {
+    for (grant, failover) in cases.map(|(voters, slow, holder)| writes_taken(voters, slow, holder))
+    {
         assert!(grant <= 1.5 * GRANT_WRITES as f64 && failover <= 1.5 * FAILOVER_WRITES as f64);
     }
 }
@@ -145,6 +146,8 @@ fn slow_voters_bootstrap_a_cluster_and_can_be_replaced() {
         let (names, now) = ([world.hosts[4].id.clone()], world.hosts[4].now(world.now));
         world.hosts[4].node.as_mut().expect("it runs").change_voters(now, &names).expect("valid");
         world.drain(4);
-        time_to(&mut world, |world| world.view(4).is_some_and(|view| view.electorate.voters.len() == 1));
+        time_to(&mut world, |world| {
+            world.view(4).is_some_and(|view| view.electorate.voters.len() == 1)
+        });
     }
 }

@@ -12,7 +12,7 @@ use crate::support::{suspects, time_until};
 fn cluster(hosts: usize, voters: usize, indirect_probes: usize, seed: u64) -> World {
     let voters = (0..voters).map(|host| format!("n{host}"));
     let config = Config::builder("sim").voters(voters).indirect_probes(indirect_probes);
-    let mut world = World::new(config.build().unwrap(), hosts, seed);
+    let mut world = World::new(config.build().expect("valid"), hosts, seed);
     world.give_disks();
     world.start_all();
     world.run_for(Duration::from_millis(10_000 + 37 * seed));
