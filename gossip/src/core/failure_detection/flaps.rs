@@ -56,7 +56,7 @@ struct Outage {
 struct Lost {
     key: Key,
     is_back: bool,
-    /// Whether it has had an outage too, or has restarted.
+    /// Whether it has had an outage too, has restarted or is gone.
     has_failed: bool,
 }
 
@@ -86,13 +86,13 @@ impl Flaps {
             return false;
         };
         outage.lost.iter_mut().for_each(|lost| lost.is_back |= lost.key == key);
-        if !outage.holds_for_most(|lost| !lost.is_back) {
+        if !outage.holds_for_most(|lost| !lost.is_back && !lost.has_failed) {
             outage.ended = Some(now);
         }
         outage.ended.is_some()
     }
 
-    /// Notes that a member has had an outage too, or has restarted.
+    /// Notes that a member has had an outage too, has restarted or is gone.
     pub(crate) fn note_failure_of(&mut self, cx: &Context, key: Key) {
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.is_recent(cx)) {
             outage.lost.iter_mut().for_each(|lost| lost.has_failed |= lost.key == key);
@@ -101,9 +101,9 @@ impl Flaps {
 
     /// Once an interval: tells the lost neighbours of an outage that has just ended, a few times.
     pub(crate) fn send_notices(&self, cx: &mut Context, known: Knowledge<'_>) {
-        if let Some(outage) =
-            self.latest.as_ref().filter(|it| it.ended.is_some() && it.is_recent(cx))
-            && known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into())
+        let repeats = known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into());
+        if let Some(outage) = self.latest.as_ref().filter(|outage| outage.is_recent(cx))
+            && outage.ended.is_some_and(|at| repeats || cx.now.boot <= at + cx.config.interval)
             && !known.detection.local_health.is_starved()
         {
             for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {

@@ -79,6 +79,11 @@ impl RejoinSchedule {
         self.previous_end.is_some_and(|end| now < end + REPETITION_INTERVALS * cx.config.interval)
     }
 
+    /// When this incarnation has learnt that it has ended.
+    pub(crate) fn ended_at(&self) -> Option<Duration> {
+        self.wait.map(|wait| wait.began)
+    }
+
     /// When the backoff ends, if there is one.
     pub(crate) fn due(&self) -> Option<Duration> {
         self.wait.filter(|wait| wait.backoff_ends > wait.began).map(|wait| wait.backoff_ends)
@@ -92,6 +97,6 @@ impl RejoinSchedule {
     /// Continues the schedule of the previous incarnation.
     pub(crate) fn inherit(&mut self, previous: &Self) {
         self.backoff = previous.backoff.clone();
-        self.previous_end = previous.wait.map(|wait| wait.began);
+        self.previous_end = previous.ended_at();
     }
 }

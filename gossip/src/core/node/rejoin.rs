@@ -100,7 +100,8 @@ impl Node {
         self.inherit_state(&mut previous);
         self.inherit_counters(previous.counters());
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);
-        self.detection.inherit(previous.detection, now.boot);
+        let ended = previous.lifecycle.rejoin.ended_at().unwrap_or(now.boot);
+        self.detection.inherit(previous.detection, ended);
         self.flaps = previous.flaps;
         // This includes who observed a learnt address, so that a peer on the same host does not
         // replace one that other hosts use.

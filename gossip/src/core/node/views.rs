@@ -103,6 +103,7 @@ impl Node {
         let view = self.voting.view();
         let Some(record) = self.membership.remove_ended(key, view) else { return };
         self.departures.insert(&record.identity);
+        self.flaps.note_failure_of(&self.cx, key);
         self.membership.note_removal(if left { Removal::Left } else { Removal::Lost });
         let Identity { id, incarnation, storage, .. } = &record.identity;
         if left {

@@ -425,3 +425,22 @@ fn a_voter_waits_for_a_ballot_in_progress_but_not_for_its_retransmissions() {
     let first = first_message(&mut voter, RequestKind::Acquire { lease: lease() });
     assert!(matches!(first, Some(RegisterMessage::Prepare { .. })), "{first:?}");
 }
+
+/// P4: a proposal expires even if no timer has fired meanwhile, as during a pause.
+#[test]
+fn late_promises_count_for_the_next_proposal_and_not_for_an_expired_one() {
+    let mut voter = Bench::new("b", 2, 1);
+    let request = || RequestKind::Acquire { lease: lease() };
+    let Some(RegisterMessage::Prepare { ballot }) = first_message(&mut voter, request()) else {
+        panic!("only the first voter skips phase 1")
+    };
+    voter.now += 60_000 * MS;
+    for from in [1, 3] {
+        let (base, hash) = (voter.chain.epoch, voter.chain.hash());
+        let message = RegisterMessage::Promise { ballot, accepted: None };
+        voter.hear(from, Message::Register { base, hash, message });
+    }
+    assert!(!voter.said().iter().any(|message| matches!(message, Message::Register { .. })));
+    let next = first_message(&mut voter, request());
+    assert!(matches!(next, Some(RegisterMessage::Accept { ballot: used, .. }) if used == ballot));
+}

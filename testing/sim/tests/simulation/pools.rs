@@ -164,3 +164,33 @@ fn flapping_members_do_not_let_a_partially_connected_one_back_in() {
     let flapping = nodes.filter(|node| node.record().metadata.value(Metadata::FLAPPING).is_some());
     assert_eq!((flapping.count(), cluster.pools_with_last()), (4, 0));
 }
+
+#[test]
+fn the_survivors_of_repeated_crashes_are_not_flapping() {
+    let mut cluster = Cluster::new(9, 3, 0);
+    for _ in 0..2 {
+        (4..9).for_each(|host| cluster.world.crash(host));
+        cluster.run_for(4 * SECOND);
+        for host in 4..9 {
+            cluster.world.start(host, cluster.world.hosts[host].stored + 1);
+            cluster.world.drain(host);
+        }
+        cluster.run_for(4 * SECOND);
+    }
+    assert_eq!(cluster.pools_with_last(), 8);
+}
+
+#[test]
+fn outages_of_all_links_in_quick_succession_make_no_member_flapping() {
+    let mut cluster = Cluster::new(8, 0, 0);
+    for _ in 0..3 {
+        cluster.set_rules([Rule::Loss(1.0)]);
+        cluster.run_for(900 * MS);
+        cluster.set_rules([]);
+        cluster.run_for(500 * MS);
+    }
+    cluster.run_for(3 * SECOND);
+    for node in cluster.world.hosts.iter().filter_map(|host| host.node.as_ref()) {
+        assert_eq!(node.record().metadata.value(Metadata::FLAPPING), None);
+    }
+}

@@ -49,10 +49,11 @@ pub struct Paxos {
     round: Round,
     /// The number of consecutive failed ballots. Each doubles the backoff.
     failed_ballots: u32,
-    /// How often this phase's request was repeated since it got its proposal.
+    /// How often this phase's request was repeated within the first timeout.
     retransmits: u32,
-    /// When this voter's latest ballot began.
+    /// When this voter's latest ballot began, and when that got its proposal.
     began: Duration,
+    proposed_at: Duration,
     /// How long the other voters took to beat a ballot of this one, or to decide the last view.
     reply_time: Duration,
     /// How long this voter's writes take.
@@ -93,6 +94,7 @@ impl Paxos {
             failed_ballots: 0,
             retransmits: 0,
             began: Duration::ZERO,
+            proposed_at: Duration::ZERO,
             reply_time: Duration::ZERO,
             write_time: Duration::ZERO,
             granted_at: Duration::ZERO,
@@ -104,10 +106,9 @@ impl Paxos {
     /// How often a request is sent within the first timeout, so that a lost datagram costs only a
     /// fraction of it. More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
-    /// After this many retransmissions, which take eight timeouts, a proposal that no majority has
-    /// promised to consider expires. It may not be justified any more (P5). On slow disks it lasts
-    /// for as long as a phase may take.
-    const PROPOSAL_RETRANSMITS: u32 = Self::SENDS_PER_TIMEOUT + 6;
+    /// After this many timeouts, a proposal without the promises of a majority expires, as it may not
+    /// be justified any more (P5). On slow disks it lasts for as long as a phase may take.
+    const PROPOSAL_TIMEOUTS: u32 = 8;
     /// For how many timeouts a voter leaves the next step to the proposer whose request it has just
     /// granted. That allows one for each phase. With less, distant voters beat each other's
     /// ballots. More delays the recovery from a dead proposer.
@@ -132,6 +133,7 @@ impl Paxos {
         let Some(round) = self.highest_round(cx).next() else { return };
         self.round = round;
         self.began = cx.now;
+        self.proposed_at = cx.now;
         let ballot = Ballot { round: self.round, proposer: cx.own, incarnation: cx.incarnation };
         debug_assert!(
             round > Round::default(),
@@ -179,11 +181,21 @@ impl Paxos {
         replied_to: Ballot,
         previously_accepted: Option<&(Ballot, Delta)>,
     ) {
+        self.expire_proposal(cx.now);
         if let Phase::Preparing { ballot, promises, .. } = &mut self.phase
             && replied_to == *ballot
         {
             promises.insert(from, previously_accepted.cloned());
             self.finish_preparing(cx);
+        }
+    }
+
+    fn expire_proposal(&mut self, now: Duration) {
+        let lifetime = self.phase_time().max(Self::PROPOSAL_TIMEOUTS * self.timeout);
+        if let Phase::Preparing { proposal, .. } = &mut self.phase
+            && now > self.proposed_at + lifetime
+        {
+            *proposal = None;
         }
     }
 
@@ -354,7 +366,11 @@ impl Paxos {
         }
         if let Phase::Preparing { proposal, .. } = &mut self.phase {
             *proposal = Some(delta);
-            self.retransmits = Self::SENDS_PER_TIMEOUT;
+            self.proposed_at = cx.now;
+            if self.due.is_none() {
+                // The wait for a proposal is no latency.
+                self.began = cx.now;
+            }
             return self.finish_preparing(cx);
         }
         // Round 0 saves a round trip but no write, and rivals would start during that write.
@@ -431,17 +447,13 @@ impl Paxos {
             return;
         }
         self.due = None;
-        let is_overdue = cx.now >= self.began + self.phase_time();
-        match self.phase {
+        if self.phase == Phase::Idle {
             // This voter has accepted a value, and never saw it decided.
-            Phase::Idle => {
-                let proposal = cx.ballots.accepted.clone().map(|(_, delta)| delta);
-                return self.start_ballot(cx, proposal);
-            }
-            _ if self.retransmits < Self::PROPOSAL_RETRANSMITS => self.retransmits += 1,
-            Phase::Preparing { ref mut proposal, .. } if is_overdue => *proposal = None,
-            _ => {}
+            let proposal = cx.ballots.accepted.clone().map(|(_, delta)| delta);
+            return self.start_ballot(cx, proposal);
         }
+        self.expire_proposal(cx.now);
+        self.retransmits = (self.retransmits + 1).min(Self::SENDS_PER_TIMEOUT);
         self.send_request(cx);
     }
 

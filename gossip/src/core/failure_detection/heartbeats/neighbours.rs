@@ -82,10 +82,10 @@ impl Detection {
     }
 
     /// Takes over what this node's previous incarnation has learnt about its links.
-    pub(crate) fn inherit(&mut self, previous: Self, now: Duration) {
+    pub(crate) fn inherit(&mut self, previous: Self, ended: Duration) {
         self.former_links = previous.former_links;
         for peer in previous.peers.iter() {
-            self.former_links.keep(peer, now);
+            self.former_links.keep(peer, ended);
         }
     }
 

@@ -182,7 +182,7 @@ impl ReachabilityTracker {
     /// Makes the probes of these tested links due.
     pub(super) fn probe_soon(&mut self, condition: impl Fn(&Entry) -> bool) {
         for entry in self.table.values_mut().filter(|entry| condition(entry)) {
-            entry.next_probe = 0;
+            entry.next_probe = entry.next_probe.min(self.tick);
         }
     }
 
