@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use gossip::Metadata;
 use gossip::pool::{Filter, Tracker};
-use gossip_sim::SECOND;
 use gossip_sim::network::Rule;
 use gossip_sim::pool_keeper::PoolKeeper;
 use gossip_sim::scenarios::pools::{
     Cluster, cut, flap, keep_one_path, keep_one_path_one_way, kill,
 };
 use gossip_sim::seeds::seed_range;
+use gossip_sim::{MS, SECOND};
 
 /// Runs a test on clusters of 6 and 20 nodes, with and without voters.
 fn for_each_cluster(test: impl Fn(Cluster)) {

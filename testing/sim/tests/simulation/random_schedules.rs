@@ -14,8 +14,8 @@ use crate::support::{decisive, eventful};
 fn seeds() {
     hold(Batch {
         first: first_seed(1),
-        // `.ci/slow` runs 60.
-        count: seed_count(26),
+        // These have each lasting fault. `.ci/slow` runs 60.
+        count: seed_count(13),
         hosts_max: u64::MAX,
         recorded: false,
         writes: 0,
