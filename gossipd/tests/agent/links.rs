@@ -42,7 +42,9 @@ fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
     let signal = |signal| kill_process(Pid::from_child(&frozen.process), signal).expect("it runs");
     for _ in 0..2 {
         eventually("all have met", || [&first, &frozen].map(pool_size) == [Some(3); 2]);
-        frozen.until(&["why", "first"], "A round trip to it takes");
+        for other in ["first", "second"] {
+            frozen.until(&["why", other], "A round trip to it takes");
+        }
         signal(Signal::STOP);
         first.until(&["why", "frozen"], "it is unreachable");
         signal(Signal::CONT);

@@ -37,7 +37,7 @@ pub(crate) struct Flaps {
     latest: Option<Outage>,
     /// The last outage before it that counts.
     previous: Option<Outage>,
-    /// Only the neighbours that have had a round trip since then can be lost.
+    /// The end of the last outage or announced pause. Earlier silence belongs to that.
     ignores_before: Duration,
 }
 
@@ -88,6 +88,7 @@ impl Flaps {
         outage.lost.iter_mut().for_each(|lost| lost.is_back |= lost.key == key);
         if !outage.holds_for_most(|lost| !lost.is_back && !lost.has_failed) {
             outage.ended = Some(now);
+            self.ignores_before = now;
         }
         outage.ended.is_some()
     }
@@ -96,6 +97,14 @@ impl Flaps {
     pub(crate) fn note_failure_of(&mut self, cx: &Context, key: Key) {
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.is_recent(cx)) {
             outage.lost.iter_mut().for_each(|lost| lost.has_failed |= lost.key == key);
+        }
+    }
+
+    /// Drops an outage that has followed another at once: the first has caused this eviction, after
+    /// which no member answered.
+    pub(crate) fn note_eviction(&mut self, cx: &Context) {
+        if let Some(ended) = self.previous.as_ref().and_then(|previous| previous.ended) {
+            self.latest.take_if(|latest| latest.began < ended + intervals(cx, LOST_INTERVALS));
         }
     }
 
@@ -119,6 +128,7 @@ impl Flaps {
             // The lost neighbours may be gone for good.
             outage.ended =
                 (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
+            self.ignores_before = now;
             return;
         }
         // An announced pause is no fault.
@@ -130,15 +140,20 @@ impl Flaps {
         let neighbours = || known.detection.peers().neighbours();
         let newest =
             neighbours().filter_map(|peer| peer.acks.advanced_at()).max().unwrap_or_default();
-        let oldest =
-            newest.saturating_sub(intervals(cx, NOTICE_INTERVALS)).max(self.ignores_before);
+        let oldest = newest.saturating_sub(intervals(cx, NOTICE_INTERVALS));
         let witnesses = || neighbours().filter(|peer| peer.acks.advanced_at() >= Some(oldest));
-        let lost = || witnesses().filter_map(|peer| Some((peer.key, lost_since(cx, known, peer)?)));
+        let lost = || {
+            witnesses().filter_map(|peer| {
+                Some((peer.key, lost_since(cx, known, peer, self.ignores_before)?))
+            })
+        };
         let Some(began) = lost().map(|(_, since)| since).max() else { return };
         let majority = witnesses().count().div_ceil(2) + 1;
+        // Heavy loss can explain the silence of some.
+        let needed = if known.detection.is_lossy() { usize::MAX } else { majority };
         // After one more interval, all that were lost together have been silent for long enough.
         // The loss of a single witness does not count, but that one has to be told.
-        if lost().count() < majority.min(witnesses().count())
+        if lost().count() < needed.min(witnesses().count())
             || now < began + intervals(cx, LOST_INTERVALS + 1)
         {
             return;
@@ -147,7 +162,6 @@ impl Flaps {
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
         let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
         self.latest = Some(Outage { began, ended: None, majority, lost, entry });
-        self.ignores_before = now;
     }
 
     pub(crate) fn is_in_outage(&self) -> bool {
@@ -179,14 +193,21 @@ impl Flaps {
 }
 
 /// Since when a neighbour is not heard or, on a network without much loss, does not hear this node.
-fn lost_since(cx: &Context, known: Knowledge<'_>, peer: &Peer) -> Option<Duration> {
+fn lost_since(
+    cx: &Context,
+    known: Knowledge<'_>,
+    peer: &Peer,
+    earliest: Duration,
+) -> Option<Duration> {
     // The peer may have another profile.
     let (now, interval) = (cx.now.boot, intervals(cx, 1).max(peer.silence.detector.interval()));
-    let heard = peer.silence.last_contact();
+    let earliest = earliest.max(peer.silence.added_at());
+    let heard = peer.silence.last_contact().max(earliest);
     if now >= heard + LOST_INTERVALS * interval {
         return peer.silence.paused_until().is_none().then_some(heard);
     }
-    let acknowledged = peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?;
+    let acknowledged =
+        peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?.max(earliest);
     (now >= acknowledged + UNACKNOWLEDGED_INTERVALS * interval).then_some(acknowledged)
 }
 

@@ -81,6 +81,8 @@ impl Node {
     /// members anew. It holds and wants no leases, so [acquire](Self::acquire) them again. Output
     /// that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
+        self.flaps.note_eviction(&self.cx);
+        self.publish_flapping();
         let RejoinSetup { incarnation, storage, durable } = setup;
         let setup = Setup {
             config: self.cx.config.clone(),

@@ -194,3 +194,17 @@ fn outages_of_all_links_in_quick_succession_make_no_member_flapping() {
         assert_eq!(node.record().metadata.value(Metadata::FLAPPING), None);
     }
 }
+
+#[test]
+fn one_pause_is_one_outage_although_the_member_learns_late_of_its_eviction() {
+    let mut cluster = Cluster::new(6, 3, 0);
+    let last = cluster.last();
+    cluster.world.pause(last);
+    cluster.run_for(2 * SECOND);
+    cluster.set_rules([Rule::Partition(vec![last])]);
+    cluster.world.unpause(last);
+    cluster.run_for(2 * SECOND);
+    cluster.set_rules([]);
+    cluster.run_for(5 * SECOND);
+    assert_eq!(cluster.pools_with_last(), last);
+}
