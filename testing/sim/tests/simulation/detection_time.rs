@@ -16,6 +16,7 @@ fn a_crash_is_known_in_time_and_idle_traffic_is_low_in_both_profiles() {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn no_kind_of_bad_link_gets_a_healthy_node_evicted() {
     for setting in [Setting::Interval(100), Setting::Economy] {
         for (what, rule) in bad_links() {

@@ -91,6 +91,7 @@ fn a_node_that_counts_members_without_work_is_caught() {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_bridge_that_is_not_told_of_a_partial_partition_is_caught() {
     let mutation = |world: &mut World| {
         let tamper = forge(&world.config, |_, frame, _| {
