@@ -63,8 +63,6 @@ pub(crate) struct ReachabilityTracker {
     table: Table,
     checks: BTreeMap<Key, Check>,
     partition: Partition,
-    /// Whose turn it is among the targets of indirect probes.
-    turn: usize,
     /// Where the checks of members that this node does not observe go on.
     unobserved_from: Option<Key>,
     last_retry: Duration,

@@ -234,17 +234,18 @@ impl ReachabilityTracker {
             if relay.is_reached()
                 && round.is_none_or(|began| self.tick == began + 1)
                 && (!is_choosy || self.tick < relay.relaying.end)
-                && let Some(&target) = targets.get(self.turn % targets.len().max(1))
+                && !targets.is_empty()
                 && let Some(route) = known.route_to(key)
             {
+                // Each relay gets all targets in turn, since it may be the only one with a path.
+                let next = match relay.requested {
+                    Some((_, last)) => targets.partition_point(|&target| target <= last),
+                    None => cx.rng.below(targets.len()),
+                };
+                let target = targets[next % targets.len()];
                 relay.requested = Some((round.unwrap_or(self.tick), target));
-                self.turn = self.turn.wrapping_add(1);
                 Prober::probe_through_unlimited(cx, route, target);
             }
-        }
-        // Otherwise a relay could be asked about the same members in every round.
-        if self.tick.is_multiple_of(ROUND_INTERVALS) {
-            self.turn = self.turn.wrapping_add(cx.rng.below(2));
         }
     }
 
