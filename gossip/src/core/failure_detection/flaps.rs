@@ -45,7 +45,7 @@ pub(crate) struct Flaps {
 struct Outage {
     began: Duration,
     ended: Option<Duration>,
-    /// How many of the neighbours and this node are a majority.
+    /// How many neighbours stand for a majority of the members.
     majority: usize,
     lost: Vec<Lost>,
     /// What this node says if the outage counts. `None` for a first one.
@@ -148,7 +148,9 @@ impl Flaps {
             })
         };
         let Some(began) = lost().map(|(_, since)| since).max() else { return };
-        let majority = witnesses().count().div_ceil(2) + 1;
+        // On rings the neighbours are a sample, of which this node is no part.
+        let members = witnesses().count() + usize::from(known.membership.is_full_mesh());
+        let majority = members.max(2) / 2 + 1;
         // Heavy loss can explain the silence of some.
         let needed = if known.detection.is_lossy() { usize::MAX } else { majority };
         // After one more interval, all that were lost together have been silent for long enough.
