@@ -76,8 +76,10 @@ impl Node {
 
     pub(super) fn judge_outage(&mut self) {
         let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
-        // No node answers an evicted one, whatever its links are like.
-        if !self.is_evicted() {
+        // No node answers an evicted one, whatever its links are like. But the outage that has
+        // caused the eviction may show only just after it.
+        let ended = self.lifecycle.rejoin.ended_at();
+        if ended.is_none_or(|at| self.cx.now.boot < at + 3 * self.cx.config.interval) {
             self.flaps.judge(&self.cx, known);
         }
         self.publish_flapping();
