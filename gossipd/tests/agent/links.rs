@@ -40,11 +40,19 @@ fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
     let frozen = Agent::start("frozen", Some(&first), &["--meta", "role=db"]);
     let pool_size = |agent: &Agent| agent.json(&["pool"])["members"].as_array().map(Vec::len);
     let signal = |signal| kill_process(Pid::from_child(&frozen.process), signal).expect("it runs");
+    let heartbeats = || {
+        let text = frozen.send(b"GET /metrics HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n");
+        let count = text.lines().find_map(|line| line.strip_prefix("gossip_heartbeats_total "));
+        count.expect("a counter").parse::<u64>().expect("a number")
+    };
     for _ in 0..2 {
         eventually("all have met", || [&first, &frozen].map(pool_size) == [Some(3); 2]);
         for other in ["first", "second"] {
             frozen.until(&["why", other], "A round trip to it takes");
         }
+        // Two freezes are one outage unless heartbeats are acknowledged in between.
+        let before = heartbeats();
+        eventually("heartbeats flow", || heartbeats() >= before + 10);
         signal(Signal::STOP);
         first.until(&["why", "frozen"], "it is unreachable");
         signal(Signal::CONT);
