@@ -22,6 +22,17 @@ impl Costs {
     /// These match the CPU time of 200 real processes on two cores, both idle and in a storm of 660
     /// datagrams a second from each (`docs/measured.md`).
     pub const MEASURED: Self = Self { wakeup: 14_000, datagram: 6_000, byte: 25 };
+
+    /// The costs on a core that is slower by this factor.
+    #[must_use]
+    pub fn times(self, factor: f64) -> Self {
+        let scaled = |cost: Nanos| (factor * cost as f64).round() as Nanos;
+        Self {
+            wakeup: scaled(self.wakeup),
+            datagram: scaled(self.datagram),
+            byte: scaled(self.byte),
+        }
+    }
 }
 
 /// The CPUs of all hosts. Consecutive hosts share a machine.

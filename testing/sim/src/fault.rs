@@ -41,6 +41,8 @@ pub enum Fault {
     FloatingSource { host: usize, routed: bool },
     /// The host's timers are late by up to this much.
     Starve(usize, Nanos),
+    /// All hosts share one core, on which a datagram costs this long.
+    SharedCpu(Nanos),
     /// The node changes its metadata.
     Metadata(usize),
     /// The node announces a pause, and is then paused.
@@ -158,6 +160,7 @@ impl Scenario {
         let scenario = if seed % 3 == 1 { scenario.with_slow_disks() } else { scenario };
         let scenario = if seed % 4 >= 2 { scenario.with_full_disks() } else { scenario };
         let scenario = if seed % 6 == 2 { scenario.with_floating_source() } else { scenario };
+        let scenario = if seed % 4 == 3 { scenario.with_bottleneck() } else { scenario };
         if seed % 5 >= 4 || (voters == 0 && seed % 5 >= 2) {
             scenario.with_churn(&mut rng)
         } else if voters == 0 {
@@ -165,6 +168,25 @@ impl Scenario {
         } else {
             scenario
         }
+    }
+
+    /// Limits the link, the packet rate or the CPU during most faults, to between one and three times
+    /// what all heartbeats at the full rate need. The rest of the schedule stays the same.
+    fn with_bottleneck(mut self) -> Self {
+        let (mut rng, interval) =
+            (Rng::new(self.seed.rotate_left(20)), self.interval_ms * crate::MS);
+        let peers = if self.hosts > self.full_mesh_max { 10 } else { self.hosts - 1 };
+        let rate = (1.0 + 2.0 * rng.unit()) * peers as f64 * 1e3 / self.interval_ms as f64;
+        let total = rate * self.hosts as f64;
+        let fault = match self.seed % 3 {
+            0 => Fault::Net(Rule::SharedLink { rate: 128.0 * total, queue: 2 * interval }),
+            1 => Fault::Net(Rule::PacketRate { rate, burst: 2 * interval }),
+            // Sender and receiver both pay, also for bytes and wake-ups.
+            _ => Fault::SharedCpu((1e9 / (4.0 * total)) as Nanos),
+        };
+        self = self.with(rng.between(0, 40), 200, fault);
+        self.faults.sort_by_key(|fault| fault.from);
+        self
     }
 
     /// Slows down the disks of some or all voters. The rest of the schedule stays the same.

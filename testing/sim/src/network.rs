@@ -1,11 +1,12 @@
 //! The network: decides whether, when and how each datagram arrives.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::recording::Recording;
 use crate::rng::Rng;
-use crate::{MS, Nanos};
+use crate::traffic::HEADERS;
+use crate::{MS, Nanos, SECOND};
 
 /// A rule that holds while its fault is active. Hosts are given by index.
 #[derive(Debug, Clone, PartialEq)]
@@ -50,6 +51,12 @@ pub enum Rule {
     ForgedRefusals(f64),
     /// What this host sends, and with `both_ways` what it receives, is delayed or lost as recorded.
     Recorded { host: usize, both_ways: bool, recording: Arc<Recording> },
+    /// All hosts share a link of so many bytes a second, headers included. A datagram that would
+    /// wait for longer than `queue` is dropped.
+    SharedLink { rate: f64, queue: Nanos },
+    /// Each host may send so many datagrams a second, and the share of `burst` in advance. The
+    /// excess is dropped.
+    PacketRate { rate: f64, burst: Nanos },
 }
 
 #[derive(Debug, Clone)]
@@ -60,6 +67,8 @@ pub struct Network {
     pub stats: Stats,
     /// The links that lose everything at the moment, by the number of the fault.
     losing: BTreeSet<(usize, usize, usize)>,
+    /// Until when each bottleneck is busy, by the number of its fault and the host that owns it.
+    busy_until: BTreeMap<(usize, Option<usize>), Nanos>,
 }
 
 #[derive(Debug, Default, Clone, Copy)]
@@ -80,6 +89,7 @@ impl Default for Network {
             delay: (MS / 10, MS),
             stats: Stats::default(),
             losing: BTreeSet::new(),
+            busy_until: BTreeMap::new(),
         }
     }
 }
@@ -99,9 +109,35 @@ impl Network {
         self.stats.bytes += len as u64;
         self.stats.longest = self.stats.longest.max(len);
         let to = to.filter(|&to| len <= 1000 || !self.is_narrow(from, to));
-        let arrivals = to.map_or([None, None], |to| self.travel(from, to, now, rng));
+        let arrivals = match (to, self.pass_bottlenecks(from, len, now)) {
+            (Some(to), Some(leaves)) => self.travel(from, to, leaves, rng),
+            _ => [None, None],
+        };
         self.stats.lost += u64::from(arrivals[0].is_none());
         arrivals
+    }
+
+    /// When a datagram has passed all bottlenecks, unless one drops it. It takes their capacity even
+    /// if it is lost behind them.
+    fn pass_bottlenecks(&mut self, from: usize, len: usize, mut now: Nanos) -> Option<Nanos> {
+        for (id, rule) in &self.rules {
+            let (owner, seconds, room) = match *rule {
+                Rule::SharedLink { rate, queue } => {
+                    (None, (len as u64 + HEADERS) as f64 / rate, queue)
+                }
+                Rule::PacketRate { rate, burst } => (Some(from), 1.0 / rate, burst),
+                _ => continue,
+            };
+            let busy_until = self.busy_until.entry((*id, owner)).or_default();
+            if *busy_until > now + room {
+                return None;
+            }
+            *busy_until = now.max(*busy_until) + (seconds * SECOND as f64) as Nanos;
+            if matches!(rule, Rule::SharedLink { .. }) {
+                now = *busy_until;
+            }
+        }
+        Some(now)
     }
 
     /// Whether no rule cuts the link between two hosts, in either direction.
@@ -204,6 +240,8 @@ impl Network {
             Rule::Slow(..)
             | Rule::Narrow(..)
             | Rule::Recorded { .. }
+            | Rule::SharedLink { .. }
+            | Rule::PacketRate { .. }
             | Rule::Late(_)
             | Rule::Overtaken(_)
             | Rule::Jitter(_)

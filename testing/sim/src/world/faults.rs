@@ -3,6 +3,7 @@
 use super::World;
 use crate::Nanos;
 use crate::bugs::Kept;
+use crate::cpu::{Costs, Cpu};
 use crate::fault::{Fault, Scheduled};
 use gossip::Metadata;
 use gossip::core::quorum::Durable;
@@ -67,6 +68,10 @@ impl World {
                 self.hosts[host].set_wall(now, 1_000 * i64::from(micros));
             }
             &Fault::Starve(host, lateness) => self.hosts[host].starved = lateness,
+            &Fault::SharedCpu(cost) => {
+                let costs = Costs::MEASURED.times(cost as f64 / Costs::MEASURED.datagram as f64);
+                self.cpu = Some(Cpu::new(self.hosts.len(), self.hosts.len(), 1, costs));
+            }
             &Fault::Lease(host, lease) => {
                 let name = lease_name(lease);
                 self.command(host, |node, now| node.acquire(now, &name).is_ok());
@@ -166,6 +171,10 @@ impl World {
             Fault::SlowDisk(host, _) => _ = self.disks.slow.remove(&host),
             Fault::FloatingSource { host, .. } => _ = self.faults.floating.remove(&host),
             Fault::LaggingName => self.faults.name_lags = false,
+            // The run queue stays, as processes may be waiting in it.
+            Fault::SharedCpu(_) => {
+                self.cpu.iter_mut().for_each(|cpu| cpu.costs = cpu.costs.times(0.0))
+            }
             Fault::Starve(host, _) => self.hosts[host].starved = 0,
             Fault::PowerFails { host, .. } => self.hosts[host].power_fails = None,
             _ => {}
