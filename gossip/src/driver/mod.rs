@@ -22,6 +22,7 @@ pub(crate) mod leases;
 pub(crate) mod net;
 mod no_voters;
 mod on_eviction;
+mod overload_log;
 pub(crate) mod platform;
 pub(crate) mod seed_parsing;
 pub(crate) mod seeds;

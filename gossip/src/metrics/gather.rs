@@ -297,6 +297,9 @@ pub(super) fn collect_counters(all: &mut Collector, counters: &Counters) {
     }
     let paused = ("gossip_paused_seconds_total", "Total duration of this process's pauses");
     all.add(Kind::Counter, paused, &[], counters.paused_us as f64 / 1e6);
+    let overloaded =
+        ("gossip_overloaded_seconds_total", "Time in which congestion limited traffic");
+    all.add(Kind::Counter, overloaded, &[], counters.overloaded_us as f64 / 1e6);
     for (what, received, sent) in [
         (DATAGRAMS, counters.received, counters.sent),
         (BYTES, counters.received_bytes, counters.sent_bytes),

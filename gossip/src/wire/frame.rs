@@ -246,6 +246,11 @@ impl<'a> Encoder<'a> {
         self
     }
 
+    /// The bytes written so far.
+    pub(crate) fn len(&self) -> usize {
+        self.len
+    }
+
     /// Sets the receiver's minor version. The default is [`Minor::FIRST`].
     #[must_use]
     pub fn to_reader(mut self, reads: Minor) -> Self {

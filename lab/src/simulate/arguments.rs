@@ -84,6 +84,8 @@ pub(super) enum Command {
     },
     /// The time and the traffic after a zone has failed, by kind of message
     Zone(Zone),
+    /// How soon a cluster behind a full link, a packet rate or a shared CPU recovers from a fault
+    Overload(Overload),
     /// How soon a lease passes on after the holder's region is lost
     Regions,
     /// Traffic and detection time after many short-lived nodes have crashed, without voters
@@ -130,6 +132,22 @@ impl Seeds {
     pub(super) fn range(&self) -> Range<u64> {
         self.first..self.first + self.seeds
     }
+}
+
+#[derive(Debug, Args)]
+pub(super) struct Overload {
+    /// Sizes of the clusters, separated by commas
+    #[arg(long, default_value = "5,20,50", value_delimiter = ',', value_parser = value_parser!(u32).range(5..=1_000))]
+    pub(super) nodes: Vec<u32>,
+    /// The capacity, in percent of what the idle cluster needs
+    #[arg(long, default_value_t = 300, value_parser = value_parser!(u32).range(100..=100_000))]
+    pub(super) capacity: u32,
+    /// Use the economy profile
+    #[arg(long)]
+    pub(super) economy: bool,
+    /// Runs of each case
+    #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
+    pub(super) seeds: u64,
 }
 
 #[derive(Debug, Args)]

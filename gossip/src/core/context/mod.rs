@@ -1,6 +1,7 @@
 //! The state that all modules of a node receive as an argument: identity, time, timers and output
 //! queues.
 
+pub(crate) mod budget;
 pub(crate) mod outbox;
 pub(crate) mod rng;
 pub(crate) mod timers;
@@ -9,6 +10,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::config::Config;
+use crate::core::context::budget::{Budget, Work};
 use crate::core::context::outbox::{Outbox, Outgoing};
 use crate::core::context::rng::Rng;
 use crate::core::context::timers::Timers;
@@ -45,6 +47,7 @@ pub(crate) struct Context {
     pub(crate) timers: Timers,
     pub(crate) rng: Rng,
     pub(crate) outbox: Outbox,
+    pub(crate) budget: Budget,
     pub(crate) events: Events,
     /// How long a node whose heartbeats still arrive may be deaf, or without a majority, before it
     /// counts as silent (rule T4). At least one lease length.
@@ -65,6 +68,7 @@ impl Context {
             timers: Timers::default(),
             rng: Rng::new(rng_seed),
             outbox: Outbox::new(),
+            budget: Budget::default(),
             events: Events::new(config.events_max),
             deaf_after: config.deaf_after,
             counters: Counters::default(),
@@ -139,8 +143,28 @@ impl Context {
             Encoder::new(&self.config, &mut buf, self.instance, tag, head).to_reader(reads);
         let filled = fill(&mut encoder);
         let len = encoder.finish();
-        self.outbox.push(Outgoing::Written(to, buf[..len].into()));
+        self.send_encoded(to, &buf[..len]);
         filled
+    }
+
+    pub(crate) fn send_encoded(&mut self, to: SocketAddr, datagram: &[u8]) {
+        self.budget.meter_datagram(datagram.len());
+        self.outbox.push(Outgoing::Written(to, datagram.into()));
+    }
+
+    /// Runs `send` if the budget allows such work now, and charges the work for all that it sends.
+    pub(crate) fn within_budget<T>(
+        &mut self,
+        work: Work,
+        send: impl FnOnce(&mut Self) -> T,
+    ) -> Option<T> {
+        if !self.budget.allows(work) {
+            return None;
+        }
+        let before = self.budget.spent();
+        let result = send(self);
+        self.budget.charge_since(work, before);
+        Some(result)
     }
 }
 

@@ -28,6 +28,8 @@ pub(crate) enum Outgoing {
 #[derive(Debug, Clone)]
 pub(crate) struct Outbox {
     queue: VecDeque<Outgoing>,
+    /// What leaves after all of `queue`.
+    last: VecDeque<Outgoing>,
     pub(crate) dropped: u64,
 }
 
@@ -40,18 +42,34 @@ impl Outbox {
     const PREALLOCATED: usize = 64;
 
     pub(crate) fn new() -> Self {
-        Self { queue: VecDeque::with_capacity(Self::PREALLOCATED), dropped: 0 }
+        Self {
+            queue: VecDeque::with_capacity(Self::PREALLOCATED),
+            last: VecDeque::with_capacity(Self::PREALLOCATED),
+            dropped: 0,
+        }
     }
 
     pub(crate) fn push(&mut self, outgoing: Outgoing) {
-        if self.queue.len() >= Self::DATAGRAMS_MAX {
-            self.queue.pop_front();
-            self.dropped += 1;
-        }
+        self.make_room();
         self.queue.push_back(outgoing);
     }
 
+    /// Queues a datagram that the others overtake until the driver has drained them.
+    pub(crate) fn push_last(&mut self, outgoing: Outgoing) {
+        self.make_room();
+        self.last.push_back(outgoing);
+    }
+
+    fn make_room(&mut self) {
+        if self.queue.len() + self.last.len() >= Self::DATAGRAMS_MAX {
+            let longer =
+                if self.last.len() > self.queue.len() { &mut self.last } else { &mut self.queue };
+            longer.pop_front();
+            self.dropped += 1;
+        }
+    }
+
     pub(crate) fn pop(&mut self) -> Option<Outgoing> {
-        self.queue.pop_front()
+        self.queue.pop_front().or_else(|| self.last.pop_front())
     }
 }

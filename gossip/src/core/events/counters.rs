@@ -39,6 +39,8 @@ pub struct Counters {
     /// Their total length in microseconds. Unexplained growth means an overloaded host, and delays
     /// suspicions as much.
     pub paused_us: u64,
+    /// For how many microseconds the node was [overloaded](crate::core::Node::is_overloaded).
+    pub overloaded_us: u64,
     /// Updates dropped because the dissemination queue was full. Anti-entropy delivers them later.
     #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,

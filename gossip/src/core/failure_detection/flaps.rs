@@ -31,6 +31,8 @@ const REMEMBERED_INTERVALS: u32 = 1200;
 /// A flapping node returns this long after its last outage began. A longer time damps slower
 /// flapping too, and leaves a repaired node idle for longer.
 const KEPT_OUT_INTERVALS: u32 = 295;
+/// The longest time that a node takes to notice congestion.
+const CONGESTION_NOTICED_INTERVALS: u32 = 20;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Flaps {
@@ -113,7 +115,7 @@ impl Flaps {
         let repeats = known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into());
         if let Some(outage) = self.latest.as_ref().filter(|outage| outage.is_recent(cx))
             && outage.ended.is_some_and(|at| repeats || cx.now.boot <= at + cx.config.interval)
-            && !known.detection.local_health.is_starved()
+            && !known.detection.is_starved(cx)
         {
             for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
                 Prober::probe(cx, route, OUTAGE_NONCE);
@@ -124,6 +126,13 @@ impl Flaps {
     /// Finds out whether an outage has begun. Runs once per interval, and after a local pause.
     pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
         let now = cx.now.boot;
+        // Congestion is no fault of this node, and it may be noticed only after it has caused an
+        // outage.
+        if cx.budget.is_congested() && !known.detection.local_health.is_starved() {
+            self.latest
+                .take_if(|outage| now < outage.began + intervals(cx, CONGESTION_NOTICED_INTERVALS));
+            self.ignores_before = now;
+        }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
             // The lost neighbours may be gone for good.
             outage.ended =
@@ -162,7 +171,7 @@ impl Flaps {
         }
         let lost = lost().map(|(key, _)| Lost { key, is_back: false, has_failed: false }).collect();
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
-        let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
+        let entry = self.entry_for(cx, began, known.detection.is_starved(cx));
         self.latest = Some(Outage { began, ended: None, majority, lost, entry });
     }
 

@@ -14,7 +14,6 @@ use std::time::Duration;
 
 use super::anti_entropy_table::Table;
 use super::stale_records::StaleRecords;
-use crate::core::context::outbox::Outgoing;
 use crate::core::context::{Context, Route};
 use crate::core::types::identity::Key;
 use crate::wire::{Bucket, DATAGRAM_MAX, Encoder, Head, Item, Stamp, Sums};
@@ -180,7 +179,7 @@ fn send_versions(
         // needs a shorter range, and since the range is in the head, the datagram is encoded again.
         let cut = fitted < fitting.len() || fitted == STAMPS_READ_MAX;
         if !cut || fitted == 0 || stamps[fitted - 1].key == last {
-            cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
+            cx.send_encoded(to, &buf[..len]);
             return last;
         }
         last = stamps[fitted - 1].key;

@@ -4,7 +4,6 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Membership;
-use crate::core::context::outbox::Outgoing;
 use crate::core::context::{Context, Route};
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
@@ -168,7 +167,7 @@ impl Membership {
             next = Key(key.0.wrapping_add(1));
         }
         let len = encoder.finish();
-        cx.outbox.push(Outgoing::Written(to, buf[..len].into()));
+        cx.send_encoded(to, &buf[..len]);
     }
 
     /// Sends a long-partitioned process the record of its successor, which stops it if it knows

@@ -182,7 +182,7 @@ impl Membership {
     }
 
     /// Piggybacks updates on a heartbeat.
-    pub(crate) fn piggyback(&mut self, encoder: &mut Encoder<'_>, retransmit: u32, peers: usize) {
+    pub(crate) fn piggyback(&mut self, cx: &Context, encoder: &mut Encoder<'_>, peers: usize) {
         if self.updates.is_empty() {
             return;
         }
@@ -191,7 +191,7 @@ impl Membership {
             let (stale, members) = (&self.stale, &self.members);
             self.updates.drop_records(|key| stale.contains(key) && members.listed(key).is_some());
         }
-        self.updates.fill(encoder, &self.members, retransmit, peers);
+        self.updates.fill(cx, encoder, &self.members, peers);
     }
 
     /// Notes that this process has not run for `length`.

@@ -83,8 +83,8 @@ impl Membership {
             _ => Event::Unreachable { id, incarnation },
         });
         // Every node draws the same conclusion from two reports. They are refuted when the member
-        // is reachable again.
-        if !self.members.reports().is_reported_twice(key) {
+        // is reachable again. In an overload, the checks of all other nodes would flood the member.
+        if !self.members.reports().is_reported_twice(key) && !cx.budget.is_overloaded() {
             self.updates.push(Topic {
                 key,
                 kind: Kind::Reach(reach),

@@ -8,6 +8,7 @@
 use std::collections::VecDeque;
 
 use super::members::Members;
+use crate::core::context::Context;
 use crate::core::types::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item, More, Reach, Reachability};
 
@@ -15,6 +16,10 @@ use crate::wire::{Encoder, Item, More, Reach, Reachability};
 /// suspicions would lose their retransmissions. With a higher one, a backlog would keep all links
 /// at the full rate.
 const FLOOD_OPINIONS: usize = 32;
+/// An overloaded node with more updates than this sends each only so often. If all nodes tell half
+/// of their ten neighbours, one in a thousand is left to anti-entropy.
+const BACKLOG_UPDATES: usize = 8;
+const BACKLOG_TRANSMITS: usize = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Topic {
@@ -120,13 +125,16 @@ impl UpdateQueue {
     /// `peers` times.
     pub(crate) fn fill(
         &mut self,
+        cx: &Context,
         to: &mut Encoder<'_>,
         members: &Members,
-        retransmit: u32,
         peers: usize,
     ) {
-        let limit =
-            (retransmit * (members.len() + 1).next_power_of_two().trailing_zeros().max(1)) as usize;
+        let rounds = (members.len() + 1).next_power_of_two().trailing_zeros().max(1);
+        let mut limit = (cx.config.retransmit * rounds) as usize;
+        if cx.budget.is_overloaded() && self.len > BACKLOG_UPDATES {
+            limit = limit.min(BACKLOG_TRANSMITS);
+        }
         let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
         let mut waiting = self.by_transmits.first().map_or(0, VecDeque::len);
         for transmits in 0..self.by_transmits.len() {

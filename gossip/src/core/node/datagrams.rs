@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::Node;
 use super::incoming::Incoming;
+use crate::core::context::budget::Work;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::lifecycle::End;
@@ -33,6 +34,10 @@ impl Node {
         if !matches!(incoming, Incoming::Heartbeat(_)) {
             // More is likely to follow, so the driver must keep reading promptly.
             self.last_exchange = self.cx.now.boot;
+            // An evicted node gets replies, but no heartbeats.
+            if !self.is_evicted() {
+                self.detection.note_other_datagram(&mut self.cx, frame.from);
+            }
         }
         if self.membership.has_unreachable()
             && let Some(key) = self.membership.members.by_instance(frame.from)
@@ -59,7 +64,12 @@ impl Node {
             Incoming::Refused(reason) => self.on_refused(from, frame, reason),
             Incoming::Who => self.on_who(from, frame),
             Incoming::Probe => self.on_probe_message(from, frame, items),
-            Incoming::AntiEntropy => self.on_anti_entropy(frame, items),
+            Incoming::AntiEntropy => {
+                // Replies are never held back, but they postpone this node's own exchanges.
+                let before = self.cx.budget.spent();
+                self.on_anti_entropy(frame, items);
+                self.cx.budget.charge_since(Work::AntiEntropy, before);
+            }
             // Such a member may have no peer that it reaches, so any member takes its record.
             Incoming::Excluded(record) if !self.is_stranger(frame.from) => {
                 self.on_record(from, record, true);
@@ -114,6 +124,12 @@ impl Node {
         let members = self.membership.members.table_for(frame.reads);
         let tables = (members, &self.membership.stale);
         let held = match &frame.head {
+            // The next step would be several requests of this node. The peer starts again later.
+            Head::Summary { .. }
+                if cx.budget.is_congested() && !cx.budget.allows(Work::AntiEntropy) =>
+            {
+                return;
+            }
             Head::Summary { bucket, sums } => {
                 return anti_entropy::on_summary(cx, members, to, *bucket, sums);
             }

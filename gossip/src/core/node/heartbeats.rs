@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use super::Node;
+use crate::core::context::budget::Work;
 use crate::core::context::is_same_addr;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::failure_detection::heartbeats::{TrustChange, written_after};
@@ -153,17 +154,21 @@ impl Node {
             // Equal digests show that this node has caught up.
             return self.become_ready();
         };
-        if self.detection.is_lossy() && self.membership.anti_entropy.is_growing(&self.cx) {
-            return self.membership.anti_entropy.walk(&mut self.cx, members, to);
-        }
         let is_busy = self.membership.updates.is_flood() || self.is_in_mass_failure();
-        self.membership.anti_entropy.on_difference(
-            &mut self.cx,
-            members,
-            to,
-            since,
-            (self.seeds.is_ready(), is_busy),
-        );
+        let anti_entropy = &mut self.membership.anti_entropy;
+        self.cx.within_budget(Work::AntiEntropy, |cx| {
+            if self.detection.is_lossy() && anti_entropy.is_growing(cx) {
+                anti_entropy.walk(cx, members, to);
+            } else {
+                anti_entropy.on_difference(
+                    cx,
+                    members,
+                    to,
+                    since,
+                    (self.seeds.is_ready(), is_busy),
+                );
+            }
+        });
     }
 
     /// Adds a known member as a guest again. Either too many of its heartbeats were lost, or the

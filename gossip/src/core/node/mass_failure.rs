@@ -17,7 +17,13 @@ impl Node {
     /// Merges another observer's opinions. If `disseminate` is true, new ones are queued for
     /// dissemination.
     pub(super) fn on_opinions(&mut self, opinions: &Arc<Opinions>, disseminate: bool) {
-        let forward = disseminate && !self.mass_failure.is_active();
+        let members = &self.membership.members;
+        let forward = if self.cx.budget.is_overloaded() && members.is_void(opinions) {
+            // Stale suspicions must go, but only the nodes that hold one need its withdrawal.
+            members.opinions_of(opinions.observer).is_some_and(|older| !members.is_void(older))
+        } else {
+            disseminate && !self.mass_failure.is_active()
+        };
         let Some(before) = self.membership.learn_opinions(&mut self.cx, opinions, forward) else {
             return;
         };
@@ -29,7 +35,7 @@ impl Node {
         );
         if is_urgent {
             self.detection.broadcast_suspicion(&mut self.cx, opinions);
-            self.detection.handle_suspicions(&mut self.cx, &mut self.prober, opinions);
+            self.detection.handle_suspicions(&mut self.cx, opinions);
         }
     }
 
@@ -55,7 +61,7 @@ impl Node {
             if let Some(first) = first {
                 // The subject's other observers probe it at once, so that a second report or a
                 // refutation follows soon.
-                self.detection.handle_suspicions(&mut self.cx, &mut self.prober, &first);
+                self.detection.handle_suspicions(&mut self.cx, &first);
             }
             if report.suspicion.is_none()
                 && let Some(subject) = self.membership.members.by_tag(report.subject)

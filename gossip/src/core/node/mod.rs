@@ -15,6 +15,7 @@ mod join_and_leave;
 mod mass_failure;
 pub(crate) mod member;
 mod neighbours;
+mod overload;
 mod probe_replies;
 mod queries;
 mod reachability;
@@ -34,11 +35,12 @@ use super::context::Context;
 use super::quorum::Durable;
 use crate::config::Config;
 use crate::core::clocks::Clocks;
+use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::events::event::Event;
 use crate::core::failure_detection::flaps::Flaps;
-use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::name_conflict_probe::NameProbes;
+use crate::core::failure_detection::heartbeats::{Detection, Waiting};
 use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::failure_detection::probing::Prober;
@@ -241,7 +243,7 @@ impl Node {
                 Timer::Tick => self.on_tick(),
                 Timer::Heartbeats => self.send_heartbeats(),
                 Timer::Detection => {
-                    self.detection.on_timeout(&mut self.cx, &mut self.prober);
+                    self.detection.on_timeout(&mut self.cx);
                     self.publish_opinions();
                 }
                 Timer::Suspicions => {
@@ -250,11 +252,7 @@ impl Node {
                 }
                 Timer::Reports => self.forward_reports(),
                 Timer::Sweep => self.advance_sweep(),
-                Timer::Join => {
-                    let absent = !self.voting.absent_voters(&self.cx, &self.membership).is_empty();
-                    self.seeds.contact(&mut self.cx, &self.membership, &self.detection, absent);
-                    self.confirm_own_addr();
-                }
+                Timer::Join => self.contact_seeds(),
                 // It also wakes the driver, which then calls `poll_rejoin`.
                 Timer::Rejoin => self.start_link_test(),
                 Timer::Resume => self.end_pause(),
@@ -309,7 +307,7 @@ impl Node {
             // The voters have not recorded the leave in time.
             self.start_leave();
         }
-        self.prober.tick(self.detection.peers().len());
+        self.tick_budget();
         self.detection.tick(&self.cx);
         self.detection.probe_addresses(&mut self.cx);
         self.tick_exclusion();
@@ -330,10 +328,23 @@ impl Node {
         self.continue_flush();
     }
 
+    fn contact_seeds(&mut self) {
+        let absent = !self.voting.absent_voters(&self.cx, &self.membership).is_empty();
+        let sent = self.cx.within_budget(Work::Joins, |cx| {
+            self.seeds.contact(cx, &self.membership, &self.detection, absent);
+        });
+        match sent {
+            Some(()) => self.confirm_own_addr(),
+            None => self.cx.timers.set(Timer::Join, self.cx.now.boot + self.cx.config.interval),
+        }
+    }
+
     fn send_heartbeats(&mut self) {
-        let urgent = self.membership.updates.is_urgent(self.detection.peers().len())
-            || self.broadcasts.has_queued();
-        self.detection.send_heartbeats(&mut self.cx, urgent);
+        let waiting = Waiting {
+            updates: self.membership.updates.is_urgent(self.detection.peers().len()),
+            broadcasts: self.broadcasts.has_queued(),
+        };
+        self.detection.send_heartbeats(&mut self.cx, waiting);
     }
 
     /// Takes a clock sample from a heartbeat. This path must not allocate.

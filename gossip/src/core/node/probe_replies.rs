@@ -24,7 +24,7 @@ impl Node {
         if self.cx.config.icmp && !self.is_stopped() {
             self.cx.counters.refusals += 1;
             let sent = sent.min(self.cx.now.boot);
-            let is_believed = self.detection.on_refusal(&mut self.cx, &mut self.prober, to, sent);
+            let is_believed = self.detection.on_refusal(&mut self.cx, to, sent);
             self.prober.on_refusal(&mut self.cx, to, sent, is_believed);
             if is_believed {
                 let (tracker, mut env) = self.reachability_and_surroundings();

@@ -15,16 +15,16 @@ use crate::wire::{Item, More, Reachability};
 
 /// How long an observer goes on publishing its doubt about an unreachable member. By then every
 /// other node has made its own check, even in a large cluster.
-const DOUBT_RETAINED_INTERVALS: u32 = 100;
+const DOUBT_RETAINED_INTERVALS: u32 = 50;
 
 /// Inputs.
 impl Node {
     pub(super) fn reachability_and_surroundings(
         &mut self,
     ) -> (&mut ReachabilityTracker, Surroundings<'_>) {
-        let Self { cx, prober, membership, detection, voting, reachability, .. } = self;
+        let Self { cx, membership, detection, voting, reachability, .. } = self;
         let known = voting.knowledge(cx, membership, detection);
-        (reachability, Surroundings { cx, prober, known })
+        (reachability, Surroundings { cx, known })
     }
 
     /// Once an interval: concludes and starts checks, and forgets members whose time is up.
@@ -170,6 +170,7 @@ impl Node {
             self.forward_refutation(key);
         }
         self.reachability.on_heard(key);
+        self.reachability.retry_all_after_overload(&self.cx, &self.membership.members);
         self.reachability.on_return(&self.detection, key);
         self.detection.withdraw_doubts(|instance, _| {
             self.membership.members.by_instance(instance) != Some(key)

@@ -105,6 +105,7 @@ impl Node {
         let ended = previous.lifecycle.rejoin.ended_at().unwrap_or(now.boot);
         self.detection.inherit(previous.detection, ended);
         self.flaps = previous.flaps;
+        self.cx.budget = previous.cx.budget;
         // This includes who observed a learnt address, so that a peer on the same host does not
         // replace one that other hosts use.
         self.own_address = previous.own_address;

@@ -1,6 +1,7 @@
 //! Outgoing datagrams, and the encoding of heartbeats with what is piggybacked on them.
 
 use super::Node;
+use crate::core::context::budget::Work;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{
@@ -100,12 +101,10 @@ impl Node {
         }
         // Each update is sent a limited number of times, so none is spent on a peer that may be
         // dead.
-        if peer.is_trusted() {
-            self.membership.piggyback(
-                &mut encoder,
-                self.cx.config.retransmit,
-                self.detection.peers().len(),
-            );
+        if peer.is_trusted() && self.cx.budget.allows(Work::Updates) {
+            let before = encoder.len();
+            self.membership.piggyback(&self.cx, &mut encoder, self.detection.peers().len());
+            self.cx.budget.meter_updates(encoder.len() - before);
         }
         if surveys
             && !mesh

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Node;
+use crate::core::context::budget::Work;
 use crate::core::events::event::Event;
 use crate::core::membership::Removal;
 use crate::core::membership::slot::Slot;
@@ -139,9 +140,11 @@ impl Node {
     /// cluster before it bootstraps another.
     pub(super) fn join_absent_voters(&mut self) {
         if self.detection.schedule.seq().is_multiple_of(ABSENT_VOTER_INTERVALS) {
-            for voter in self.voting.absent_voters(&self.cx, &self.membership) {
-                self.seeds.contact_member(&mut self.cx, &self.membership, voter);
-            }
+            self.cx.within_budget(Work::Joins, |cx| {
+                for voter in self.voting.absent_voters(cx, &self.membership) {
+                    self.seeds.contact_member(cx, &self.membership, voter);
+                }
+            });
         }
     }
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::auto_voters::names_of;
 use super::{Surroundings, Voting};
+use crate::core::context::budget::Work;
 use crate::core::context::{Route, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::probing::{Prober, Reply};
@@ -114,8 +115,11 @@ impl Voting {
         // A message without a route is as good as lost, which the quorum tolerates.
         let Some((addr, tag)) = route else { return };
         let unbatched =
-            env.mass_failure.batch(env.detection.peers(), (addr, tag), envelope.message);
+            env.mass_failure.batch(env.cx, env.detection.peers(), (addr, tag), envelope.message);
         if let Some(message) = unbatched {
+            if matches!(message, Message::Inquire { .. }) {
+                env.cx.budget.charge(Work::Polls, 1);
+            }
             env.cx.send(addr, tag, &Head::Quorum(Box::new(Envelope { message, ..envelope })), &[]);
         }
     }
@@ -196,6 +200,7 @@ impl Voting {
         match env.membership.members.record(key) {
             Some(record) => {
                 Prober::probe(env.cx, route_to(record), Prober::poll_nonce(number));
+                env.cx.budget.charge(Work::Polls, 1);
             }
             None => self.quorum.handle_address_unknown(number),
         }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Surroundings, Voting};
 use crate::core::context::Context;
+use crate::core::context::budget::Work;
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::mass_failure::MassFailure;
@@ -172,6 +173,14 @@ impl Observations for LocalObservations<'_> {
             return None;
         }
         self.mass_failure.silent_since(key)
+    }
+
+    fn is_overloaded(&self) -> bool {
+        self.cx.budget.is_overloaded()
+    }
+
+    fn may_poll(&self) -> bool {
+        self.cx.budget.allows(Work::Polls)
     }
 
     fn observers(&self, subject: &Subject) -> Vec<Key> {

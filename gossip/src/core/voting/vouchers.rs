@@ -29,7 +29,10 @@ impl Voting {
 
     /// Marks the links that carry vouchers, which need the full heartbeat rate.
     pub(crate) fn assign_rates(&mut self, env: &mut Surroundings<'_>) {
-        let to_all = env.membership.is_full_mesh() && self.is_voter(env.cx);
+        // Members that want no lease get the full rate only so that voters miss them sooner.
+        let to_all = env.membership.is_full_mesh()
+            && self.is_voter(env.cx)
+            && !env.cx.budget.is_overloaded();
         let voters = if self.relies_on_vouchers() { self.voter_keys(env.cx) } else { Vec::new() };
         env.detection.assign_rates(
             env.cx,

@@ -38,6 +38,7 @@ use super::feeds::Feeds;
 use super::leases::Leases;
 use super::no_voters::NoVotersWarning;
 use super::on_eviction::OnEviction;
+use super::overload_log::OverloadLog;
 use super::platform::Platform;
 use super::storage_writer::StorageWriter;
 use super::store_thread::StoreThread;
@@ -79,6 +80,7 @@ struct Task {
     writes: WriteQueue<Call>,
     no_voters: NoVotersWarning,
     exclusions: ExclusionLog,
+    overload: OverloadLog,
     handles: Handles,
     publisher: Publisher,
     timer: WakeTimer,
@@ -177,6 +179,7 @@ impl Task {
         self.readiness.handle_timeout(&mut self.core, now);
         self.writer.handle_timeout(&mut self.core, now);
         self.exclusions.update(&self.core, now.boot);
+        self.overload.update(self.core.is_overloaded(), now.boot);
     }
 }
 

@@ -25,6 +25,7 @@ use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
 use crate::driver::no_voters::NoVotersWarning;
 use crate::driver::on_eviction::OnEviction;
+use crate::driver::overload_log::OverloadLog;
 use crate::driver::platform::Platform;
 use crate::driver::seeds::Seeds;
 use crate::driver::shared_status::SharedStatus;
@@ -143,6 +144,7 @@ pub(crate) fn start(
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         no_voters: NoVotersWarning::default(),
         exclusions: ExclusionLog::default(),
+        overload: OverloadLog::default(),
         feeds: Feeds::default(),
         readiness: TimedReadiness::default(),
         writes: WriteQueue::new(),

@@ -212,6 +212,9 @@ pub struct Counters {
     /// Refusals that were ignored because they quote no datagram that the node has sent lately.
     #[serde(skip_serializing_if = "is_zero")]
     pub refusals_unmatched: u64,
+    /// For how many microseconds congestion has made the node limit its traffic.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub overloaded_us: u64,
 }
 
 impl From<&crate::core::events::counters::Counters> for Counters {
@@ -242,6 +245,7 @@ impl From<&crate::core::events::counters::Counters> for Counters {
             refusals: counters.refusals,
             refusals_wrong: counters.refusals_wrong,
             refusals_unmatched: counters.refusals_unmatched,
+            overloaded_us: counters.overloaded_us,
         }
     }
 }

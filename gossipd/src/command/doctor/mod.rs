@@ -6,6 +6,7 @@ mod disk;
 mod finding;
 mod host;
 mod input;
+mod load;
 mod seeds;
 mod sends;
 mod state;
@@ -27,6 +28,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     findings.extend(addresses::check(&state));
     findings.extend(host::check(&state));
     findings.push(sends::check(&state));
+    findings.push(load::check(&state));
     findings.extend(cluster::check(&state));
     findings.extend(state::check(&state));
     if let Some(store) = &state.store {

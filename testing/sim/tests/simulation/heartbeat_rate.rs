@@ -28,10 +28,15 @@ fn sent(world: &mut World, host: usize) -> u64 {
 fn a_node_that_only_watches_sends_a_quarter_of_its_heartbeats_and_all_on_bad_links() {
     let (mut world, all) = (cluster(4 * INTERVAL), sent(&mut cluster(INTERVAL), 10));
     assert!(sent(&mut world, 10) <= all * 28 / 100);
-    world.network.rules.push((0, Rule::Loss(0.2)));
-    world.run_for(30 * INTERVAL);
-    assert!(sent(&mut world, 10) >= all * 9 / 10);
-    world.network.rules.clear();
+    // Outages, unlike steady loss, are not taken for congestion.
+    for _ in 0..2 {
+        world.network.rules.push((0, Rule::Partition(vec![10])));
+        world.run_for(4 * INTERVAL);
+        world.network.rules.clear();
+        let repaired = world.hosts[10].sent;
+        world.run_for(20 * INTERVAL);
+        assert!(2 * (world.hosts[10].sent - repaired) >= all * 9 / 10);
+    }
     world.run_for(40 * INTERVAL);
     assert!(sent(&mut world, 10) <= all * 28 / 100);
 }

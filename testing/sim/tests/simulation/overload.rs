@@ -1,4 +1,4 @@
-//! Nodes lack CPU time: what they do about it must not keep their machine overloaded.
+//! Nodes lack bandwidth or CPU time: what they do about it must not keep them overloaded.
 
 use std::time::Duration;
 
@@ -8,11 +8,11 @@ use gossip_sim::cpu::{Costs, Cpu};
 use gossip_sim::invariants::membership::converged;
 use gossip_sim::network::Rule;
 use gossip_sim::scale::zone::Zone;
+use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Shape, Trigger};
 use gossip_sim::world::World;
 
-fn slower(times: Nanos) -> Costs {
-    let Costs { wakeup, datagram, byte } = Costs::MEASURED;
-    Costs { wakeup: times * wakeup, datagram: times * datagram, byte: times * byte }
+fn slower(times: u32) -> Costs {
+    Costs::MEASURED.times(times.into())
 }
 
 fn cpu(world: &mut World) -> &mut Cpu {
@@ -107,4 +107,84 @@ fn a_partially_connected_node_returns_after_the_repair_although_it_is_starved() 
     world.network.rules.clear();
     starve(&mut world, 50);
     assert!(!says_partial(&world));
+}
+
+fn assert_recovers(nodes: usize, economy: bool, bottlenecks: &[Bottleneck], triggers: &[Trigger]) {
+    for voters in [0, 3] {
+        let cluster = IdleCluster::new(Shape { nodes, voters, economy, seed: 1 });
+        for &bottleneck in bottlenecks {
+            for &trigger in triggers {
+                let recovery = cluster.recovery(bottleneck, 3.0, trigger);
+                assert_eq!((recovery.check(), recovery.wrongly_dead), (Ok(()), 0), "{recovery}");
+            }
+        }
+    }
+}
+
+#[test]
+fn thirty_nodes_recover_with_three_times_their_idle_need() {
+    assert_recovers(30, false, &Bottleneck::ALL, &[Trigger::Partition, Trigger::Crash]);
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn other_clusters_recover_with_three_times_their_idle_need() {
+    for economy in [false, true] {
+        assert_recovers(5, economy, &Bottleneck::ALL, &Trigger::ALL);
+        assert_recovers(50, economy, &Bottleneck::ALL, &Trigger::ALL);
+    }
+    assert_recovers(200, false, &[Bottleneck::Link], &Trigger::ALL);
+}
+
+/// Twenty nodes that are old enough to take loss for congestion.
+fn settled() -> World {
+    let mut world = Zone::new(20, 0).cluster();
+    world.run_for(Duration::from_secs(11));
+    world
+}
+
+fn ever_overloaded(world: &World) -> Vec<usize> {
+    let was_overloaded = |&host: &usize| {
+        world.hosts[host].node.as_ref().is_some_and(|node| node.counters().overloaded_us > 0)
+    };
+    (0..world.hosts.len()).filter(was_overloaded).collect()
+}
+
+#[test]
+fn a_partition_without_a_bottleneck_overloads_no_node() {
+    let healthy = settled();
+    for cut_ms in [300, 800, 2_000] {
+        let mut world = healthy.clone();
+        world.network.rules.push((0, Rule::Partition((13..20).collect())));
+        world.run_for(Duration::from_millis(cut_ms));
+        world.network.rules.clear();
+        world.run_for(Duration::from_secs(3));
+        assert_eq!(ever_overloaded(&world), [0; 0], "{cut_ms} ms");
+    }
+}
+
+#[test]
+fn a_member_behind_a_bad_link_is_the_only_one_to_be_overloaded() {
+    let mut world = settled();
+    world.network.rules.push((0, Rule::LossTo(10, 0.4)));
+    world.network.rules.push((0, Rule::Slow(vec![10], (0..20).collect(), 150 * gossip_sim::MS)));
+    world.run_for(Duration::from_secs(2));
+    world.crash(19);
+    world.run_for(Duration::from_secs(5));
+    assert_eq!(ever_overloaded(&world), [10]);
+}
+
+#[test]
+fn lasting_loss_does_not_double_the_traffic() {
+    let sent = |world: &mut World| {
+        let before = world.network.stats.datagrams;
+        world.run_for(Duration::from_secs(5));
+        world.network.stats.datagrams - before
+    };
+    let mut world = settled();
+    let idle = sent(&mut world);
+    world.network.rules.push((0, Rule::Loss(0.3)));
+    world.run_for(Duration::from_secs(5));
+    assert!(sent(&mut world) < 2 * idle);
+    assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
 }

@@ -60,6 +60,16 @@ pub trait Observations {
         None
     }
 
+    /// Whether this node is [overloaded](crate::core::Node::is_overloaded).
+    fn is_overloaded(&self) -> bool {
+        false
+    }
+
+    /// In an overload: whether this node's traffic budget has room for an observer poll.
+    fn may_poll(&self) -> bool {
+        true
+    }
+
     /// The other observers of a subject. Empty in a full mesh, where each node observes all others.
     fn observers(&self, subject: &Subject) -> Vec<Key>;
 }

@@ -25,6 +25,8 @@ pub(crate) struct HeartbeatRate {
     full_rate_until: u64,
     /// By when the peer expects the next heartbeat.
     due: u64,
+    /// Whether this node is overloaded, and so refuses the full rate.
+    is_throttled: bool,
 }
 
 impl HeartbeatRate {
@@ -49,6 +51,22 @@ impl HeartbeatRate {
         self.full_rate_until = 0;
     }
 
+    pub(super) fn set_throttled(&mut self, is_throttled: bool) {
+        self.is_throttled = is_throttled;
+        if is_throttled {
+            self.end_full_rate();
+        }
+    }
+
+    pub(super) fn is_due(&self, seq: u64) -> bool {
+        seq >= self.due
+    }
+
+    /// The most intervals between two of the peer's heartbeats, by its newest one.
+    pub(super) fn peer_period(&self) -> u32 {
+        1 + u32::from(self.heard.map_or(0, Pace::spares))
+    }
+
     /// Decides whether to send heartbeat `seq`, and when the next is due, if this node may skip
     /// `spares` in a row. An `urgent` one is always sent and shifts no other.
     pub(super) fn schedule(
@@ -64,7 +82,11 @@ impl HeartbeatRate {
             Some(_) if seq < self.full_rate_until => Some(0),
             spares => spares,
         };
-        let agreed = spares.unwrap_or(0).min(self.heard.map_or(0, Pace::spares));
+        let accepted = match self.heard.map_or(0, Pace::spares) {
+            0 if self.is_throttled => Pace::SKIPS_MAX,
+            accepted => accepted,
+        };
+        let agreed = spares.unwrap_or(0).min(accepted);
         if seq < self.due && agreed > 0 && !urgent {
             return false;
         }

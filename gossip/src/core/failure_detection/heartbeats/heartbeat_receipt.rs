@@ -66,6 +66,7 @@ impl Detection {
             peer.rate.use_full_rate(self.schedule.seq());
         }
         self.loss.heartbeat(lost);
+        self.look_for_congestion(cx, at, beat, lost);
         cx.counters.heartbeats += 1;
         true
     }

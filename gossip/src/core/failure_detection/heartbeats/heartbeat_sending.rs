@@ -24,13 +24,22 @@ const ALIGN_INTERVALS: u64 = 32;
 /// For how long a link keeps the full rate after the node has stopped relying on vouchers. That is
 /// ten default lease lengths, because a node that has held a lease may soon want it again.
 const VOUCHER_LINK_KEPT_INTERVALS: u64 = 100;
+/// One heartbeat in so many goes ahead of other traffic, so that a rate limiter does not drop all.
+/// The number shares no factor with the four rounds of the reduced rate.
+const FIRST_ONE_IN: u64 = 3;
+
+/// What waits to be piggybacked, so that no heartbeat should be skipped.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Waiting {
+    pub(crate) updates: bool,
+    pub(crate) broadcasts: bool,
+}
 
 impl Detection {
-    /// Queues the heartbeats of the current turn, finds late peers and schedules the next turn. If
-    /// `is_urgent`, it skips no heartbeat.
-    pub(crate) fn send_heartbeats(&mut self, cx: &mut Context, is_urgent: bool) {
+    /// Queues the heartbeats of the current turn, finds late peers and schedules the next turn.
+    pub(crate) fn send_heartbeats(&mut self, cx: &mut Context, waiting: Waiting) {
         if let Some(turn) = self.schedule.take_turn(cx.now.into(), cx.config.interval) {
-            self.send_turn(cx, turn, is_urgent);
+            self.send_turn(cx, turn, waiting);
         }
         match self.schedule.next_turn(cx.config.interval) {
             Some(due) => cx.timers.set(Timer::Heartbeats, due),
@@ -39,10 +48,11 @@ impl Detection {
         self.find_late_peers(cx);
     }
 
-    fn send_turn(&mut self, cx: &mut Context, turn: Turn, is_urgent: bool) {
+    fn send_turn(&mut self, cx: &mut Context, turn: Turn, waiting: Waiting) {
         let (seq, interval) = (self.schedule.seq(), cx.config.interval);
         let skips_max = cx.config.heartbeats_spared();
         let has_few_links = self.has_few_links(skips_max);
+        let may_throttle = cx.budget.is_overloaded() && self.idle_skips(cx) > 0;
         // Without ICMP errors, an early heartbeat would reveal nothing.
         let overdue_since = if cx.config.icmp {
             cx.now.boot.checked_sub(interval + interval / OVERDUE_DIVISOR)
@@ -57,13 +67,40 @@ impl Detection {
             choose_rate(peer, seq, has_few_links, self.expects_failures);
             // Skips are counted in intervals, so both ends must have the same.
             let may_skip = skips_max > 0 && peer.silence.detector.interval() == interval;
-            let must_send = is_urgent || is_overdue(peer, overdue_since);
+            peer.rate.set_throttled(may_throttle && !needs_full_rate(peer));
+            let is_early = !may_throttle && (waiting.updates || is_overdue(peer, overdue_since));
+            // Broadcasts have their own limit.
+            let is_metered = !waiting.broadcasts || peer.rate.is_due(seq);
+            let must_send = is_early || waiting.broadcasts;
             let is_due =
                 peer.rate.schedule(seq, self.wall_offset, may_skip.then_some(skips_max), must_send);
             if is_due {
-                cx.outbox.push(Outgoing::Heartbeat(peer.instance, seq));
+                queue_heartbeat(cx, peer, seq);
+                if is_metered {
+                    cx.budget.meter_heartbeat();
+                }
             }
         }
+    }
+
+    /// The heartbeats that this node would send in an interval if all its peers were healthy.
+    pub(crate) fn idle_heartbeats(&self, cx: &Context) -> f64 {
+        let reduced = 1.0 / f64::from(self.idle_skips(cx) + 1);
+        let mut heartbeats = 0.0;
+        for peer in self.peers.iter() {
+            if needs_full_rate(peer) {
+                heartbeats += 1.0;
+            } else if peer.neighbour {
+                heartbeats += reduced;
+            }
+        }
+        heartbeats
+    }
+
+    /// How many heartbeats in a row it would skip then.
+    fn idle_skips(&self, cx: &Context) -> u8 {
+        let skips = cx.config.heartbeats_spared();
+        if self.peers.neighbours().count() < 2 * usize::from(skips) { 0 } else { skips }
     }
 
     /// Whether this node has too few healthy links to skip heartbeats on them.
@@ -117,6 +154,23 @@ impl Detection {
         self.schedule.seq() >= self.rates_seq + VOUCHER_LINK_KEPT_INTERVALS
             && self.peers.iter().any(|peer| peer.rate.carries_vouchers())
     }
+}
+
+/// A rate limiter drops the end of a burst, and only lost heartbeats reveal that. So most of those
+/// on which no lease depends go last.
+fn queue_heartbeat(cx: &mut Context, peer: &mut Peer, seq: u64) {
+    let heartbeat = Outgoing::Heartbeat(peer.instance, seq);
+    if needs_full_rate(peer) || seq.is_multiple_of(FIRST_ONE_IN) {
+        cx.outbox.push(heartbeat);
+    } else {
+        cx.outbox.push_last(heartbeat);
+    }
+    peer.acks.note_sent(seq);
+}
+
+/// Whether a lease may depend on each heartbeat of this link.
+fn needs_full_rate(peer: &Peer) -> bool {
+    peer.rate.carries_vouchers() || (peer.is_heard() && peer.rate.wants_vouchers())
 }
 
 /// Whether a peer is considered for heartbeat `seq` at all.

@@ -5,6 +5,7 @@
 //! observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
 mod address_choice;
+mod congestion;
 mod connectivity;
 mod detector;
 mod former_links;
@@ -36,6 +37,7 @@ pub(crate) use self::connectivity::{BAD_LINKS_MIN, UNACKNOWLEDGED_INTERVALS};
 use self::former_links::FormerLinks;
 pub(crate) use self::heartbeat_receipt::{TrustChange, written_after};
 use self::heartbeat_schedule::Schedule;
+pub(crate) use self::heartbeat_sending::Waiting;
 use self::local_health::LocalHealth;
 pub use self::local_health::read_delay_max;
 use self::loss_rate::LossRate;
@@ -85,7 +87,6 @@ impl Detection {
     /// Runs once per interval, after the heartbeats have been queued.
     pub(crate) fn tick(&mut self, cx: &Context) {
         self.local_health.recover();
-        self.suspicions.refill();
         self.catch_ups = 0;
         self.expire_guests(cx);
         self.align_rounds(cx);
@@ -97,6 +98,7 @@ impl Detection {
     /// Subtracts a local pause from every peer's silence.
     pub(crate) fn handle_local_pause(&mut self, cx: &mut Context, late: Duration) {
         self.local_health.handle_local_pause(cx.now.boot, late, cx.config.interval);
+        cx.budget.note_pause(late.div_duration_f64(cx.config.interval));
         cx.counters.pauses += 1;
         let late_us = u64::try_from(late.as_micros()).unwrap_or(u64::MAX);
         cx.counters.paused_us = cx.counters.paused_us.saturating_add(late_us);
@@ -172,6 +174,11 @@ impl Detection {
     pub(crate) fn lacks_neighbours(&self) -> bool {
         self.trusted().count() < 2
             && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
+    }
+
+    /// Whether this node lacks CPU time or bandwidth, so that all its links may look bad.
+    pub(crate) fn is_starved(&self, cx: &Context) -> bool {
+        self.local_health.is_starved() || cx.budget.is_overloaded()
     }
 
     /// Whether so many datagrams are lost that long exchanges seldom succeed.

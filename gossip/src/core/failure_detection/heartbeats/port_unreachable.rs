@@ -12,6 +12,7 @@ use std::time::Duration;
 use super::Detection;
 use super::peer::Peer;
 use super::silence_probes::relay_timeout;
+use crate::core::context::budget::Work;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::failure_detection::probing::Prober;
 use crate::core::types::identity::InstanceId;
@@ -21,13 +22,7 @@ use crate::wire::{Minor, Tag};
 impl Detection {
     /// Handles the refusal of a datagram that this node `sent` to `to`. Returns false if refusals
     /// from there are not believed.
-    pub(crate) fn on_refusal(
-        &mut self,
-        cx: &mut Context,
-        prober: &mut Prober,
-        to: SocketAddr,
-        sent: Duration,
-    ) -> bool {
+    pub(crate) fn on_refusal(&mut self, cx: &mut Context, to: SocketAddr, sent: Duration) -> bool {
         let mut is_believed = true;
         // A process that was replaced at its address stays a peer until it is evicted, so there may
         // be several.
@@ -42,7 +37,7 @@ impl Detection {
                 is_believed = false;
             } else if sent >= peer.silence.last_contact() {
                 let is_first = peer.refusals.nonce().is_none();
-                self.start_refusal_check(cx, prober, at);
+                self.start_refusal_check(cx, at);
                 self.peers[at].refusals.note_refusal(sent, is_first);
                 self.conclude_refusal_check(cx, at);
             }
@@ -52,8 +47,8 @@ impl Detection {
 
     /// Probes a neighbour directly and through relays, unless that was done in this
     /// silence.
-    pub(super) fn start_refusal_check(&mut self, cx: &mut Context, prober: &mut Prober, at: usize) {
-        let (now, peer, peers) = (cx.now.boot, &self.peers[at], self.peers.len());
+    pub(super) fn start_refusal_check(&mut self, cx: &mut Context, at: usize) {
+        let (now, peer) = (cx.now.boot, &self.peers[at]);
         if !cx.config.icmp
             || peer.is_reported_twice()
             || peer.refusals.nonce().is_some()
@@ -65,8 +60,7 @@ impl Detection {
         if !peer.is_heard() && !self.trusted().any(can_report) {
             return;
         }
-        let is_allowed = prober.reserve_probe(peers);
-        if !is_allowed {
+        if !cx.budget.allows(Work::Probes) {
             return;
         }
         let nonce = Prober::random_nonce(cx);
@@ -81,12 +75,10 @@ impl Detection {
         let needs_relay = !relays.is_empty();
         let mut pending = Vec::new();
         for relay in relays {
-            let is_sent =
-                prober.probe_port_through(cx, (relay.route(), relay.reads), peer.key, nonce, peers);
-            if is_sent {
-                pending.push(relay.instance);
-            }
+            Prober::probe_port_through(cx, (relay.route(), relay.reads), peer.key, nonce);
+            pending.push(relay.instance);
         }
+        cx.budget.charge(Work::Probes, 1 + pending.len());
         let deadline = now + relay_timeout(peer, cx.config.interval);
         self.peers[at].refusals.start(nonce, now, needs_relay, pending, deadline);
         self.set_timer(cx);

@@ -6,6 +6,7 @@ use super::Detection;
 use super::local_health::read_delay_max;
 use super::peer::Peer;
 use crate::core::context::Context;
+use crate::core::context::budget::Work;
 use crate::core::failure_detection::probing::{Prober, Reply};
 use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 
@@ -64,15 +65,14 @@ pub(super) fn relay_timeout(peer: &Peer, interval: Duration) -> Duration {
 
 impl Detection {
     /// Sends a round of probes to a silent peer, if one is due. Returns when the next is, or when
-    /// the relays time out.
+    /// the relays time out. `None` if the budget postpones the round.
     pub(super) fn probe_silent_peer(
         &mut self,
         cx: &mut Context,
-        prober: &mut Prober,
         at: usize,
         uses_relays: bool,
-    ) -> Duration {
-        let (now, interval, peers) = (cx.now.boot, cx.config.interval, self.peers.len());
+    ) -> Option<Duration> {
+        let (now, interval) = (cx.now.boot, cx.config.interval);
         let fresh = Prober::random_nonce(cx);
         let peer = &mut self.peers[at];
         let relay_wait = relay_timeout(peer, interval);
@@ -81,21 +81,24 @@ impl Detection {
         let is_urgent = peer.is_trusted() && !peer.is_reported_twice();
         let gap =
             if is_urgent { reply_timeout(peer, interval) } else { REPROBE_INTERVALS * interval };
-        let uses_relays = uses_relays && !peer.is_reported();
+        let uses_relays = uses_relays && !peer.is_reported() && !cx.budget.is_overloaded();
         let (route, instance, target) = (peer.route(), peer.instance, peer.key);
 
         let probes = peer.probes.get_or_insert_default();
         probes.count_failed_relays(now, relay_wait, self.loss.relay_evidence());
         let next_round = probes.next_round(gap);
         if now < next_round {
-            return next_round.min(probes.relays_due(relay_wait));
+            return Some(next_round.min(probes.relays_due(relay_wait)));
         }
-        // When many peers are silent at once, the budget runs out, and only heartbeats decide about
-        // the rest.
-        let is_allowed = prober.reserve_probe(peers);
-        if !is_allowed {
-            return (now + gap).min(probes.relays_due(relay_wait));
+        let work = if peer.judgement.stated() == Opinion::Suspect {
+            Work::LinkTests
+        } else {
+            Work::Probes
+        };
+        if !cx.budget.allows(work) {
+            return None;
         }
+        cx.budget.charge(work, 1);
         let nonce = probes.start_round(now, fresh);
         let mut relays_due = probes.relays_due(relay_wait);
         peer.silence.detector.on_probe_sent(now);
@@ -106,24 +109,20 @@ impl Detection {
             let (relays, candidates) = self.pick_relays(cx, instance, |_| true);
             let mut asked = 0;
             for relay in relays {
-                let is_sent = prober.probe_through(cx, relay.route(), target, nonce, peers);
-                asked += u32::from(is_sent);
+                Prober::probe_through(cx, relay.route(), target, nonce);
+                asked += 1;
             }
+            cx.budget.charge(work, asked as usize);
             let probes = self.peers[at].probes.get_or_insert_default();
             probes.on_indirect_probes(now, asked, candidates);
             relays_due = probes.relays_due(relay_wait);
         }
-        (now + gap).min(relays_due)
+        Some((now + gap).min(relays_due))
     }
 
     /// Probes the trusted neighbours that another observer suspects, even if they are not late
     /// here.
-    pub(crate) fn handle_suspicions(
-        &mut self,
-        cx: &mut Context,
-        prober: &mut Prober,
-        opinions: &Opinions,
-    ) {
+    pub(crate) fn handle_suspicions(&mut self, cx: &mut Context, opinions: &Opinions) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         for doubt in opinions.doubts.iter() {
             let Some(at) = self.peers.position_of_key(doubt.target) else { continue };
@@ -135,7 +134,7 @@ impl Detection {
                 // The peer may have been heard until now. But its silence must count from now on,
                 // also if this node gets no ICMP.
                 peer.silence.cut_skip(now);
-                self.start_refusal_check(cx, prober, at);
+                self.start_refusal_check(cx, at);
                 continue;
             }
             let is_judged = peer.neighbour && peer.is_heard() && !peer.silence.is_pausing(now);

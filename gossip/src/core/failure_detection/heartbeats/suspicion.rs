@@ -17,7 +17,6 @@ use super::silence_probes::{
 use super::{Detection, DetectorReading};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
-use crate::core::failure_detection::probing::Prober;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
@@ -42,6 +41,9 @@ const EXAMINATIONS_PER_INTERVAL: u32 = 16;
 /// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a
 /// slow network is the likelier cause.
 const SHARED_LATENESS_DELAYS: u32 = 6;
+/// An overloaded node probes a neighbour only when so many further heartbeats are missing. Probing
+/// after each loss would use up its budget.
+const OVERLOAD_HEARTBEATS: u32 = 3;
 
 /// Scheduling.
 impl Detection {
@@ -90,13 +92,13 @@ impl Detection {
     }
 
     /// Examines the neighbours that are due.
-    pub(crate) fn on_timeout(&mut self, cx: &mut Context, prober: &mut Prober) {
+    pub(crate) fn on_timeout(&mut self, cx: &mut Context) {
         let now = cx.now.boot;
         if now >= self.local_health.quiet_until() {
             for at in 0..self.peers.len() {
                 self.conclude_refusal_check(cx, at);
                 if self.peers[at].neighbour && self.peers[at].examine_at <= now {
-                    let next = self.examine(cx, prober, at);
+                    let next = self.examine(cx, at);
                     self.peers[at].examine_at =
                         next.max(now + cx.config.interval / EXAMINATIONS_PER_INTERVAL);
                 }
@@ -108,7 +110,7 @@ impl Detection {
 
 /// Examining one neighbour. Each method returns when to examine it again.
 impl Detection {
-    fn examine(&mut self, cx: &mut Context, prober: &mut Prober, at: usize) -> Duration {
+    fn examine(&mut self, cx: &mut Context, at: usize) -> Duration {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let peer = &mut self.peers[at];
         if let Some(until) = peer.silence.paused_until() {
@@ -129,6 +131,14 @@ impl Detection {
 
         let peer = &mut self.peers[at];
         let limit = peer.silence.reaches(cx.config.silence_max);
+        if cx.budget.is_overloaded() {
+            let missed = (1 + OVERLOAD_HEARTBEATS * peer.rate.peer_period()) * interval;
+            let probe_at = peer.silence.reaches(missed).min(limit);
+            if now < probe_at {
+                // The overload may end before that.
+                return probe_at.min(now + interval);
+            }
+        }
         let phi = peer.silence.detector.phi(now);
         let misses_heartbeat =
             now >= first_probe_at(peer, interval) && peer.silence.detector.unheard(now) >= LATE_PHI;
@@ -148,7 +158,14 @@ impl Detection {
         } else {
             // A doubted peer may be reachable only through relays.
             let uses_relays = phi >= cx.config.probe_threshold || !peer.is_trusted();
-            self.probe_silent_peer(cx, prober, at, uses_relays)
+            match self.probe_silent_peer(cx, at, uses_relays) {
+                Some(next_probe) => next_probe,
+                // A probe that was not sent is no evidence. The random wait lets peers take turns.
+                None if now < limit => {
+                    return (now + interval.mul_f64(0.5 + cx.rng.unit())).min(limit);
+                }
+                None => now,
+            }
         };
 
         let due = self.judgement_due(cx, &self.peers[at], next_probe).min(limit);
@@ -314,6 +331,13 @@ impl Detection {
                 .reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
         };
         let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
+        if cx.budget.is_overloaded() && !peer.is_reported_twice() {
+            // No relays are asked, and the budget stretches the rounds, so they are counted.
+            if probes.map_or(0, ProbeRounds::unanswered) > self.probes_needed() {
+                return direct_fail_at;
+            }
+            return next_probe.max(cx.now.boot + Duration::from_nanos(1));
+        }
         if peer.is_reported() {
             // The relays of another observer have failed already.
             return direct_fail_at;

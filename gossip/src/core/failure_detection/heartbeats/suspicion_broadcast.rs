@@ -9,6 +9,7 @@ use std::time::Duration;
 use super::Detection;
 use super::local_health::read_delay_max;
 use crate::core::context::Context;
+use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinions;
@@ -17,23 +18,11 @@ use crate::wire::{Head, Item};
 /// The most queued suspicions: about as many as fit in one datagram. The excess is piggybacked on
 /// heartbeats.
 const WAITING_MAX: usize = 32;
-/// The most broadcasts in a burst. The sustained rate is one per interval, which at worst doubles
-/// the node's datagrams. A few crashes in a row stay far below this.
-const BURST_MAX: usize = 24;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct SuspicionBroadcast {
     waiting: Vec<Queued>,
     not_before: Duration,
-    /// The recent broadcasts.
-    sent: usize,
-}
-
-impl SuspicionBroadcast {
-    /// Allows one more broadcast. Called once per interval.
-    pub(super) fn refill(&mut self) {
-        self.sent = self.sent.saturating_sub(1);
-    }
 }
 
 #[derive(Debug, Clone)]
@@ -70,10 +59,10 @@ impl Detection {
     /// Sends the queued suspicions, or drops them if something else has `replaced` them.
     pub(crate) fn flush_suspicions(&mut self, cx: &mut Context, replaced: bool) {
         let waiting = std::mem::take(&mut self.suspicions.waiting);
-        if replaced || self.suspicions.sent >= BURST_MAX {
+        // In an overload, stale opinions keep arriving as first suspicions. Heartbeats carry them.
+        if replaced || cx.budget.is_overloaded() {
             return;
         }
-        self.suspicions.sent += 1;
         // The other observers' suspicions arrive within this time, and then share a datagram.
         self.suspicions.not_before = cx.now.boot + read_delay_max(cx.config.interval) / 4;
         for peer in self.trusted() {
@@ -83,7 +72,10 @@ impl Detection {
                     items.push(Item::Opinions(queued.opinions.clone()));
                 }
             }
-            cx.send_all(peer.addr, peer.instance.tag(), &Head::Delta, &items, 1);
+            // A peer that the budget leaves out gets them with a heartbeat.
+            cx.within_budget(Work::Suspicions, |cx| {
+                cx.send_all(peer.addr, peer.instance.tag(), &Head::Delta, &items, 1);
+            });
         }
     }
 }

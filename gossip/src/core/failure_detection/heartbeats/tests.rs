@@ -5,7 +5,7 @@ use crate::config::Config;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::context::timers::Timer;
-use crate::core::failure_detection::probing::{Prober, Reply};
+use crate::core::failure_detection::probing::Reply;
 use crate::core::types::opinion::{Doubt, Doubts, Level, Opinion, Opinions};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::wire::{self, Count, Head, Heartbeat, HeartbeatInterval, Micros, Tag};
@@ -16,16 +16,12 @@ const INTERVAL: Duration = Duration::from_millis(100);
 struct Observer {
     cx: Context,
     detection: Detection,
-    prober: Prober,
 }
 
 impl Observer {
     fn of(peers: std::ops::RangeInclusive<u8>) -> Self {
-        let mut observer = Self {
-            cx: context(1, &Config::builder("watch")),
-            detection: Detection::default(),
-            prober: Prober::default(),
-        };
+        let mut observer =
+            Self { cx: context(1, &Config::builder("watch")), detection: Detection::default() };
         for number in peers {
             observer.detection.add_peer(&observer.cx, &record(number), true);
         }
@@ -60,7 +56,7 @@ impl Observer {
         while let Some(at) = self.cx.timers.next().filter(|&at| at < next) {
             self.cx.now.boot = at;
             self.cx.timers.unset(Timer::Detection);
-            self.detection.on_timeout(&mut self.cx, &mut self.prober);
+            self.detection.on_timeout(&mut self.cx);
         }
         self.cx.now.boot = next;
         self.detection.schedule.next(self.cx.now.into(), INTERVAL);
@@ -68,7 +64,11 @@ impl Observer {
             self.beat(number, seq);
         }
         self.detection.find_late_peers(&mut self.cx);
-        self.prober.tick(self.detection.peers.len());
+        self.cx.budget.tick(
+            self.detection.idle_heartbeats(&self.cx),
+            self.detection.peers.len(),
+            false,
+        );
         self.detection.tick(&self.cx);
     }
 
@@ -157,8 +157,8 @@ fn a_peer_that_another_observer_suspects_is_probed_before_it_is_late() {
         version: Version::FIRST,
         doubts: Doubts::sorted(vec![doubt]),
     };
-    observer.detection.handle_suspicions(&mut observer.cx, &mut observer.prober, &opinions);
-    observer.detection.on_timeout(&mut observer.cx, &mut observer.prober);
+    observer.detection.handle_suspicions(&mut observer.cx, &opinions);
+    observer.detection.on_timeout(&mut observer.cx);
     assert!(observer.probes().iter().any(|&(_, to)| to == addr(5)));
     assert_eq!(observer.changes(), [], "another observer's suspicion is no proof");
     observer.pass_with_a_silent_one(100..105, false);
@@ -202,7 +202,7 @@ fn a_local_pause_does_not_count_as_silence() {
     let pause = 20 * INTERVAL;
     observer.cx.now.boot += pause;
     observer.detection.handle_local_pause(&mut observer.cx, pause);
-    observer.detection.on_timeout(&mut observer.cx, &mut observer.prober);
+    observer.detection.on_timeout(&mut observer.cx);
     (120..130).for_each(|seq| observer.pass(seq, 2..=5));
     assert_eq!(observer.changes(), []);
     assert_eq!(observer.cx.counters.pauses, 1);
@@ -247,7 +247,7 @@ fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
         judgement.recover(cx.now.boot, INTERVAL);
         cx.now.boot += INTERVAL + late;
         detection.find_late_peers(&mut cx);
-        detection.on_timeout(&mut cx, &mut Prober::default());
+        detection.on_timeout(&mut cx);
         assert_eq!(detection.peers[at].judgement.is_recovering(), is_recovering, "{late:?}");
     }
 }

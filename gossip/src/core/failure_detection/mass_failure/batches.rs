@@ -13,8 +13,14 @@ pub(super) struct Batches(Vec<(Route, Vec<Message>)>);
 impl MassFailure {
     /// Holds a message back for [`send_batches`](Self::send_batches), or returns it if it has to go
     /// alone.
-    pub(crate) fn batch(&mut self, peers: &Peers, to: Route, message: Message) -> Option<Message> {
-        if !self.is_active() || !Batch::takes(&message) {
+    pub(crate) fn batch(
+        &mut self,
+        cx: &Context,
+        peers: &Peers,
+        to: Route,
+        message: Message,
+    ) -> Option<Message> {
+        if !(self.is_active() || cx.budget.is_overloaded()) || !Batch::takes(&message) {
             return Some(message);
         }
         // Only of a peer is it known that it can read a batch.

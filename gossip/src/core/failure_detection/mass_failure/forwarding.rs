@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::MassFailure;
 use crate::core::context::Context;
+use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::failure_detection::heartbeats::peer::{Peer, Peers};
 use crate::core::types::identity::Key;
@@ -49,18 +50,30 @@ impl MassFailure {
     /// Sends the queued reports to the group of neighbours whose turn it is. Called at
     /// [`Timer::Reports`].
     pub(crate) fn forward_reports(&mut self, cx: &mut Context, peers: &Peers) {
+        if !cx.budget.allows(Work::Suspicions) {
+            return cx.timers.set(Timer::Reports, cx.now.boot + cx.config.interval);
+        }
         let due = self.forwarder.flush(cx);
         let group = self.forwarder.flushes % GROUPS;
-        for peer in peers.neighbours() {
-            if peer.instance.0 % GROUPS == group && peer.reads >= Minor::REPORTS {
-                send(cx, peer, &due);
+        cx.within_budget(Work::Suspicions, |cx| {
+            for peer in peers.neighbours() {
+                if peer.instance.0 % GROUPS == group && peer.reads >= Minor::REPORTS {
+                    send(cx, peer, &due);
+                }
             }
-        }
+        });
     }
 }
 
 impl Forwarder {
     pub(super) fn push(&mut self, cx: &mut Context, report: FailureReport, is_urgent: bool) {
+        // A report and its refutation would chase each other if both were still forwarded.
+        let subject = report.subject.0;
+        self.queue
+            .extract_if((subject, None)..=(subject, Some(u32::MAX)), |_, older| {
+                older.report.suspicion.is_some() != report.suspicion.is_some()
+            })
+            .for_each(drop);
         self.queue.insert(
             queue_key(report),
             Queued { report, senders: Vec::new(), is_urgent, groups: 0 },

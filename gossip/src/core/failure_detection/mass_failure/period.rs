@@ -85,7 +85,7 @@ impl Period {
 
 /// For how long a reported member awaits its verdict.
 pub(super) fn verdict_time(cx: &Context) -> Duration {
-    cx.deaf_after + VERDICT_INTERVALS * cx.config.interval
+    cx.deaf_after + VERDICT_INTERVALS * cx.budget.slowdown() * cx.config.interval
 }
 
 fn allows_reports(membership: &Membership) -> bool {

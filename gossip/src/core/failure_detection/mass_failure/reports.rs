@@ -97,7 +97,12 @@ impl MassFailure {
         // one interval more.
         let blocked =
             if observer == cx.key { REFUTED_KEPT_INTERVALS + 1 } else { REFUTED_BLOCKS_INTERVALS };
-        let is_accepted = membership.add_report(cx, observer, doubt, blocked * cx.config.interval);
+        let is_accepted = membership.add_report(
+            cx,
+            observer,
+            doubt,
+            blocked * cx.budget.slowdown() * cx.config.interval,
+        );
         if !is_accepted {
             return false;
         }
@@ -155,10 +160,30 @@ impl MassFailure {
         }
     }
 
+    /// Much was lost before an overload was noticed. So all reports are forwarded once more, and the
+    /// missed probes of members that nobody has reported do not count.
+    pub(crate) fn on_overload(&mut self, cx: &mut Context, membership: &Membership) {
+        let members = &membership.members;
+        self.sweep.drop_unreported(members);
+        for (subject, entry) in members.reported() {
+            for (observer, doubt) in entry.suspicions() {
+                if let (Some(subject), Some(by)) =
+                    (members.tag_of(subject), members.tag_of(*observer))
+                {
+                    self.forwarder.push(
+                        cx,
+                        FailureReport { subject, suspicion: Some((by, doubt.level)) },
+                        false,
+                    );
+                }
+            }
+        }
+    }
+
     /// Drops the reports and refutations whose time is up.
     pub(super) fn expire_reports(&mut self, cx: &mut Context, membership: &mut Membership) {
         let report_kept = verdict_time(cx) + KEPT_INTERVALS * cx.config.interval;
-        let refutation_kept = REFUTED_KEPT_INTERVALS * cx.config.interval;
+        let refutation_kept = REFUTED_KEPT_INTERVALS * cx.budget.slowdown() * cx.config.interval;
         let mut expired = Vec::new();
         for (subject, entry) in membership.members.reports().iter() {
             let kept = if entry.is_refuted() { refutation_kept } else { report_kept };

@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use super::{MassFailure, thresholds};
+use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::context::{Context, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
@@ -48,6 +49,8 @@ const MISSES_IF_SILENT: u32 = 3;
 /// For how long after the first probe a voter waits for reports, before it polls the observers
 /// instead. It is the time that those misses take.
 const UNSURE_INTERVALS: u32 = 6;
+/// In an overload they take seconds, and polls would cost ten times as much.
+const UNSURE_IN_OVERLOAD_INTERVALS: u32 = 150;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sweep {
@@ -148,11 +151,13 @@ impl MassFailure {
     /// `None` if its observers have to be polled.
     pub(crate) fn sweep_opinion(&self, cx: &Context, key: Key) -> Option<(Opinion, Duration)> {
         let (now, probed) = (cx.now.boot, self.sweep.probed.get(&key)?);
+        let unsure_intervals =
+            if cx.budget.is_overloaded() { UNSURE_IN_OVERLOAD_INTERVALS } else { UNSURE_INTERVALS };
         if probed.is_suspected {
             // The member may have come back since the last probe that it missed, so that time is no
             // silence (D7).
             Some((Opinion::Suspect, now.saturating_sub(probed.silence)))
-        } else if self.is_active() && now < probed.since + UNSURE_INTERVALS * cx.config.interval {
+        } else if self.is_active() && now < probed.since + unsure_intervals * cx.config.interval {
             Some((Opinion::Unsure, now))
         } else {
             None
@@ -181,6 +186,10 @@ impl Sweep {
         self.probed.remove(&key);
     }
 
+    pub(super) fn drop_unreported(&mut self, members: &Members) {
+        self.probed.retain(|&key, _| members.reports().count(key) > 0);
+    }
+
     fn is_needed(&self, now: Duration, members: &Members) -> bool {
         now < self.all_until || members.reported().next().is_some()
     }
@@ -200,18 +209,21 @@ impl Sweep {
     /// being probed, nor the reverse. So repetitions get half of the room first, and then whatever
     /// first probes leave over.
     fn send_probes(&mut self, cx: &mut Context, members: &Members, detection: &Detection) {
-        let mut sent = self.probe_again(cx, members, PROBES_PER_STEP / 2);
+        let half = PROBES_PER_STEP.min(cx.budget.room(Work::Sweep)) / 2;
+        let room = 2 * half;
+        let mut sent = self.probe_again(cx, members, half);
 
         let now = cx.now.boot;
         if now < self.all_until && self.pass.is_none() && now >= self.next_pass {
             self.pass = Some(Key(0));
-            self.next_pass = now + PASS_INTERVALS * cx.config.interval;
+            self.next_pass = now + PASS_INTERVALS * cx.budget.slowdown() * cx.config.interval;
         }
         let mut reported = members.reported();
-        while sent < PROBES_PER_STEP {
-            // Reported members come before the others.
+        while sent < room {
+            // Reported members come before the others. In an overload, so do all repetitions.
             let next = match reported.next() {
                 Some((key, _)) => Some(key),
+                None if cx.budget.is_overloaded() && self.is_repetition_due(cx) => None,
                 None => self.next_in_pass(cx, members),
             };
             let Some(key) = next else { break };
@@ -222,7 +234,13 @@ impl Sweep {
                 sent += 1;
             }
         }
-        self.probe_again(cx, members, PROBES_PER_STEP - sent);
+        sent += self.probe_again(cx, members, room - sent);
+        cx.budget.charge(Work::Sweep, sent);
+    }
+
+    fn is_repetition_due(&self, cx: &Context) -> bool {
+        let gap = GAP_INTERVALS * cx.config.interval;
+        self.by_last_probe.front().is_some_and(|&(last, _)| cx.now.boot >= last + gap)
     }
 
     /// The next member in the pass through all members, if there is a pass.
@@ -314,7 +332,10 @@ impl Sweep {
             probed.follow_reports(cx, entry);
             let misses_needed =
                 if entry.rests_on_silence() { MISSES_IF_REPORTED } else { MISSES_IF_SILENT };
-            if entry.is_reported_twice() && probed.misses >= misses_needed && !probed.is_suspected {
+            if entry.is_reported_twice()
+                && probed.misses >= misses_needed + further_misses(cx)
+                && !probed.is_suspected
+            {
                 probed.is_suspected = true;
                 has_found = true;
             }
@@ -337,7 +358,10 @@ impl Sweep {
         let members = &membership.members;
         let mut candidates = Vec::new();
         for (&key, probed) in &self.probed {
-            if probed.is_silent() && !probed.is_suspected && !members.reports().is_refuted(key) {
+            if probed.misses >= MISSES_IF_SILENT + further_misses(cx)
+                && !probed.is_suspected
+                && !members.reports().is_refuted(key)
+            {
                 candidates.push(key);
             }
         }
@@ -362,6 +386,12 @@ impl Sweep {
         detection.neighbour(observer).map(Peer::opinion) == Some(Opinion::Suspect)
             || self.probed.get(&observer).is_some_and(Probed::is_silent)
     }
+}
+
+/// An overloaded voter suspects a member only when its silence is nearly long enough for an eviction.
+/// Its own link may have lost the probes, and each restoration would take a view.
+fn further_misses(cx: &Context) -> u32 {
+    if cx.budget.is_overloaded() { 2 } else { 0 }
 }
 
 impl Probed {

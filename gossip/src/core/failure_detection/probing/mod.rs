@@ -11,19 +11,17 @@
 //! The prober has no timer, and never decides that a member is down. Its callers choose when to
 //! probe and through which relays, and compare the nonces of the replies.
 //!
-//! Indirect probes, and the direct ones for a suspicion, are limited by a [budget](budget). The
-//! other callers limit their direct probes themselves, and those without a nonce their indirect
-//! ones too.
+//! The callers also charge their probes to the [budget](crate::core::context::budget), since a
+//! probe that is postponed must not count as unanswered.
 
-mod budget;
 mod relay;
 
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use self::budget::Budget;
 pub(crate) use self::relay::PeerTable;
 use self::relay::RelayedProbes;
+use crate::core::context::budget::Work;
 use crate::core::context::{Context, Route};
 use crate::core::membership::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
@@ -39,17 +37,11 @@ pub(crate) const PASSED_ON_NONCE: Tag = Tag(RANDOM_BIT - 2);
 /// The nonce with which a node says that it has just had an outage.
 pub(crate) const OUTAGE_NONCE: Tag = Tag(RANDOM_BIT - 3);
 
-/// The budget for evicted nodes is that of so many peers. It covers the link tests of 160.
-const EVICTED_PEERS: usize = 16;
-
 /// Set in every random nonce. Voters number their polls from one, so the two kinds never collide.
 const RANDOM_BIT: u32 = 1 << 31;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Prober {
-    budget: Budget,
-    /// A whole zone may be evicted, and have only this node as a relay.
-    evicted_budget: Budget,
     relayed: RelayedProbes,
 }
 
@@ -62,8 +54,7 @@ pub(crate) struct Reply {
     pub(crate) relay: Option<Route>,
 }
 
-/// Sending. `peers` is the number of nodes to which this one sends heartbeats, on which the budget
-/// depends.
+/// Sending.
 impl Prober {
     /// A nonce that tells the replies to one series of probes from replays and from older replies.
     pub(crate) fn random_nonce(cx: &mut Context) -> Tag {
@@ -81,55 +72,21 @@ impl Prober {
         cx.send(addr, tag, &Head::Ping { nonce, origin: cx.key }, &[]);
     }
 
-    /// Takes one direct probe from the budget. Returns false if none is left.
-    pub(crate) fn reserve_probe(&mut self, peers: usize) -> bool {
-        self.budget.spend_direct(peers)
-    }
-
-    /// Asks a relay to probe `target`. Returns false if the budget does not allow that.
-    pub(crate) fn probe_through(
-        &mut self,
-        cx: &mut Context,
-        (addr, tag): Route,
-        target: Key,
-        nonce: Tag,
-        peers: usize,
-    ) -> bool {
-        let is_allowed = self.budget.spend_indirect(peers);
-        if is_allowed {
-            cx.send(addr, tag, &Head::Probe { nonce, target }, &[]);
-        }
-        is_allowed
+    /// Asks a relay to probe `target`.
+    pub(crate) fn probe_through(cx: &mut Context, (addr, tag): Route, target: Key, nonce: Tag) {
+        cx.send(addr, tag, &Head::Probe { nonce, target }, &[]);
     }
 
     /// The same, and the relay is also to report an ICMP error, if the wire version that it `reads`
     /// has that request.
     pub(crate) fn probe_port_through(
-        &mut self,
         cx: &mut Context,
         ((addr, tag), reads): (Route, Minor),
         target: Key,
         nonce: Tag,
-        peers: usize,
-    ) -> bool {
-        let is_allowed = self.budget.spend_indirect(peers);
-        if is_allowed {
-            let request = Item::More(More::ReportRefusal);
-            cx.write(addr, tag, reads, &Head::Probe { nonce, target }, |to| to.push(&request));
-        }
-        is_allowed
-    }
-
-    /// Asks a relay to probe `target`, outside the budget. That depends on the peers, of which a
-    /// node with bad links has few.
-    pub(crate) fn probe_through_unlimited(cx: &mut Context, (addr, tag): Route, target: Key) {
-        cx.send(addr, tag, &Head::Probe { nonce: NO_NONCE, target }, &[]);
-    }
-
-    /// Refills the budget. Called once per interval.
-    pub(crate) fn tick(&mut self, peers: usize) {
-        self.budget.refill(peers);
-        self.evicted_budget.refill(EVICTED_PEERS);
+    ) {
+        let request = Item::More(More::ReportRefusal);
+        cx.write(addr, tag, reads, &Head::Probe { nonce, target }, |to| to.push(&request));
     }
 }
 
@@ -162,12 +119,10 @@ impl Prober {
             Head::Probe { nonce, target } => {
                 // Only members are served, so that strangers cannot direct this node's traffic.
                 let origin = members.by_instance(frame.from)?;
-                // A request for an unknown target uses up the budget too.
-                let is_allowed = self.budget.spend_relayed(peers.len());
                 let target = &members.listed(target)?.record;
-                if is_allowed {
+                cx.within_budget(Work::Relaying, |cx| {
                     self.relayed.relay(cx, (origin, sender), target, nonce, items);
-                }
+                });
             }
             Head::Pong { nonce, origin } => {
                 self.relayed.forward_reply(cx, (members, peers), origin, frame.from, nonce);
@@ -184,10 +139,9 @@ impl Prober {
         prober: (SocketAddr, InstanceId),
         target: &Record,
     ) {
-        let is_allowed = self.evicted_budget.spend_relayed(EVICTED_PEERS);
-        if is_allowed {
+        cx.within_budget(Work::Relaying, |cx| {
             self.relayed.relay_for_evicted(cx, prober, target, NO_NONCE);
-        }
+        });
     }
 
     /// Handles an ICMP "port unreachable" for a datagram that this node `sent` to `to`, in case

@@ -23,8 +23,6 @@ const EVICTED_MAX: usize = 128;
 
 /// What a relay must know about the nodes with which it exchanges heartbeats.
 pub(crate) trait PeerTable {
-    fn len(&self) -> usize;
-
     /// The address in use for a peer, which may differ from the one in its record.
     fn addr_of(&self, key: Key) -> Option<SocketAddr>;
 }

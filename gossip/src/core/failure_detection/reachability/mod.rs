@@ -43,13 +43,15 @@ pub(crate) use self::suspects::CHECK_AFTER_INTERVALS;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::{Prober, Reply};
+use crate::core::failure_detection::probing::Reply;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
 /// Without a majority, a member that two observers have reported is unreachable if no node refutes
 /// that for this long. It is the time that a check would take.
 const UNREFUTED_INTERVALS: u32 = 6;
+/// In an overload, refutations wait for the budget at each hop.
+const UNREFUTED_IN_OVERLOAD_INTERVALS: u32 = 50;
 
 /// Without a majority, a neighbour whose process has ended is unreachable after this long. A check
 /// takes eight intervals, and if those are long, nodes that join meanwhile keep passing the member
@@ -66,13 +68,14 @@ pub(crate) struct ReachabilityTracker {
     /// Where the checks of members that this node does not observe go on.
     unobserved_from: Option<Key>,
     last_retry: Duration,
+    /// The unreachable members that are to be retried without waiting for their turns.
+    retry_queue: Vec<Key>,
     new_members_probed: u32,
 }
 
 /// What the tracker uses of the node.
 pub(crate) struct Surroundings<'a> {
     pub(crate) cx: &'a mut Context,
-    pub(crate) prober: &'a mut Prober,
     pub(crate) known: Knowledge<'a>,
 }
 
@@ -139,8 +142,13 @@ impl ReachabilityTracker {
     pub(crate) fn unrefuted(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         if !known.members().reports().is_empty() && !known.has_majority() {
+            let intervals = if cx.budget.is_overloaded() {
+                UNREFUTED_IN_OVERLOAD_INTERVALS
+            } else {
+                UNREFUTED_INTERVALS
+            };
             for (key, entry) in
-                known.members().reported_for(UNREFUTED_INTERVALS * cx.config.interval, cx.now.boot)
+                known.members().reported_for(intervals * cx.config.interval, cx.now.boot)
             {
                 if entry.is_reported_twice() {
                     failures.push(Failure { key, forget: false });

@@ -78,7 +78,7 @@ impl ReachabilityTracker {
             || now < self.partition.has_cause_until;
         // A lack of CPU time looks like bad links, and probes would add to it. So a starved node
         // only continues a settled test, slowly, unless it needs one to return.
-        let is_starved = known.detection.local_health.is_starved() && !is_out;
+        let is_starved = known.detection.is_starved(cx) && !is_out;
         if !has_cause || (is_starved && !self.is_settled()) {
             self.set_tested(&BTreeSet::new());
             self.partition.is_found = false;

@@ -2,6 +2,9 @@
 
 use super::scheduler::{Cause, Target};
 use super::{ReachabilityTracker, Surroundings};
+use crate::core::context::Context;
+use crate::core::context::budget::Work;
+use crate::core::membership::members::Members;
 use crate::core::membership::unreachable::Mark;
 use crate::wire::{Head, Item};
 
@@ -15,8 +18,32 @@ const GAP_MAX_INTERVALS: u32 = 10;
 /// voters. It is about the number of its observers, so a member that returns gets no more probes
 /// than it had heartbeats.
 const RETRYING_NODES: usize = 8;
+/// The most queued retries in an interval, so that the end of an overload releases no burst.
+const QUEUED_PER_INTERVAL: usize = 4;
 
 impl ReachabilityTracker {
+    /// Notes that an unreachable member is back. Overloaded nodes do not gossip that, and may have
+    /// given up others by mistake. So each retries all of its own once.
+    pub(crate) fn retry_all_after_overload(&mut self, cx: &Context, members: &Members) {
+        if cx.budget.is_overloaded() && self.retry_queue.is_empty() {
+            self.retry_queue = members.unreachable().oldest_first().map(|mark| mark.key).collect();
+            // Each node has another order, or all would probe the same member at once.
+            self.retry_queue.sort_by_cached_key(|key| crate::hash::words(&[key.0, cx.key.0]));
+        }
+    }
+
+    pub(super) fn retry_queued(&mut self, env: &mut Surroundings<'_>) {
+        for _ in 0..QUEUED_PER_INTERVAL {
+            if !env.cx.budget.allows(Work::Checks) {
+                return;
+            }
+            let Some(key) = self.retry_queue.pop() else { return };
+            if let Some(mark) = env.known.members().unreachable().mark(key) {
+                self.start_check(env, Target::of(mark, Cause::Retry));
+            }
+        }
+    }
+
     /// Probes one member if that is due. The gap between two probes does not depend on how many
     /// members have failed.
     pub(super) fn retry_unreachable(&mut self, env: &mut Surroundings<'_>) {
@@ -30,7 +57,7 @@ impl ReachabilityTracker {
             GAP_MAX_INTERVALS * env.cx.config.interval
         };
         let gap = (now.saturating_sub(newest.since) / GAP_DIVISOR).min(gap_max);
-        if now < self.last_retry + gap {
+        if now < self.last_retry + gap || !env.cx.budget.allows(Work::Checks) {
             return;
         }
         self.last_retry = now;

@@ -14,10 +14,11 @@ use std::time::Duration;
 
 use super::entry::{Entry, ROUND_INTERVALS};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
+use crate::core::context::budget::Work;
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::Prober;
+use crate::core::failure_detection::probing::{NO_NONCE, Prober};
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::Opinion;
@@ -127,13 +128,15 @@ impl ReachabilityTracker {
                     failed.push(check.target);
                 }
             } else if now >= check.sent + interval / 2 {
-                due.push(key);
+                due.push((check.rounds > 0, check.sent, key));
             }
         }
         for target in &failed {
             self.checks.remove(&target.key);
         }
-        for key in due {
+        // If the budget is short, first probes go first, as most members answer them.
+        due.sort_unstable();
+        for (_, _, key) in due {
             self.send_round(env, key);
         }
         failed
@@ -142,6 +145,11 @@ impl ReachabilityTracker {
     /// Sends a direct probe and, from the second round on, indirect ones.
     fn send_round(&mut self, env: &mut Surroundings<'_>, key: Key) {
         let Some(check) = self.checks.get_mut(&key) else { return };
+        // A round that is postponed does not count.
+        if !env.cx.budget.allows(Work::Checks) {
+            return;
+        }
+        env.cx.budget.charge(Work::Checks, 1);
         check.rounds += 1;
         check.sent = env.cx.now.boot;
         let Check { target, nonce, rounds, .. } = *check;
@@ -153,9 +161,9 @@ impl ReachabilityTracker {
             return;
         }
         // An observer's check is the first opinion, and asks every peer in the course of its
-        // rounds. Other nodes ask one in each.
+        // rounds. Other nodes ask one in each, and so does an overloaded observer.
         let mut count = env.cx.config.indirect_probes;
-        if neighbour.is_none() {
+        if neighbour.is_none() || env.cx.budget.is_overloaded() {
             count = count.min(1);
         }
         // The node that has heard the member, or the relay that reached it last time, is asked
@@ -175,7 +183,8 @@ impl ReachabilityTracker {
         let first = (nonce.0 as usize).wrapping_add(rounds as usize * count) % others.len().max(1);
         others.rotate_left(first);
         for relay in promising.into_iter().chain(others).take(count) {
-            env.prober.probe_through(env.cx, relay, key, nonce, detection.peers().len());
+            Prober::probe_through(env.cx, relay, key, nonce);
+            env.cx.budget.charge(Work::Checks, 1);
         }
     }
 
@@ -196,15 +205,22 @@ impl ReachabilityTracker {
     ) {
         let is_due = |entry: &Entry| entry.is_tested && self.tick >= entry.next_probe;
         let mut due = Vec::from_iter(self.table.iter_mut().filter(|(_, entry)| is_due(entry)));
+        // Untested voters go first, as an evicted node waits for their replies.
+        let voters = known.voter_keys();
+        due.sort_by_key(|(key, entry)| {
+            (!voters.contains(key) || entry.link_works.is_some(), entry.next_probe)
+        });
         if is_starved {
             due.retain(|(_, entry)| !entry.is_reached() || self.partition.is_found);
-            due.sort_by_key(|(_, entry)| entry.next_probe);
             due.truncate(1);
         }
+        // The test always makes some progress, as this node may need its result to return.
+        due.truncate(cx.budget.room(Work::LinkTests).max(1));
         for (&key, entry) in due {
             if let Some(route) = known.route_to(key) {
                 entry.note_probe(self.tick);
                 Prober::probe(cx, route, self.partition.notice.nonce());
+                cx.budget.charge(Work::LinkTests, 1);
             }
         }
     }
@@ -226,7 +242,7 @@ impl ReachabilityTracker {
             return;
         }
         // A starved node asks only the relays that it knows to have a path.
-        let is_choosy = known.detection.local_health.is_starved() && self.partition.is_found;
+        let is_choosy = known.detection.is_starved(cx) && self.partition.is_found;
         for (&key, relay) in &mut self.table {
             // The requests are an interval apart, which tells their replies apart.
             let round =
@@ -243,8 +259,10 @@ impl ReachabilityTracker {
                     None => cx.rng.below(targets.len()),
                 };
                 let target = targets[next % targets.len()];
-                relay.requested = Some((round.unwrap_or(self.tick), target));
-                Prober::probe_through_unlimited(cx, route, target);
+                cx.within_budget(Work::LinkTests, |cx| {
+                    relay.requested = Some((round.unwrap_or(self.tick), target));
+                    Prober::probe_through(cx, route, target, NO_NONCE);
+                });
             }
         }
     }
@@ -261,10 +279,12 @@ impl ReachabilityTracker {
             return;
         }
         let relays: Vec<Route> = known.detection.working_links(cx).map(Peer::route).collect();
-        if !relays.is_empty() {
+        if !relays.is_empty() && !cx.budget.is_overloaded() {
             let (target, _) = targets[self.tick as usize % targets.len()];
             let relay = relays[cx.rng.below(relays.len())];
-            Prober::probe_through_unlimited(cx, relay, target);
+            cx.within_budget(Work::LinkTests, |cx| {
+                Prober::probe_through(cx, relay, target, NO_NONCE);
+            });
         }
     }
 }

@@ -6,6 +6,7 @@
 use super::entry::ROUND_INTERVALS;
 use super::scheduler::{Cause, Target};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
+use crate::core::context::budget::Work;
 use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::mass_failure::thresholds::observers_may_be_lost;
 use crate::core::types::identity::Key;
@@ -40,6 +41,7 @@ impl ReachabilityTracker {
         }
         self.check_doubted_by_legacy(env);
         self.check_formerly_suspected(env);
+        self.retry_queued(env);
         self.retry_unreachable(env);
         has_silent_neighbours
     }
@@ -79,6 +81,10 @@ impl ReachabilityTracker {
             None => Key(env.cx.rng.word()),
         };
         for _ in 0..MEMBERS_MAX.min(members.len()) {
+            // New checks would keep the open ones from ending.
+            if !env.cx.budget.allows(Work::Checks) {
+                break;
+            }
             let Some((key, _)) = members.at_or_after(from) else { break };
             from = Key(key.0.wrapping_add(1));
             if runs_unobserved(env.known, key) {

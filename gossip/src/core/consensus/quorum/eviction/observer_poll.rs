@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use super::opinion::Evidence;
-use super::rounds::{Eviction, ROUNDS_MAX};
+use super::rounds::{Eviction, FEW_SUBJECTS, ROUNDS_MAX, is_urgent};
 use super::tally::ObserverPoll;
 use crate::core::quorum::message::{Message, Recipient};
 use crate::core::quorum::{context::Context, output::Output, vouchers::Vouchers};
@@ -23,6 +23,8 @@ const TRIES: u32 = 3;
 /// a margin the silence could fall just short, which costs another poll. A larger one delays the
 /// eviction.
 const SILENCE_MARGIN_DIVISOR: u32 = 8;
+/// The budget is charged only when requests leave, so this bounds how far polls overdraw it.
+const POLLS_IN_OVERLOAD_MAX: usize = 12;
 
 impl Eviction {
     /// Polls the observers of a subject on behalf of a voter's query.
@@ -39,18 +41,36 @@ impl Eviction {
             if poll.askers.iter().all(|(to, _)| *to != by.0) && poll.askers.len() < VOTERS_MAX {
                 poll.askers.push(by);
             }
-        } else if self.polls.len() < ROUNDS_MAX {
+        } else if self.has_room_for_poll(cx, evidence, of) {
             self.last_poll = self.last_poll.wrapping_add(1);
-            let poll = ObserverPoll {
+            let mut poll = ObserverPoll {
                 number: self.last_poll,
                 until: cx.now.boot,
                 observers: evidence.observations.observers(of),
                 askers: vec![by],
                 ..ObserverPoll::default()
             };
+            if evidence.observations.is_overloaded() && !poll.observers.is_empty() {
+                // If the subject answers, one probe has replaced the whole poll.
+                cx.outputs.push(Output::Call { member: of.id.key(), question: poll.number }, 0);
+                poll.has_probed_first = true;
+                poll.until += cx.settings.ballot_timeout / TRIES;
+            }
             self.polls.insert(of.clone(), poll);
             self.advance_polls(cx, evidence);
         }
+    }
+
+    /// Without room a query gets no answer, and is repeated. Lease owners, voters and single crashes
+    /// do not wait for the traffic budget.
+    fn has_room_for_poll(&self, cx: &Context, evidence: Evidence<'_>, subject: &Subject) -> bool {
+        let observations = evidence.observations;
+        if !observations.is_overloaded() || cx.voting().is_some_and(|view| is_urgent(view, subject))
+        {
+            return self.polls.len() < ROUNDS_MAX;
+        }
+        self.polls.len() < POLLS_IN_OVERLOAD_MAX
+            && (self.rounds.len() <= FEW_SUBJECTS || observations.may_poll())
     }
 
     /// Handles an observer's reply. The caller has checked who sent it.

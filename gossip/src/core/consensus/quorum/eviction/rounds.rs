@@ -22,6 +22,8 @@ pub(super) const SLOW_QUERY_INTERVALS: u32 = 10;
 /// Proposals are then batched (M3). A lower value would delay the verdicts on a few crashes, and a
 /// higher one would let voters compete.
 const BACKLOG_ROUNDS: usize = 16;
+/// An overloaded voter decides on so many subjects at the usual pace.
+pub(super) const FEW_SUBJECTS: usize = 3;
 /// A delta waits a ballot timeout divided by this for more subjects (M3). That is time for answers
 /// that are already on their way, and short compared with the ballot that it saves.
 const BATCH_WAIT_DIVISOR: u32 = 4;
@@ -45,7 +47,7 @@ pub(crate) struct Eviction {
     proposal_due: Option<Duration>,
     /// Whether there are more subjects than rounds. Subjects then take turns, and `cursor` is the
     /// last to get a round.
-    pub(super) overloaded: bool,
+    pub(super) lacks_rounds: bool,
     pub(super) cursor: Option<Subject>,
 }
 

@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use super::opinion::{Evidence, suspended};
-use super::rounds::{Eviction, ROUNDS_MAX, SLOW_QUERY_INTERVALS, is_urgent};
+use super::rounds::{Eviction, FEW_SUBJECTS, ROUNDS_MAX, SLOW_QUERY_INTERVALS, is_urgent};
 use crate::core::quorum::context::Context;
 use crate::core::quorum::exits::subject_of;
 use crate::core::quorum::message::{Message, Recipient};
@@ -46,8 +46,8 @@ impl Eviction {
                 subjects.insert(subject);
             }
         }
-        self.overloaded = subjects.len() > ROUNDS_MAX;
-        if self.overloaded {
+        self.lacks_rounds = subjects.len() > ROUNDS_MAX;
+        if self.lacks_rounds {
             subjects = self.take_turns(cx, &view, subjects);
         }
         self.rounds.retain(|subject, _| subjects.contains(subject));
@@ -66,7 +66,7 @@ impl Eviction {
             }
         }
         let mut subjects = Vec::from_iter(subjects);
-        if self.overloaded {
+        if self.lacks_rounds || evidence.observations.is_overloaded() {
             // A voter that gets too many queries at once answers only the first ones, so start at a
             // random subject.
             let first = cx.rng.below(subjects.len());
@@ -132,7 +132,10 @@ impl Eviction {
         let now = cx.now.boot;
         let interval = cx.settings.interval;
         let question = self.last_query.wrapping_add(1);
-        let overloaded = self.overloaded;
+        let lacks_rounds = self.lacks_rounds;
+        let saves_traffic = observations.is_overloaded()
+            && self.rounds.len() > FEW_SUBJECTS
+            && !is_urgent(view, subject);
         let round = self.round(subject, now);
         // Voters query in rank order, so that usually only the first one has to propose (D4).
         round.next_query = round.next_query.max(round.opened + cx.rank_delay(rank));
@@ -142,8 +145,9 @@ impl Eviction {
         round.suspected =
             observations.sight(subject).is_some_and(|observed| observed.opinion != Opinion::Trust);
         // Queries that need polls are rare while subjects take turns.
-        let takes_turns = overloaded && !round.suspected && subject.suspended_since(view).is_none();
-        let slow = takes_turns || now > round.opened + OLD_INTERVALS * interval;
+        let takes_turns =
+            lacks_rounds && !round.suspected && subject.suspended_since(view).is_none();
+        let slow = takes_turns || saves_traffic || now > round.opened + OLD_INTERVALS * interval;
         let pace = if slow { SLOW_QUERY_INTERVALS } else { QUERY_INTERVALS };
         // Later voters query less often, since they only stand in for the first.
         round.next_query = now + (pace * interval).max(cx.settings.ballot_timeout) * (1 + rank);

@@ -24,11 +24,13 @@ pub(super) struct ObserverPoll {
     /// Whether those probes could not be sent, because this voter does not know the subject's
     /// address.
     pub(super) address_unknown: bool,
+    /// Whether an overloaded voter has probed the subject before it polled the observers.
+    pub(super) has_probed_first: bool,
 }
 
 impl ObserverPoll {
     pub(super) fn has_probed(&self, number: u32) -> bool {
-        self.probes > 0 && self.number == number
+        (self.probes > 0 || self.has_probed_first) && self.number == number
     }
 
     fn count(&self, opinion: Opinion) -> usize {

@@ -5,6 +5,8 @@ use std::time::Duration;
 /// A new sample has the weight of one in this many, as in TCP's smoothed round-trip time (RFC
 /// 6298).
 const SMOOTHING: u32 = 8;
+/// The same for a rise of the base round-trip time. A queue then takes many seconds to look normal.
+const BASE_SMOOTHING: u32 = 64;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Acks {
@@ -16,11 +18,26 @@ pub(crate) struct Acks {
     rtt: Option<Duration>,
     /// See [`Link::ack_lag`](crate::member::Link::ack_lag).
     lag: u16,
+    /// The round-trip time without queues: the shortest, rising slowly in case the route has changed.
+    base_rtt: Option<Duration>,
+    /// The newest heartbeat that was sent to the peer. Bit `n` of `sent_before` is set if the one `n`
+    /// before it was sent too.
+    last_sent: u64,
+    sent_before: u64,
 }
 
 impl Acks {
     pub(super) fn new() -> Self {
-        Self { added_at_seq: 0, newest: None, advanced_at: None, rtt: None, lag: u16::MAX }
+        Self {
+            added_at_seq: 0,
+            newest: None,
+            advanced_at: None,
+            rtt: None,
+            lag: u16::MAX,
+            base_rtt: None,
+            last_sent: 0,
+            sent_before: 0,
+        }
     }
 
     pub(crate) fn added_at_seq(&self) -> u64 {
@@ -49,6 +66,22 @@ impl Acks {
         self.added_at_seq = seq;
     }
 
+    pub(crate) fn base_rtt(&self) -> Option<Duration> {
+        self.base_rtt
+    }
+
+    pub(crate) fn note_sent(&mut self, seq: u64) {
+        let steps = u32::try_from(seq.saturating_sub(self.last_sent)).unwrap_or(u32::MAX);
+        self.sent_before = self.sent_before.unbounded_shl(steps) | 1;
+        self.last_sent = seq;
+    }
+
+    /// The first heartbeat after `seq` that was sent to the peer, as far as it is remembered.
+    pub(crate) fn sent_after(&self, seq: u64) -> Option<u64> {
+        let first = (seq + 1).max(self.last_sent.saturating_sub(63));
+        (first..=self.last_sent).find(|later| self.sent_before >> (self.last_sent - later) & 1 == 1)
+    }
+
     pub(crate) fn set_lag(&mut self, lag: u16) {
         self.lag = lag;
     }
@@ -58,6 +91,10 @@ impl Acks {
         debug_assert!(self.newest < Some(seq), "acknowledgements only advance");
         self.newest = Some(seq);
         self.advanced_at = Some(now);
+        self.base_rtt = Some(match self.base_rtt {
+            Some(base) if base < round_trip => base + (round_trip - base) / BASE_SMOOTHING,
+            _ => round_trip,
+        });
         self.rtt = Some(match self.rtt {
             Some(rtt) => ((SMOOTHING - 1) * rtt + round_trip) / SMOOTHING,
             None => round_trip,

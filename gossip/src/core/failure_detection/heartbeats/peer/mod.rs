@@ -7,6 +7,7 @@ mod acks;
 mod candidates;
 mod isolation;
 mod judgement;
+mod losses;
 mod notes;
 pub(super) mod probe_rounds;
 pub(super) mod refusals;
@@ -20,6 +21,7 @@ use self::acks::Acks;
 use self::candidates::Candidates;
 use self::isolation::Isolation;
 use self::judgement::Judgement;
+use self::losses::Losses;
 pub(crate) use self::notes::Notes;
 use self::probe_rounds::ProbeRounds;
 use self::refusals::Refusals;
@@ -71,6 +73,7 @@ pub(crate) struct Peer {
     /// The probes since the peer's last heartbeat.
     pub(super) probes: Option<ProbeRounds>,
     pub(super) refusals: Refusals,
+    pub(super) losses: Losses,
     /// When to examine the peer's current silence. `Duration::MAX` leaves that to the next
     /// heartbeats.
     pub(super) examine_at: Duration,
@@ -100,6 +103,7 @@ impl Peer {
             reports: 0,
             probes: None,
             refusals: Refusals::default(),
+            losses: Losses::default(),
             examine_at: Duration::MAX,
         }
     }

@@ -56,6 +56,10 @@ impl ProbeRounds {
         self.answered.is_some() && self.rounds == 0
     }
 
+    pub(crate) fn unanswered(&self) -> u32 {
+        self.rounds
+    }
+
     /// Since when rounds have gone unanswered, if any have.
     pub(crate) fn unanswered_since(&self) -> Option<Duration> {
         (self.rounds > 0).then_some(self.since)

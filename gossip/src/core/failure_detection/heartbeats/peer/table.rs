@@ -91,10 +91,6 @@ impl IndexMut<usize> for Peers {
 }
 
 impl PeerTable for Peers {
-    fn len(&self) -> usize {
-        self.peers.len()
-    }
-
     fn addr_of(&self, key: Key) -> Option<SocketAddr> {
         Some(self.get(key)?.addr)
     }

@@ -1,0 +1,81 @@
+//! Sums up the signs of congestion: loss, queueing delay and a lack of CPU time.
+
+use crate::core::types::identity::Key;
+
+/// The weight that a heartbeat keeps from one interval to the next. At the reduced rate, about the
+/// last eight count.
+const DECAY: f64 = 0.7;
+/// Signs are a share of at least so many heartbeats, so that a single one does not decide.
+const HEARTBEATS_MIN: f64 = 4.0;
+/// A queue is a surer sign than loss, which may be random.
+const QUEUE_WEIGHT: f64 = 4.0;
+/// The level for each interval by which a starved process is late, and the highest. A saturated CPU
+/// loses nothing, so a short burst of work is best finished at once.
+const LATENESS_WEIGHT: f64 = 0.25;
+const LATENESS_LEVEL_MAX: f64 = 0.6;
+/// Signs count only if two links have shown them within this time. So one member behind a bad link
+/// does not slow down its neighbours.
+const SECOND_LINK_INTERVALS: u64 = 10;
+/// For how long a new process ignores loss. At 50 % loss, a hundred nodes need their full traffic
+/// for that long to form a cluster.
+const JOINING_INTERVALS: u64 = 150;
+
+/// What one heartbeat shows about its link.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Signs {
+    pub(crate) losses: u8,
+    pub(crate) was_queued: bool,
+}
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Congestion {
+    tick: u64,
+    /// Decaying sums.
+    heartbeats: f64,
+    losses: f64,
+    queued: f64,
+    /// The local pauses since the last tick, in intervals.
+    lateness: f64,
+    /// The peer and the tick of the last sign.
+    last_sign: Option<(Key, u64)>,
+    is_on_two_links_until: u64,
+}
+
+impl Congestion {
+    pub(super) fn note_heartbeat(&mut self, peer: Key, signs: Signs) {
+        self.heartbeats += 1.0;
+        self.losses += f64::from(signs.losses);
+        self.queued += f64::from(signs.was_queued);
+        if signs.losses > 0 || signs.was_queued {
+            let previous = self.last_sign.replace((peer, self.tick));
+            if let Some((_, tick)) = previous.filter(|(other, _)| *other != peer) {
+                self.is_on_two_links_until = tick + SECOND_LINK_INTERVALS;
+            }
+        }
+    }
+
+    pub(super) fn note_pause(&mut self, intervals: f64) {
+        self.lateness += intervals;
+    }
+
+    /// Ends an interval, and returns its level: 0 without congestion, and 1 or more if it is severe.
+    pub(super) fn tick(&mut self, is_starved: bool) -> f64 {
+        let mut level: f64 = 0.0;
+        if self.tick < self.is_on_two_links_until {
+            let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
+            level = QUEUE_WEIGHT * self.queued / heartbeats;
+            if self.tick >= JOINING_INTERVALS {
+                level = level.max((self.losses / heartbeats).min(1.0));
+            }
+        }
+        if is_starved {
+            level = level.max((LATENESS_WEIGHT * self.lateness).min(LATENESS_LEVEL_MAX));
+        }
+        self.tick += 1;
+        self.lateness = 0.0;
+        for sum in [&mut self.heartbeats, &mut self.losses, &mut self.queued] {
+            *sum *= DECAY;
+        }
+        level
+    }
+}

@@ -1,0 +1,288 @@
+//! The traffic budget, which meters all that a node sends for failure detection and membership.
+//!
+//! It drops nothing: a component asks before it starts [`Work`] that can wait. The budget is
+//! generous until the node sends much more than usual and sees congestion. The node is then
+//! *overloaded*. `docs/design/overload.md` has the reasons.
+//!
+//! Costs are in plain heartbeats, and rates are per interval. *Idle* is the rate of heartbeats in a
+//! healthy cluster.
+
+mod congestion;
+#[cfg(test)]
+mod tests;
+mod work;
+
+use self::congestion::Congestion;
+pub(crate) use self::congestion::Signs;
+pub(crate) use self::work::Work;
+use crate::core::types::identity::Key;
+
+/// The size of a plain heartbeat on the wire, and of the IP and UDP headers in it.
+const HEARTBEAT_BYTES: f64 = 128.0;
+const HEADER_BYTES: usize = 28;
+/// A node without peers needs a budget to find some.
+const IDLE_MIN: f64 = 2.0;
+/// How fast the idle rate may rise in an overload. Evictions can turn a cluster into a full mesh,
+/// which sends more, but they add no capacity.
+const IDLE_GROWTH_MAX: f64 = 1.01;
+
+/// The normal rate for work, per idle heartbeat and per member. With less, checks and link tests
+/// would wait on a network that has room. With more, an overload would do more harm before it is
+/// noticed.
+const NORMAL_PER_IDLE: f64 = 10.0;
+const NORMAL_PER_MEMBER: f64 = 0.25;
+/// The normal burst of each kind of work. The least one covers a test of all links.
+const NORMAL_BURST_INTERVALS: f64 = 4.0;
+const NORMAL_BURST_MIN: f64 = 256.0;
+
+/// Traffic beyond this multiple of the idle rate is an excess. That is remembered up to so many
+/// intervals' worth of idle traffic.
+const EXCESS_FROM: f64 = 2.0;
+const EXCESS_INTERVALS_MAX: f64 = 12.0;
+/// The longest gap between the probes of a sweep.
+const SWEEP_GAP_INTERVALS: u32 = 3;
+/// The sum of the squared levels of congestion, during an excess, at which an overload begins.
+/// Severe congestion reaches it at once, and 10 % loss only after a mass failure has its verdicts.
+const EVIDENCE_NEEDED: f64 = 0.4;
+const EVIDENCE_LEAK: f64 = 0.005;
+
+/// In an overload: the level that counts as congestion, and the rate for work per idle heartbeat
+/// while there is any. That leaves room for replies within twice the idle traffic.
+const CONGESTED_LEVEL: f64 = 0.15;
+const CONGESTED_PER_IDLE: f64 = 0.5;
+/// For how long congestion counts as present after its last sign.
+const CONGESTED_INTERVALS: u32 = 10;
+/// Without congestion the rate grows while work waits. It doubles in 14 intervals, which is slow
+/// next to the time that signs take.
+const RATE_GROWTH: f64 = 1.05;
+/// An overload ends after this long without congestion or waiting work.
+const CALM_INTERVALS: u32 = 30;
+/// The burst of urgent work in an overload, in intervals of idle traffic: enough for one crash.
+const URGENT_BURST_INTERVALS: f64 = 8.0;
+/// What the sweep gets on top of its share. It grows with the cluster, and only voters sweep.
+const SWEEP_PER_MEMBER: f64 = 0.01;
+/// About so many times longer do updates and probes take in an overload.
+const SLOWDOWN: u32 = 5;
+/// For how long that holds after an overload, since those of other nodes may end later.
+const SLOW_INTERVALS: u32 = 100;
+
+/// Traffic that cannot wait takes at most this part of the rate from work, and is remembered up to
+/// so many intervals' worth. So no flood of requests stops a node's own work.
+const ESSENTIAL_SHARE_MAX: f64 = 0.5;
+const ESSENTIAL_INTERVALS_MAX: f64 = 10.0;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Budget {
+    idle: f64,
+    members: f64,
+    /// All that was sent in this interval.
+    spent: f64,
+    /// What each kind of work has sent, and the rate has not covered yet.
+    debts: [f64; Work::ALL.len()],
+    /// The same for traffic that cannot wait: heartbeats beyond the idle ones, votes and replies.
+    essential_debt: f64,
+    excess: f64,
+    congestion: Congestion,
+    evidence: f64,
+    overload: Option<Overload>,
+    /// Counted down in intervals.
+    sweeps_for: u32,
+    slow_for: u32,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Overload {
+    /// The rate for all work.
+    rate: f64,
+    /// The intervals since the last congestion, and those of them in which no work has waited.
+    uncongested_for: u32,
+    calm_for: u32,
+}
+
+/// Queries.
+impl Budget {
+    pub(crate) fn is_overloaded(&self) -> bool {
+        self.overload.is_some()
+    }
+
+    /// Whether the node is overloaded, and still sees congestion.
+    pub(crate) fn is_congested(&self) -> bool {
+        self.overload.is_some_and(|overload| overload.uncongested_for < CONGESTED_INTERVALS)
+    }
+
+    /// Whether the node has just swept, which makes it the likeliest cause of any loss.
+    pub(crate) fn is_sweeping(&self) -> bool {
+        self.sweeps_for > 0
+    }
+
+    /// The factor for timeouts that wait for traffic which a budget may postpone.
+    pub(crate) fn slowdown(&self) -> u32 {
+        if self.slow_for > 0 { SLOWDOWN } else { 1 }
+    }
+
+    /// Whether such work may start now. It may then overdraw its share.
+    pub(crate) fn allows(&self, work: Work) -> bool {
+        self.debts[work as usize] < self.burst(work)
+    }
+
+    /// How many probes of this kind fit in the budget now.
+    pub(crate) fn room(&self, work: Work) -> usize {
+        (self.burst(work) - self.debts[work as usize]) as usize
+    }
+
+    /// A reading of the meter, for [`charge_since`](Self::charge_since).
+    pub(crate) fn spent(&self) -> f64 {
+        self.spent
+    }
+
+    fn normal_rate(&self) -> f64 {
+        NORMAL_PER_IDLE * self.idle + NORMAL_PER_MEMBER * self.members
+    }
+
+    fn burst(&self, work: Work) -> f64 {
+        match (self.overload, work) {
+            // The size of the socket's buffer paces it.
+            (None, Work::Sweep) => f64::INFINITY,
+            (None, _) => (NORMAL_BURST_INTERVALS * self.normal_rate()).max(NORMAL_BURST_MIN),
+            (Some(_), _) if work.is_urgent() => URGENT_BURST_INTERVALS * self.idle,
+            (Some(overload), Work::Sweep) => {
+                overload.rate.max(self.idle) + SWEEP_PER_MEMBER * self.members
+            }
+            (Some(overload), _) => overload.rate.max(self.idle),
+        }
+    }
+}
+
+/// Metering. All traffic counts as essential until some work is charged for it.
+impl Budget {
+    pub(crate) fn meter_heartbeat(&mut self) {
+        self.meter(1.0);
+    }
+
+    /// A short datagram costs as much as a heartbeat, since the bottleneck may be a packet rate.
+    pub(super) fn meter_datagram(&mut self, len: usize) {
+        self.meter(((len + HEADER_BYTES) as f64 / HEARTBEAT_BYTES).max(1.0));
+    }
+
+    /// Meters the bytes of the updates in a heartbeat.
+    pub(crate) fn meter_updates(&mut self, len: usize) {
+        let before = self.spent;
+        self.meter(len as f64 / HEARTBEAT_BYTES);
+        self.charge_since(Work::Updates, before);
+    }
+
+    /// Charges work for so many short datagrams that it sends.
+    pub(crate) fn charge(&mut self, work: Work, datagrams: usize) {
+        self.transfer(work, datagrams as f64);
+    }
+
+    /// Charges work for all that was sent since a [reading](Self::spent) in this interval.
+    pub(crate) fn charge_since(&mut self, work: Work, before: f64) {
+        self.transfer(work, self.spent - before);
+    }
+
+    fn meter(&mut self, cost: f64) {
+        self.spent += cost;
+        self.essential_debt += cost;
+    }
+
+    fn transfer(&mut self, work: Work, cost: f64) {
+        self.essential_debt -= cost;
+        self.debts[work as usize] += cost;
+    }
+}
+
+/// Adapting the rate.
+impl Budget {
+    pub(crate) fn note_heartbeat(&mut self, peer: Key, signs: Signs) {
+        self.congestion.note_heartbeat(peer, signs);
+    }
+
+    pub(crate) fn note_pause(&mut self, intervals: f64) {
+        self.congestion.note_pause(intervals);
+    }
+
+    /// Runs once per interval.
+    pub(crate) fn tick(&mut self, idle: f64, members: usize, is_starved: bool) {
+        let idle_max = if self.is_overloaded() { IDLE_GROWTH_MAX * self.idle } else { f64::MAX };
+        self.idle = idle.min(idle_max).max(IDLE_MIN);
+        self.members = members as f64;
+        self.excess += self.spent - EXCESS_FROM * self.idle;
+        self.spent = 0.0;
+        self.excess = self.excess.clamp(0.0, EXCESS_INTERVALS_MAX * self.idle);
+
+        let level = self.congestion.tick(is_starved);
+        match self.overload {
+            Some(overload) => self.overload = self.continued(overload, level),
+            None => self.look_for_overload(level),
+        }
+        self.slow_for =
+            if self.is_overloaded() { SLOW_INTERVALS } else { self.slow_for.saturating_sub(1) };
+        let has_swept = self.debts[Work::Sweep as usize] > self.idle;
+        self.sweeps_for =
+            if has_swept { SWEEP_GAP_INTERVALS } else { self.sweeps_for.saturating_sub(1) };
+        self.repay();
+    }
+
+    fn look_for_overload(&mut self, level: f64) {
+        self.evidence = (self.evidence + level * level - EVIDENCE_LEAK).max(0.0);
+        if self.excess == 0.0 {
+            self.evidence = 0.0;
+        }
+        if self.evidence >= EVIDENCE_NEEDED {
+            self.evidence = 0.0;
+            self.overload = Some(self.congested());
+            // No burst is left, and what was sent at the normal rate is not owed at this one.
+            self.debts = Work::ALL.map(|work| self.burst(work));
+            self.essential_debt = self.essential_debt.min(self.idle);
+        }
+    }
+
+    fn congested(&self) -> Overload {
+        Overload { rate: CONGESTED_PER_IDLE * self.idle, uncongested_for: 0, calm_for: 0 }
+    }
+
+    fn continued(&self, mut overload: Overload, level: f64) -> Option<Overload> {
+        if level >= CONGESTED_LEVEL {
+            return Some(self.congested());
+        }
+        overload.uncongested_for += 1;
+        let is_work_waiting = Work::ALL.into_iter().any(|work| !self.allows(work));
+        if is_work_waiting && overload.rate < self.normal_rate() {
+            overload.rate *= RATE_GROWTH;
+        } else {
+            overload.calm_for += 1;
+        }
+        (overload.calm_for < CALM_INTERVALS).then_some(overload)
+    }
+
+    /// Divides one interval's rate among the debts, by weighted max-min fairness.
+    fn repay(&mut self) {
+        let mut left = self.overload.map_or(self.normal_rate(), |overload| overload.rate);
+        self.essential_debt =
+            (self.essential_debt - self.idle).clamp(-self.idle, ESSENTIAL_INTERVALS_MAX * left);
+        let essential = self.essential_debt.clamp(0.0, ESSENTIAL_SHARE_MAX * left);
+        self.essential_debt -= essential;
+        left -= essential;
+
+        let sweep = &mut self.debts[Work::Sweep as usize];
+        *sweep = match self.overload {
+            Some(_) => (*sweep - SWEEP_PER_MEMBER * self.members).max(0.0),
+            None => 0.0,
+        };
+        if self.debts.iter().all(|&debt| debt == 0.0) {
+            return;
+        }
+        // The smallest debts come first, and leave what they do not need to the others.
+        let need = |work: &Work| self.debts[*work as usize] / work.weight();
+        let mut order = Work::ALL;
+        order.sort_unstable_by(|one, other| need(one).total_cmp(&need(other)));
+        let mut weights: f64 = order.into_iter().map(Work::weight).sum();
+        for work in order {
+            let share = self.debts[work as usize].min(left * work.weight() / weights);
+            self.debts[work as usize] -= share;
+            left -= share;
+            weights -= work.weight();
+        }
+    }
+}

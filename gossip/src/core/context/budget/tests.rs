@@ -1,0 +1,72 @@
+use super::*;
+
+const IDLE: u32 = 4;
+
+/// Runs 200 intervals in which these kinds of work send all that they may, and `queued` of ten links
+/// have a queue. Returns what each kind has sent per interval.
+fn run<const N: usize>(
+    budget: &mut Budget,
+    works: [Work; N],
+    queued: u64,
+    replies: u32,
+) -> [f64; N] {
+    let mut sent = [0.0; N];
+    for _ in 0..200 {
+        for link in 0..10 {
+            budget.note_heartbeat(Key(link), Signs { losses: 0, was_queued: link < queued });
+        }
+        budget.meter((IDLE + replies).into());
+        for (work, sent) in works.into_iter().zip(&mut sent) {
+            while budget.allows(work) {
+                budget.meter_datagram(40);
+                budget.charge(work, 1);
+                *sent += 1.0;
+            }
+        }
+        budget.tick(IDLE.into(), 20, false);
+    }
+    sent.map(|sent| sent / 200.0)
+}
+
+fn overloaded() -> Budget {
+    let mut budget = Budget::default();
+    run(&mut budget, [Work::Checks], 10, 0);
+    assert!(budget.is_overloaded());
+    budget
+}
+
+#[test]
+fn an_overload_takes_both_an_excess_and_congestion_on_two_links() {
+    for (queued, replies, expected) in
+        [(0, 50, false), (10, 0, false), (1, 50, false), (2, 50, true)]
+    {
+        let mut budget = Budget::default();
+        run(&mut budget, [], queued, replies);
+        assert_eq!(budget.is_overloaded(), expected, "{queued} links, {replies} replies");
+    }
+}
+
+#[test]
+fn relaying_is_bounded_without_an_overload() {
+    let [relayed] = run(&mut Budget::default(), [Work::Relaying], 0, 0);
+    assert!((45.0..47.0).contains(&relayed), "{relayed}");
+}
+
+#[test]
+fn waiting_kinds_share_half_the_idle_rate_by_their_weights() {
+    let [checks, joins] = run(&mut overloaded(), [Work::Checks, Work::Joins], 10, 0);
+    assert!((checks - 1.6).abs() < 0.05 && (joins - 0.4).abs() < 0.05, "{checks}, {joins}");
+}
+
+#[test]
+fn a_flood_of_replies_takes_half_of_the_rate_and_no_more() {
+    let [checks] = run(&mut overloaded(), [Work::Checks], 10, 1_000);
+    assert!((checks - 1.0).abs() < 0.05, "{checks}");
+}
+
+#[test]
+fn an_overload_ends_after_its_congestion_even_if_work_keeps_waiting() {
+    let mut budget = overloaded();
+    run(&mut budget, [Work::Checks], 0, 0);
+    assert!(!budget.is_overloaded());
+}

@@ -1,0 +1,53 @@
+//! The kinds of traffic that can wait.
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Work {
+    /// Probes of a silent neighbour that is not suspected yet.
+    Probes,
+    /// Checks of whether a member is reachable.
+    Checks,
+    /// Probes that tell a bad link from a crash.
+    LinkTests,
+    /// A voter's probes of members that it does not observe.
+    Sweep,
+    /// A voter's polls of a suspect's observers.
+    Polls,
+    /// Probes on behalf of other nodes.
+    Relaying,
+    /// First suspicions, failure reports and their refutations.
+    Suspicions,
+    /// Records and opinions that are piggybacked on heartbeats.
+    Updates,
+    AntiEntropy,
+    /// Periodic join requests.
+    Joins,
+}
+
+impl Work {
+    pub(super) const ALL: [Self; 10] = [
+        Self::Probes,
+        Self::Checks,
+        Self::LinkTests,
+        Self::Sweep,
+        Self::Polls,
+        Self::Relaying,
+        Self::Suspicions,
+        Self::Updates,
+        Self::AntiEntropy,
+        Self::Joins,
+    ];
+
+    /// Its share of the budget while other kinds wait too. What corrects the pools gets more than
+    /// what is only a fallback, or causes many replies.
+    pub(super) fn weight(self) -> f64 {
+        match self {
+            Self::Probes | Self::Checks | Self::Sweep | Self::Suspicions | Self::Updates => 4.0,
+            Self::LinkTests | Self::Polls | Self::Relaying | Self::AntiEntropy | Self::Joins => 1.0,
+        }
+    }
+
+    /// Whether the detection of a single crash waits for it.
+    pub(super) fn is_urgent(self) -> bool {
+        matches!(self, Self::Probes | Self::Suspicions | Self::Polls)
+    }
+}

@@ -1,0 +1,90 @@
+//! The signs of congestion that the traffic budget gets: loss and queueing delay on links that work.
+//!
+//! Silence alone is no such sign. So a crash or a partition slows nothing down on a network that
+//! has room for the traffic that follows.
+
+use std::time::Duration;
+
+use super::Detection;
+use super::peer::Peer;
+use super::silence_probes::missed_at;
+use crate::core::context::Context;
+use crate::core::context::budget::Signs;
+use crate::core::types::identity::InstanceId;
+use crate::wire::Heartbeat;
+
+/// A link works if it has had a round trip within this time, which covers two lost heartbeats at the
+/// reduced rate. A longer gap is an outage.
+const WORKING_INTERVALS: u32 = 13;
+/// A peer that resumes after a pause reads a heartbeat late, and acknowledges it within this part of
+/// an interval. That round trip shows no queue.
+const RESUMED_DIVISOR: u32 = 20;
+
+impl Detection {
+    /// Judges a fresh heartbeat of the peer at position `at`, before which some were `lost`.
+    pub(super) fn look_for_congestion(
+        &mut self,
+        cx: &mut Context,
+        at: usize,
+        beat: &Heartbeat,
+        lost: u64,
+    ) {
+        let (peer, interval) = (&mut self.peers[at], cx.config.interval);
+        let (Some(ack), Some(base_rtt)) = (beat.ack, peer.acks.base_rtt()) else { return };
+        let sent_at = |seq| self.schedule.sent_at(seq, peer.turn, interval).map(|sent| sent.boot);
+        // An outage or a local pause makes heartbeats late too.
+        let lately = cx.now.boot.saturating_sub(WORKING_INTERVALS * interval);
+        if sent_at(ack.seq.get()) < Some(lately.max(self.local_health.accounted())) {
+            peer.losses.take_unacknowledged();
+            return;
+        }
+        let is_overdue = |seq, held| {
+            sent_at(seq).is_some_and(|sent| cx.arrived > sent + held + base_rtt + interval / 2)
+        };
+        let is_new = Some(ack.seq.get()) > peer.acks.newest();
+        let held = Duration::from_micros(ack.held.into());
+        let was_queued =
+            is_new && held > interval / RESUMED_DIVISOR && is_overdue(ack.seq.get(), held);
+
+        // This node's own heartbeats count as lost once a later one is acknowledged. Until then the
+        // link may as well be cut in that direction. But a voter whose sweep crowds out its vouchers
+        // cannot wait for the difference.
+        let mut losses = u8::from(lost > 0);
+        if is_new {
+            losses = losses.max(peer.losses.take_unacknowledged());
+        }
+        if peer.acks.sent_after(ack.seq.get()).is_some_and(|next| is_overdue(next, Duration::ZERO))
+        {
+            let run = peer.losses.note_unacknowledged();
+            if cx.budget.is_sweeping() && run > 1 {
+                return cx.budget.note_heartbeat(peer.key, Signs { losses: run, was_queued });
+            }
+        }
+        let is_repeated = losses > 0 && peer.losses.repeats(self.schedule.seq());
+        // A single loss starts no overload, but shows that one goes on.
+        if !is_repeated && !cx.budget.is_overloaded() {
+            losses = 0;
+        }
+        cx.budget.note_heartbeat(peer.key, Signs { losses, was_queued });
+    }
+
+    /// Notes a datagram other than a heartbeat. If its sender's heartbeat is missing, that was lost.
+    /// Without this, a link so full that no heartbeat passes would give no sign.
+    pub(crate) fn note_other_datagram(&mut self, cx: &mut Context, sender: InstanceId) {
+        let Some(at) = self.peers.position(sender) else { return };
+        let peer = &mut self.peers[at];
+        let is_missed = peer.neighbour && cx.arrived >= missed_at(peer, cx.config.interval);
+        // A peer that has long not heard this node may have given it up.
+        if is_missed && !peer.losses.has_long_run() && has_working_link(cx, peer) {
+            let is_repeated = peer.losses.repeats(self.schedule.seq());
+            if is_repeated {
+                cx.budget.note_heartbeat(peer.key, Signs { losses: 1, was_queued: false });
+            }
+        }
+    }
+}
+
+fn has_working_link(cx: &Context, peer: &Peer) -> bool {
+    let last_round_trip = peer.acks.advanced_at();
+    last_round_trip.is_some_and(|at| cx.now.boot < at + WORKING_INTERVALS * cx.config.interval)
+}
