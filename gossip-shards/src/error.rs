@@ -3,7 +3,7 @@
 use gossip::NodeId;
 use gossip::error::{NodeError, Stopped};
 
-use crate::group::{COUNT_MAX, NAME_LEN_MAX};
+use crate::limits::{COUNT_MAX, NAME_LEN_MAX};
 
 /// Why a group cannot be used or joined. The message says what to do.
 #[derive(Debug, Clone, thiserror::Error)]

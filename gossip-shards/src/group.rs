@@ -2,19 +2,15 @@
 
 use std::sync::Arc;
 
-use crate::Error;
+use crate::error::Error;
+use crate::limits::{COUNT_MAX, NAME_LEN_MAX};
 use crate::placement::{Ranking, SLOTS, Slot};
-
-/// It leaves room in a lease's name for the prefix, the count and the slot.
-pub(crate) const NAME_LEN_MAX: usize = 40;
-/// A participant's record then fits into a datagram or two.
-pub(crate) const COUNT_MAX: usize = 4096;
 
 #[derive(Debug)]
 pub(crate) struct Group {
     /// `<name>/<count>`
     label: String,
-    /// `shards/<name>/`: the start of the leases' names, and of the key of the records.
+    /// `shards/<name>/`: the start of the leases' names, and of the keys.
     prefix: String,
     count: usize,
     ranking: Arc<Ranking>,
@@ -47,6 +43,25 @@ impl Group {
     /// The key under which each participant publishes its record.
     pub(crate) fn record_key(&self) -> String {
         format!("{}record", self.prefix)
+    }
+
+    /// The key under which a node says that it is about to join.
+    pub(crate) fn joining_key(&self) -> String {
+        format!("{}joining", self.prefix)
+    }
+
+    /// The key under which a node says which shard count the group had.
+    pub(crate) fn count_key(&self) -> String {
+        format!("{}count", self.prefix)
+    }
+
+    pub(crate) fn prefix(&self) -> &str {
+        &self.prefix
+    }
+
+    /// The lease that is acquired only for the sake of a new view.
+    pub(crate) fn restart_lease_name(&self) -> String {
+        format!("{}restart", self.prefix)
     }
 
     pub(crate) fn lease_name(&self, slot: Slot) -> String {

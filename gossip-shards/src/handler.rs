@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use crate::{Error, Shard, ShardId};
+use crate::error::Error;
+use crate::placement::ShardId;
+use crate::shard::Shard;
 
 /// The application's work on its shards. Each call runs in a task of its own, and thousands may run
 /// at once.
@@ -13,7 +15,7 @@ pub trait Handler: Send + Sync + 'static {
     /// Gets ready to take a shard over. **The old owner still serves it, so only read.**
     ///
     /// The future is dropped at the [deadline](Deadlines::prepare), and if the shard can start
-    /// without it or goes to another participant.
+    /// without it or goes to another participant. A panic counts as a [failure](Deadlines::stall).
     fn prepare(&self, shard: ShardId) -> impl Future<Output = Self::Prepared> + Send;
 
     /// Works on a shard until it is [stopped](Shard::stopped), and then returns soon.
@@ -21,9 +23,9 @@ pub trait Handler: Send + Sync + 'static {
     /// First present the token to the resource, and only then read from it. `prepared` may be out of
     /// date. It is `None` if there was no time to prepare, as after a crash.
     ///
-    /// If this panics or returns early, it is called again after a delay, perhaps with the same
-    /// token, so the fence does not stop the late writes of the earlier call. If it misses the [stop deadline](Deadlines::stop), its handle becomes invalid and the
-    /// future is dropped.
+    /// If this panics or returns early, it has *failed*, and is called again after 1 to 3 s with a
+    /// higher token. If it misses the [stop deadline](Deadlines::stop), its handle becomes invalid
+    /// and the future is dropped.
     fn serve(
         &self,
         shard: Shard,
@@ -40,8 +42,8 @@ pub struct Deadlines {
     pub prepare: Duration,
     /// How soon [`Handler::serve`] must return once it is stopped. Default: 2 s.
     pub stop: Duration,
-    /// For how long the participant's own task may stall, or its record fail to reach other nodes,
-    /// before it gives up all its shards. Default: 5 s.
+    /// For how long the participant's own task may stall, its record fail to reach other nodes, or
+    /// its handler fail for most of its shards, before it gives them all up. Default: 5 s.
     pub stall: Duration,
 }
 

@@ -40,9 +40,10 @@
 //! # What holds
 //!
 //! - At any time, [`Shard::check`] passes for at most one owner of a shard, as far as
-//!   [leases](gossip::lease) are exclusive. Each new owner has a higher token.
+//!   [leases](gossip::lease) are exclusive. Each call of [`Handler::serve`] has a higher token.
 //! - A join or a drain pauses only the shards that move, after their next owner has prepared them.
-//! - A stuck owner or a stalled task delays a shard only until one of the [`Deadlines`].
+//! - A stuck owner or a stalled task delays a shard only until one of the [`Deadlines`]. So does
+//!   a participant whose handler fails for most of its shards.
 //!
 //! A process may be paused between a check and an action. So **the resource must keep the highest
 //! token of each shard**, and refuse lower ones. It must also refuse another shard count: see
@@ -71,6 +72,7 @@
 mod error;
 mod group;
 mod handler;
+mod limits;
 mod observer;
 mod participant;
 mod placement;

@@ -22,7 +22,7 @@ pub(crate) struct Observer {
 impl Observer {
     pub(crate) async fn new(node: &Node, group: Arc<Group>) -> Result<Self, Stopped> {
         let (state, key) = (node.state(), group.record_key());
-        let (views, changes) = (node.watch_view().await?, state.subscribe(key.clone()));
+        let (views, changes) = (node.watch_view().await?, state.subscribe(group.prefix()));
         let mut observer = Self { views, state, key, changes, roster: Roster::new(group) };
         observer.read();
         Ok(observer)
@@ -33,7 +33,7 @@ impl Observer {
         &self.roster
     }
 
-    /// Waits until the view or a record has changed. Cancel safe.
+    /// Waits until the view, a record or a hint has changed. Cancel safe.
     pub(crate) async fn changed(&mut self) -> Result<(), Stopped> {
         tokio::select! {
             biased;

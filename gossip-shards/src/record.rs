@@ -6,6 +6,7 @@
 //! | 1 | 1 if it drains, and otherwise 0 |
 //! | 8 + 8 | `lease` and `seen`, little-endian |
 //! | one bit for each shard, twice | `running` and `prepared`, the lowest bit first |
+//! | 1 or none | 1 if its handler is failing. Release 0.5.0 never writes it |
 //!
 //! A later release may append fields, which this one ignores.
 
@@ -20,6 +21,8 @@ pub(crate) struct Record {
     /// The highest token of the group's leases that the participant has seen.
     pub(crate) seen: u64,
     pub(crate) is_draining: bool,
+    /// Whether its handler fails for most of its shards.
+    pub(crate) is_failing: bool,
     /// The shards whose handles may be valid.
     pub(crate) running: ShardSet,
     /// The shards that it is ready to take over.
@@ -30,7 +33,9 @@ impl Record {
     pub(crate) fn encode(&self) -> Vec<u8> {
         let (lease, seen) = (self.lease.to_le_bytes(), self.seen.to_le_bytes());
         let head = [FORMAT, u8::from(self.is_draining)];
-        [&head[..], &lease, &seen, self.running.as_bytes(), self.prepared.as_bytes()].concat()
+        let failing: &[u8] = if self.is_failing { &[1] } else { &[] };
+        [&head[..], &lease, &seen, self.running.as_bytes(), self.prepared.as_bytes(), failing]
+            .concat()
     }
 
     /// `None` unless the bytes are a record of a group with `count` shards.
@@ -43,6 +48,7 @@ impl Record {
             lease: u64::from_le_bytes(*lease),
             seen: u64::from_le_bytes(*seen),
             is_draining: *drains == 1,
+            is_failing: rest.get(running.len()) == Some(&1),
             running: ShardSet::from_bytes(running),
             prepared: ShardSet::from_bytes(rest.get(..running.len())?),
         })

@@ -7,11 +7,9 @@ use gossip::state::{Snapshot, Status};
 use gossip::voters::View;
 use gossip::{Identity, Lease, NodeId};
 
-use crate::ShardId;
 use crate::group::Group;
-use crate::placement::{SLOTS, Slot};
+use crate::placement::{SLOTS, ShardId, Slot};
 use crate::record::Record;
-use crate::safety::{Rule, applies};
 
 /// The participant to which requests for a shard should go. Cloning it is cheap.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -121,7 +119,7 @@ impl Roster {
             member.is_stale = state.status() == Status::Stale;
             if member.version != Some(state.version())
                 && let Some(record) = state.get(key).and_then(|it| Record::decode(it, member.count))
-                && (record.lease == member.token.get() || !applies(Rule::RecordOfLease))
+                && record.lease == member.token.get()
             {
                 (member.record, member.version) = (Some(Arc::new(record)), Some(state.version()));
             }
@@ -147,16 +145,26 @@ impl Roster {
         self.members.iter().any(|member| member.owner.id() != own)
     }
 
+    /// Whether another node could take over: it has a member that neither drains nor is failing.
+    pub(crate) fn has_sound_others(&self, own: &NodeId) -> bool {
+        let is_sound = |record: &Arc<Record>| !record.is_draining && !record.is_failing;
+        let mut others = self.members.iter().filter(|member| member.owner.id() != own);
+        others.any(|member| member.record.as_ref().is_none_or(is_sound))
+    }
+
+    /// The members with this node's shard count that have this node name, the oldest first.
+    pub(crate) fn members_on(&self, node: &NodeId) -> impl Iterator<Item = &Member> {
+        self.members
+            .iter()
+            .filter(move |it| it.count == self.group.count() && it.owner.id() == node)
+    }
+
     pub(crate) fn is_free(&self, slot: Slot) -> bool {
         self.by_slot[usize::from(slot)].is_none()
     }
 
     /// The members with this node's shard count, the best for a shard first.
     pub(crate) fn ranked(&self, shard: ShardId) -> impl Iterator<Item = &Member> {
-        let shard = match applies(Rule::FixedRanking) {
-            true => shard,
-            false => ShardId::new((shard.index() + self.members.len()) % self.group.count()),
-        };
         let slots = self.group.ranking().of(shard).iter();
         slots.filter_map(|&slot| self.members.get(usize::from(self.by_slot[usize::from(slot)]?)))
     }

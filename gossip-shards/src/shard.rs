@@ -7,9 +7,8 @@ use gossip::Lease;
 use gossip::lease::{ClusterId, Epoch};
 use tokio::sync::watch;
 
-use crate::ShardId;
 use crate::group::Group;
-use crate::safety::{Rule, applies};
+use crate::placement::ShardId;
 
 /// A shard that this process owns, or has owned. Clones refer to the same ownership, which never
 /// returns once it has ended.
@@ -56,8 +55,7 @@ impl Shard {
     pub fn check(&self) -> Result<Permit<'_>, NotOwner> {
         let Shared { id, token, lease, is_valid, .. } = &*self.0;
         // The lease's watchdog is for the participant's task, whose stall a busy handler would hide.
-        let has_lease = lease.peek().is_some() || !applies(Rule::HandleNeedsLease);
-        if has_lease && is_valid.load(Ordering::SeqCst) {
+        if lease.peek().is_some() && is_valid.load(Ordering::SeqCst) {
             return Ok(Permit(self));
         }
         Err(NotOwner { shard: *id, token: *token })
@@ -68,7 +66,7 @@ impl Shard {
         self.0.id
     }
 
-    /// The fencing token, which is higher than that of every earlier owner.
+    /// The fencing token, which is higher than that of every earlier call of `serve` for this shard.
     pub fn token(&self) -> Epoch {
         self.0.token
     }

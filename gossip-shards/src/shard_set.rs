@@ -1,6 +1,6 @@
 //! A set of shards, as a bitmap.
 
-use crate::ShardId;
+use crate::placement::ShardId;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ShardSet(Vec<u8>);

@@ -158,6 +158,12 @@ impl Shards {
         participant::run(self.context.clone(), Arc::new(handler))
     }
 
+    /// Whether the participant of this handle, or of a clone, holds a slot in the group right now and
+    /// does not drain. Use it in a readiness probe. Its shards may still be on their way.
+    pub fn has_joined(&self) -> bool {
+        self.context.has_joined()
+    }
+
     /// Hands this node's shards over, and waits until that is done. Call it before
     /// [`Node::leave`]. It takes at most the sum of the [deadlines](Deadlines).
     ///

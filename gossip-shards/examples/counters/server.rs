@@ -33,7 +33,7 @@ impl Handler for Counters {
     async fn prepare(&self, _: ShardId) {}
 
     async fn serve(&self, shard: Shard, _: Option<()>) {
-        // After an error, this is called again if the shard is still this server's.
+        // After an error, this is called again with a higher token, which fences off a late write.
         if let Err(error) = self.count(&shard).await {
             println!("shard {}: {error}", shard.id());
         }

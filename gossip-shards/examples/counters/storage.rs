@@ -94,14 +94,7 @@ impl Storage {
         )?;
 
         if verb == "write" {
-            // A handler that has timed out starts again with the same token, so the gate would
-            // admit its late write.
-            for (key, new) in Counter::parse_all(rest)? {
-                let stored = shard.counters.entry(key).or_default();
-                if new.last_request > stored.last_request {
-                    *stored = new;
-                }
-            }
+            shard.counters.extend(Counter::parse_all(rest)?);
             return Ok("ok".to_owned());
         }
         shard.owner = Some(rest.trim().to_owned());

@@ -2,7 +2,7 @@
 //!
 //! Nothing here waits, so no other view can come between the test of a shard and its start.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::task::Poll;
 use std::time::Duration;
@@ -12,51 +12,48 @@ use gossip::lease::Epoch;
 use tokio::sync::futures::Notified;
 use tokio::time::Instant;
 
-use super::Context;
+use super::context::Context;
+use super::drain::Drain;
+use super::failures::Failures;
+use super::preparations::Preparations;
+use super::ranks::Ranks;
 use super::tasks::{Call, Tasks};
+use crate::handler::{Deadlines, Handler};
+use crate::placement::ShardId;
 use crate::record::Record;
-use crate::roster::{Member, Roster};
-use crate::safety::{Rule, applies, may_start};
+use crate::roster::Roster;
+use crate::safety::may_start;
+use crate::shard::Shard;
 use crate::shard_set::ShardSet;
-use crate::{Deadlines, Handler, Shard, ShardId};
-
-/// A shard whose handler has ended by itself starts again after this long. With less, a handler
-/// that always fails would flood the log.
-const RESTART_DELAY: Duration = Duration::from_secs(1);
 
 pub(super) struct Assignment<'a, H: Handler> {
     context: &'a Context,
     handler: &'a Arc<H>,
     lease: Arc<Lease>,
     tasks: Tasks,
+    /// The time of the last update.
+    now: Instant,
     ranks: Ranks,
     running: BTreeMap<ShardId, Running>,
-    preparing: BTreeMap<ShardId, Preparation<H::Prepared>>,
-    /// When the shards whose handlers have ended by themselves may start again.
-    restarts: BTreeMap<ShardId, Instant>,
+    preparations: Preparations<H::Prepared>,
+    /// The token with which each shard has last started under this lease.
+    tokens: BTreeMap<ShardId, Epoch>,
+    /// Whether some shard waits for nothing but a higher token.
+    needs_new_view: bool,
+    failures: Failures,
+    /// Since when the handler has been failing for most of the shards.
+    failing_since: Option<Instant>,
     /// Since when each shard for which this participant ranks first has waited for another.
     blocked: BTreeMap<ShardId, Instant>,
     /// Since when no record has come from each of these members, by their tokens.
     unheard: BTreeMap<Epoch, Instant>,
-    /// Whether all shards are being stopped, and none is started.
-    is_closing: bool,
-}
-
-/// What follows from the ranking. It takes a look at every shard, so it is kept until the members
-/// change.
-#[derive(Default)]
-struct Ranks {
-    /// The token of each member, and whether it drains.
-    members: Vec<(Epoch, bool)>,
-    /// The shards for which this participant ranks first.
-    first: BTreeSet<ShardId>,
-    /// The same among the members that do not drain.
-    next: BTreeSet<ShardId>,
+    drain: Option<Drain>,
 }
 
 struct Running {
     shard: Shard,
     call: Call<()>,
+    began: Instant,
     /// When the handle becomes invalid, if the shard has been stopped.
     stop_ends: Option<Instant>,
 }
@@ -72,17 +69,9 @@ impl Running {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        if applies(Rule::InvalidBeforeRecord) {
-            self.shard.invalidate();
-        }
+        // This comes before any record without the shard (rule 4).
+        self.shard.invalidate();
     }
-}
-
-enum Preparation<T> {
-    /// With its deadline.
-    Begun(Call<T>, Instant),
-    /// `None` if it has panicked or missed its deadline, which must not hold up the move.
-    Done(Option<T>),
 }
 
 impl<'a, H: Handler> Assignment<'a, H> {
@@ -94,46 +83,51 @@ impl<'a, H: Handler> Assignment<'a, H> {
             tasks: Tasks::new(context.spawner.clone()),
             ranks: Ranks::default(),
             running: BTreeMap::new(),
-            preparing: BTreeMap::new(),
-            restarts: BTreeMap::new(),
+            now: Instant::now(),
+            preparations: Preparations::new(),
+            tokens: BTreeMap::new(),
+            needs_new_view: false,
+            failures: Failures::default(),
+            failing_since: None,
             blocked: BTreeMap::new(),
             unheard: BTreeMap::new(),
-            is_closing: false,
+            drain: None,
         }
     }
 
     /// Does all that is due. The roster's view must list this participant's lease.
-    pub(super) fn update(&mut self, roster: &Roster, epoch: Epoch, is_draining: bool) {
-        let now = Instant::now();
+    pub(super) fn update(&mut self, roster: &Roster, epoch: Epoch) {
+        let (now, count) = (Instant::now(), self.context.group.count());
         self.collect_results(now);
-        if self.is_closing {
-            return;
-        }
-        self.rank(roster, is_draining);
+        self.ranks.update(roster, count, self.lease.token(), self.is_draining());
         self.hand_over(roster, now);
-        self.start(roster, epoch, now);
+        self.advance_drain(roster, now);
+        for id in self.choose_starts(roster, epoch, now) {
+            self.start(id, epoch, now);
+        }
+        self.judge_failures(now);
         self.prepare(now);
     }
 
-    /// Stops all shards, and starts no more.
+    pub(super) fn begin_drain(&mut self) {
+        self.drain = Some(Drain::new(Instant::now() + self.context.deadlines.prepare));
+    }
+
+    /// Stops all shards. No update may follow.
     pub(super) fn close(&mut self) {
-        self.is_closing = true;
-        (self.preparing, self.restarts, self.blocked) = Default::default();
-        let deadline = Instant::now() + self.context.deadlines.stop;
+        self.preparations = Preparations::new();
+        self.stop_all(Instant::now());
+    }
+
+    fn stop_all(&mut self, now: Instant) {
+        let deadline = now + self.context.deadlines.stop;
         self.running.values_mut().for_each(|running| running.stop(deadline));
     }
 
     /// Notes the calls that have ended, and drops the shards that have missed their deadline.
     pub(super) fn collect_results(&mut self, now: Instant) {
-        for preparation in self.preparing.values_mut() {
-            let Preparation::Begun(call, deadline) = preparation else { continue };
-            match call.try_take() {
-                Poll::Ready(prepared) => *preparation = Preparation::Done(prepared),
-                Poll::Pending if now >= *deadline => *preparation = Preparation::Done(None),
-                Poll::Pending => {}
-            }
-        }
-        self.restarts.retain(|_, at| now < *at);
+        self.now = now;
+        self.preparations.collect_results(now);
         let group = self.context.group.label();
         self.running.retain(|&id, running| match (running.call.try_take(), running.stop_ends) {
             (Poll::Ready(_), Some(_)) => false,
@@ -143,7 +137,7 @@ impl<'a, H: Handler> Assignment<'a, H> {
                     let (shard, has_panicked) = (id.index(), returned.is_none());
                     tracing::warn!(group, shard, has_panicked, "gossip_shards.handler_ended");
                 }
-                self.restarts.insert(id, now + RESTART_DELAY);
+                self.failures.note(id, running.began, now);
                 false
             }
             (Poll::Pending, Some(deadline)) if now >= deadline => {
@@ -152,26 +146,6 @@ impl<'a, H: Handler> Assignment<'a, H> {
             }
             (Poll::Pending, _) => true,
         });
-    }
-
-    fn rank(&mut self, roster: &Roster, is_draining: bool) {
-        let own = self.lease.token();
-        let drains =
-            |member: &Member| if member.token == own { is_draining } else { member.is_draining() };
-        let members: Vec<_> = roster.members().iter().map(|it| (it.token, drains(it))).collect();
-        if members == self.ranks.members {
-            return;
-        }
-        self.ranks = Ranks { members, ..Ranks::default() };
-        let is_own = |member: Option<&Member>| member.is_some_and(|member| member.token == own);
-        for id in (0..self.context.group.count()).map(ShardId::new) {
-            if is_own(roster.ranked(id).next()) || !applies(Rule::RanksFirst) {
-                self.ranks.first.insert(id);
-            }
-            if is_own(roster.ranked(id).find(|member| !drains(member))) {
-                self.ranks.next.insert(id);
-            }
-        }
     }
 
     /// Stops the shards for which another member ranks first, once it has prepared them. If its
@@ -195,38 +169,63 @@ impl<'a, H: Handler> Assignment<'a, H> {
         }
     }
 
-    fn start(&mut self, roster: &Roster, epoch: Epoch, now: Instant) {
-        let group = &self.context.group;
-        let mut blocked = BTreeMap::new();
+    fn advance_drain(&mut self, roster: &Roster, now: Instant) {
+        let own = (self.lease.token(), self.context.group.count());
+        if let Some(drain) = &mut self.drain
+            && drain.must_stop(roster, own, |id| self.running.contains_key(&id), now)
+        {
+            drain.note_stopped(self.running.keys().copied().collect());
+            self.stop_all(now);
+        }
+    }
+
+    /// Returns the shards to start now, and notes what the others wait for.
+    fn choose_starts(&mut self, roster: &Roster, epoch: Epoch, now: Instant) -> Vec<ShardId> {
+        let (mut blocked, mut free) = (BTreeMap::new(), Vec::new());
         for &id in &self.ranks.first {
-            if self.running.contains_key(&id) || self.restarts.contains_key(&id) {
+            if self.running.contains_key(&id) || self.failures.is_delayed(id, now) {
                 continue;
             }
-            if !may_start(roster, self.lease.token(), group.count(), id) {
+            if may_start(roster, self.lease.token(), self.context.group.count(), id) {
+                free.push(id);
+            } else {
                 blocked.insert(id, self.blocked.get(&id).copied().unwrap_or(now));
-                continue;
             }
-            let token = if applies(Rule::TokenOfView) { epoch } else { self.lease.token() };
-            let shard = Shard::new(id, token, group.clone(), self.lease.clone());
-            let prepared = match self.preparing.remove(&id) {
-                Some(Preparation::Done(prepared)) => prepared,
-                Some(Preparation::Begun(..)) | None => None,
-            };
-            let (handler, handle) = (self.handler.clone(), shard.clone());
-            let call = self.tasks.spawn(async move { handler.serve(handle, prepared).await });
-            self.running.insert(id, Running { shard, call, stop_ends: None });
         }
         self.blocked = blocked;
+        if let Some(drain) = &mut self.drain {
+            drain.filter_starts(&mut free, |id| self.running.contains_key(&id), now);
+        }
+        let has_higher_token = |id: &ShardId| self.tokens.get(id).is_none_or(|&last| epoch > last);
+        self.needs_new_view = !free.iter().all(has_higher_token);
+        free.retain(has_higher_token);
+        free
+    }
+
+    fn start(&mut self, id: ShardId, token: Epoch, now: Instant) {
+        let shard = Shard::new(id, token, self.context.group.clone(), self.lease.clone());
+        let prepared = self.preparations.take(id);
+        let (handler, handle) = (self.handler.clone(), shard.clone());
+        let call = self.tasks.spawn(async move { handler.serve(handle, prepared).await });
+        self.running.insert(id, Running { shard, call, began: now, stop_ends: None });
+        self.tokens.insert(id, token);
+    }
+
+    fn judge_failures(&mut self, now: Instant) {
+        self.failures.retain(|id| self.ranks.first.contains(id));
+        self.preparations.retain(&self.ranks.next);
+        let running_for = |id| self.running.get(&id).map_or(Duration::ZERO, |it| now - it.began);
+        let failed = self.failures.unrecovered(running_for) + self.preparations.panics();
+        let is_failing = failed > self.failures_max() && !self.is_draining();
+        self.failing_since = is_failing.then(|| self.failing_since.unwrap_or(now));
     }
 
     fn prepare(&mut self, now: Instant) {
-        self.preparing.retain(|id, _| self.ranks.next.contains(id));
         for &id in &self.ranks.next {
-            if !self.running.contains_key(&id) && !self.restarts.contains_key(&id) {
-                self.preparing.entry(id).or_insert_with(|| {
+            if !self.running.contains_key(&id) && !self.failures.contains(id) {
+                self.preparations.begin(id, now + self.context.deadlines.prepare, || {
                     let handler = self.handler.clone();
-                    let call = self.tasks.spawn(async move { handler.prepare(id).await });
-                    Preparation::Begun(call, now + self.context.deadlines.prepare)
+                    self.tasks.spawn(async move { handler.prepare(id).await })
                 });
             }
         }
@@ -235,34 +234,54 @@ impl<'a, H: Handler> Assignment<'a, H> {
 
 /// Queries.
 impl<H: Handler> Assignment<'_, H> {
-    pub(super) fn record(&self, roster: &Roster, is_draining: bool) -> Record {
+    pub(super) fn record(&self, roster: &Roster) -> Record {
         let count = self.context.group.count();
         // A participant that does not get the others' records could start nothing, and must not
         // make them stop.
         let own = self.lease.token();
         let is_known = roster.members().iter().all(|it| it.token >= own || it.has_seen(own));
-        let done = self.preparing.iter().filter(|(_, it)| matches!(it, Preparation::Done(_)));
+        let ready = self.preparations.ready(self.failures_max());
         Record {
             lease: self.lease.token().get(),
             seen: roster.members().last().map_or(0, |youngest| youngest.token.get()),
-            is_draining,
+            is_draining: self.is_draining(),
+            is_failing: self.failing_since.is_some(),
             running: ShardSet::of(count, self.running.keys().copied()),
-            prepared: ShardSet::of(count, done.map(|(&id, _)| id).filter(|_| is_known)),
+            prepared: ShardSet::of(count, ready.filter(|_| is_known)),
         }
     }
 
-    /// Whether each running shard has been prepared by the member that gets it after a drain, if
-    /// there is one.
-    pub(super) fn has_ready_successors(&self, roster: &Roster) -> bool {
-        self.running.keys().all(|&id| {
-            let stays =
-                |member: &&Member| member.token != self.lease.token() && !member.is_draining();
-            roster.ranked(id).find(stays).is_none_or(|successor| successor.has_prepared(id))
-        })
+    /// For how many shards the handler of a sound participant may fail: half of them.
+    fn failures_max(&self) -> usize {
+        self.ranks.next.len() / 2
     }
 
-    pub(super) fn is_closed(&self) -> bool {
-        self.is_closing && self.running.is_empty()
+    /// Whether the handler has been failing for the whole deadline, and is not merely recovering.
+    pub(super) fn keeps_failing(&self) -> bool {
+        self.failing_ends().is_some_and(|deadline| self.now >= deadline)
+            && (self.failures.next_restart(self.now).is_some()
+                || self.needs_new_view
+                || self.preparations.panics() > 0)
+    }
+
+    fn failing_ends(&self) -> Option<Instant> {
+        Some(self.failing_since? + self.context.deadlines.stall)
+    }
+
+    pub(super) fn needs_new_view(&self) -> bool {
+        self.needs_new_view
+    }
+
+    pub(super) fn is_draining(&self) -> bool {
+        self.drain.is_some()
+    }
+
+    pub(super) fn has_drained(&self) -> bool {
+        self.drain.as_ref().is_some_and(|drain| drain.is_done(|id| self.running.contains_key(&id)))
+    }
+
+    pub(super) fn runs_nothing(&self) -> bool {
+        self.running.is_empty()
     }
 
     /// Since when some shard has waited for another participant.
@@ -273,11 +292,13 @@ impl<H: Handler> Assignment<'_, H> {
     /// When time alone calls for the next update.
     pub(super) fn next_deadline(&self) -> Option<Instant> {
         let stops = self.running.values().filter_map(|running| running.stop_ends);
-        let preparations = self.preparing.values().filter_map(|preparation| match preparation {
-            Preparation::Begun(_, deadline) => Some(*deadline),
-            Preparation::Done(_) => None,
-        });
-        stops.chain(preparations).chain(self.restarts.values().copied()).min()
+        let others = [
+            self.preparations.next_deadline(),
+            self.failures.next_restart(self.now),
+            self.failing_ends().filter(|&deadline| deadline > self.now),
+            self.drain.as_ref().and_then(|drain| drain.next_deadline(self.now)),
+        ];
+        stops.chain(others.into_iter().flatten()).min()
     }
 
     /// Waits until a call of the handler has ended. Cancel safe.

@@ -2,12 +2,24 @@
 //!
 //! | file | job |
 //! | --- | --- |
-//! | `slot` | acquiring the lease of a slot |
+//! | `context` | what the node's handles share with it |
+//! | `count`, `slot` | whether it may join, and acquiring the lease of a slot |
+//! | `arrivals`, `hint` | joining together with others |
 //! | `term` | the loop under one lease, and when to give that up |
-//! | `assignment` | which shards to prepare, start and stop |
+//! | `assignment`, `ranks`, `preparations`, `drain` | which shards to prepare, start and stop |
+//! | `failures`, `new_view` | restarting a handler with a higher token |
 //! | `tasks` | the tasks that run the handler |
 
+mod arrivals;
 mod assignment;
+mod context;
+mod count;
+mod drain;
+mod failures;
+mod hint;
+mod new_view;
+mod preparations;
+mod ranks;
 mod slot;
 mod tasks;
 mod term;
@@ -15,15 +27,13 @@ mod term;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gossip::Node;
-use tokio::sync::{Mutex, watch};
-use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio::time::{Instant, sleep, timeout_at};
 
+pub(crate) use self::context::Context;
 use self::term::{End, Term};
-use crate::group::Group;
+use crate::error::Error;
+use crate::handler::Handler;
 use crate::observer::Observer;
-use crate::shards::Spawner;
-use crate::{Deadlines, Error, Handler};
 
 /// The delay before a participant rejoins. It doubles after each term that was short, so that one
 /// that keeps failing seldom moves shards.
@@ -31,48 +41,16 @@ const REJOIN_DELAY_MIN: Duration = Duration::from_millis(100);
 const REJOIN_DELAY_MAX: Duration = Duration::from_secs(30);
 /// A term of this length resets that delay.
 const LONG_TERM: Duration = Duration::from_secs(60);
-
-/// What a node's handles to a group share with its participant.
-pub(crate) struct Context {
-    node: Node,
-    pub(crate) group: Arc<Group>,
-    deadlines: Deadlines,
-    spawner: Spawner,
-    is_draining: watch::Sender<bool>,
-    /// The participant holds this while it runs.
-    participation: Mutex<()>,
-}
-
-impl Context {
-    pub(crate) fn new(
-        node: Node,
-        group: Arc<Group>,
-        deadlines: Deadlines,
-        spawner: Spawner,
-    ) -> Self {
-        let (is_draining, participation) = (watch::Sender::new(false), Mutex::new(()));
-        Self { node, group, deadlines, spawner, is_draining, participation }
-    }
-
-    pub(crate) async fn drain(&self) {
-        self.is_draining.send_replace(true);
-        // If the participant's task has stalled, the watchdog has ended its lease by then.
-        let Deadlines { prepare, stop, stall } = self.deadlines;
-        _ = timeout(prepare + stop + stall, self.participation.lock()).await;
-    }
-
-    async fn drain_requested(&self) {
-        // This holds the sender, so the channel stays open.
-        _ = self.is_draining.subscribe().wait_for(|is_draining| *is_draining).await;
-    }
-}
+/// The same after its handler has failed. Each return may stop its shards for a whole deadline. Only
+/// a term as long as the longest delay resets this one.
+const FAILED_DELAY_MIN: Duration = Duration::from_secs(5);
+const FAILED_DELAY_MAX: Duration = Duration::from_secs(300);
 
 pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> Result<(), Error> {
-    if *context.is_draining.borrow() {
+    if context.is_draining() {
         return Ok(());
     }
-    let _participation =
-        context.participation.try_lock().map_err(|_| Error::AlreadyParticipating)?;
+    let _participation = context.begin_participation()?;
     let mut observer = Observer::new(&context.node, context.group.clone()).await?;
     let (group, mut delay, mut has_joined) = (context.group.label(), None, false);
     loop {
@@ -85,18 +63,29 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
         };
         let joined = tokio::select! {
             biased;
-            () = context.drain_requested() => return Ok(()),
-            joined = joining => joined,
+            () = context.drain_requested() => None,
+            joined = joining => Some(joined),
         };
+        arrivals::withdraw(&context).await;
+        let Some(joined) = joined else { return Ok(()) };
         let began = Instant::now();
         let end = match joined {
             Ok(lease) => Term::new(&context, &handler, lease).run(&mut observer).await,
             Err(error) => Err(error),
         };
+        let (least, most, long_term) = match end {
+            Ok(End::Failing) => (FAILED_DELAY_MIN, FAILED_DELAY_MAX, FAILED_DELAY_MAX),
+            _ => (REJOIN_DELAY_MIN, REJOIN_DELAY_MAX, LONG_TERM),
+        };
         match end {
             Ok(End::Drained) => return Ok(()),
-            // The next attempt finds out whose count is wrong.
-            Ok(End::OtherCount) => {}
+            // The next attempt finds out whether the conflict lasts.
+            Ok(End::Conflict) => {}
+            Ok(End::Failing) => {
+                has_joined = true;
+                let reason = "its handler fails for most of its shards";
+                tracing::warn!(group, reason, "gossip_shards.gave_up");
+            }
             Ok(End::GaveUp(reason)) => {
                 has_joined = true;
                 tracing::warn!(group, reason, "gossip_shards.gave_up");
@@ -105,13 +94,13 @@ pub(crate) async fn run<H: Handler>(context: Arc<Context>, handler: Arc<H>) -> R
             Err(error) => tracing::warn!(group, %error, "gossip_shards.cannot_rejoin"),
         }
         delay = Some(match delay {
-            Some(delay) if began.elapsed() < LONG_TERM => REJOIN_DELAY_MAX.min(2 * delay),
-            _ => REJOIN_DELAY_MIN,
+            Some(delay) if began.elapsed() < long_term => Duration::clamp(2 * delay, least, most),
+            _ => least,
         });
     }
 }
 
-/// Waits for the delay, or only until no other participant is left whose shards could move.
+/// Waits for the delay, or only until no other participant is left that serves its shards.
 async fn back_off(
     context: &Context,
     observer: &mut Observer,
@@ -119,7 +108,7 @@ async fn back_off(
 ) -> Result<(), Error> {
     let deadline = Instant::now() + delay;
     sleep(REJOIN_DELAY_MIN).await;
-    while observer.roster().has_others(context.node.id())
+    while observer.roster().has_sound_others(context.node.id())
         && let Ok(changed) = timeout_at(deadline, observer.changed()).await
     {
         changed?;

@@ -6,11 +6,11 @@ use std::time::Duration;
 use gossip::Lease;
 use gossip::error::NodeError;
 use gossip::lease::{Denial, LeaseWait};
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::time::{Instant, sleep};
 
-use super::Context;
-use crate::Error;
-use crate::group::Group;
+use super::context::Context;
+use super::{arrivals, count};
+use crate::error::Error;
 use crate::observer::Observer;
 use crate::placement::{SLOTS, Slot};
 use crate::roster::Roster;
@@ -23,8 +23,9 @@ const LOOK_GAP: Duration = Duration::from_millis(500);
 
 pub(super) async fn acquire(context: &Context, observer: &mut Observer) -> Result<Lease, Error> {
     wait_for_view(context, observer).await?;
+    count::wait_for_own(context, observer).await?;
+    arrivals::announce(context, observer.roster()).await?;
     loop {
-        wait_for_own_count(context, observer).await?;
         let slot = choose(context, observer.roster())?;
         let mut request = pin!(context.node.acquire(context.group.lease_name(slot)));
         // Dropping the request withdraws it.
@@ -64,37 +65,17 @@ async fn wait_for_view(context: &Context, observer: &mut Observer) -> Result<(),
     Ok(())
 }
 
-/// A lease with another count may be about to end: its holder may have crashed, or this node's view
-/// may be the old one from its disk.
-async fn wait_for_own_count(context: &Context, observer: &mut Observer) -> Result<(), Error> {
-    let lease_length =
-        observer.roster().view().map(|view| view.vouch_for.get()).unwrap_or_default();
-    let deadline = Instant::now() + 2 * lease_length + context.deadlines.stall;
-    while let Err(error) = check_count(&context.group, observer.roster()) {
-        timeout_at(deadline, observer.changed()).await.map_err(|_| error)??;
-    }
-    Ok(())
-}
-
-/// The slot of this node's previous lease, so that it gets the same shards back, or else the lowest
-/// free one, which balances the shards best.
+/// The slot of this node's previous lease, so that it gets the same shards back. Otherwise the nodes
+/// that join take the lowest free slots, which balance the shards best, in the order of their names.
 fn choose(context: &Context, roster: &Roster) -> Result<Slot, Error> {
-    let mut members = roster.members().iter().filter(|it| it.count == context.group.count());
-    let own = members.find(|member| member.owner.id() == context.node.id());
-    let lowest_free = || (0..SLOTS as Slot).find(|&slot| roster.is_free(slot));
-    own.map(|member| member.slot).or_else(lowest_free).ok_or(Error::Full)
-}
-
-/// The oldest participant sets the count.
-pub(super) fn check_count(group: &Group, roster: &Roster) -> Result<(), Error> {
-    match roster.members().first() {
-        Some(oldest) if oldest.count != group.count() => Err(Error::OtherCount {
-            ours: group.count(),
-            theirs: oldest.count,
-            by: oldest.owner.id().clone(),
-        }),
-        _ => Ok(()),
+    let own = context.node.id();
+    if let Some(previous) = roster.members_on(own).next() {
+        return Ok(previous.slot);
     }
+    let mut ahead = arrivals::expected(context, roster);
+    ahead.retain(|id| id < own && roster.members_on(id).next().is_none());
+    let free = (0..SLOTS as Slot).filter(|&slot| roster.is_free(slot));
+    free.take(ahead.len() + 1).last().ok_or(Error::Full)
 }
 
 fn explain(error: NodeError) -> Error {

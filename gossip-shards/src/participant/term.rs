@@ -8,22 +8,26 @@ use std::time::Duration;
 use gossip::Lease;
 use tokio::time::{Instant, sleep_until, timeout};
 
-use super::Context;
+use super::arrivals::Arrivals;
 use super::assignment::Assignment;
-use super::slot::check_count;
+use super::context::Context;
+use super::count;
+use super::new_view::NewView;
+use crate::error::Error;
+use crate::handler::{Deadlines, Handler};
 use crate::observer::Observer;
 use crate::record::Record;
 use crate::roster::Roster;
-use crate::safety::{Rule, applies};
-use crate::{Deadlines, Error, Handler};
 
 /// The task checks its lease so often within the stall deadline.
 const CHECKS_PER_STALL: u32 = 4;
 
 pub(super) enum End {
     Drained,
-    /// The oldest participant has another shard count.
-    OtherCount,
+    /// The oldest participant has another shard count, or this node has an older lease in the group.
+    Conflict,
+    /// The handler fails for most of the shards.
+    Failing,
     /// The participant has lost its lease or has released it, for this reason.
     GaveUp(&'static str),
 }
@@ -36,8 +40,9 @@ pub(super) struct Term<'a, H: Handler> {
     /// The wait for other nodes to have a record, and whether a newer one has been written since.
     flush: Option<Flush>,
     has_unflushed: bool,
-    /// When the shards are stopped even if their successors have not prepared them.
-    drain_ends: Option<Instant>,
+    /// The wait for the nodes that join together with this one, until it is over.
+    arrivals: Option<Arrivals>,
+    new_view: NewView,
 }
 
 /// Yields whether the flush has ended in time.
@@ -50,11 +55,12 @@ impl<'a, H: Handler> Term<'a, H> {
         Self {
             context,
             assignment: Assignment::new(context, handler, lease.clone()),
+            arrivals: Some(Arrivals::new(lease.token())),
             lease,
             published: None,
             flush: None,
             has_unflushed: false,
-            drain_ends: None,
+            new_view: NewView::default(),
         }
     }
 
@@ -93,9 +99,10 @@ impl<'a, H: Handler> Term<'a, H> {
             tokio::select! {
                 biased;
                 _ = self.lease.expired() => {}
-                () = self.context.drain_requested(), if self.drain_ends.is_none() => {
-                    self.drain_ends = Some(Instant::now() + self.context.deadlines.prepare);
+                () = self.context.drain_requested(), if !self.assignment.is_draining() => {
+                    self.assignment.begin_drain();
                 }
+                () = self.new_view.run() => {}
                 changed = observer.changed() => changed?,
                 () = self.assignment.call_ended() => {}
                 is_flushed = flushed => {
@@ -115,22 +122,36 @@ impl<'a, H: Handler> Term<'a, H> {
         if self.lease.check().is_err() {
             return Ok(Some(End::GaveUp("its lease has ended")));
         }
-        let is_draining = self.drain_ends.is_some();
         // The view with the grant may not have arrived. An older one lacks participants.
         let Some(view) = roster.view().filter(|_| roster.lists(&self.lease)) else {
-            return Ok(is_draining.then_some(End::Drained));
+            return Ok(self.assignment.is_draining().then_some(End::Drained));
         };
-        if check_count(&self.context.group, roster).is_err() && applies(Rule::SameCount) {
-            return Ok(Some(End::OtherCount));
+        if self.has_conflict(roster) {
+            return Ok(Some(End::Conflict));
         }
-        self.assignment.update(roster, view.epoch, is_draining);
+        if self.published.is_none() {
+            self.context.note_joined(&self.lease);
+            count::remember(self.context, roster).await?;
+            self.publish(self.assignment.record(roster)).await?;
+        }
+        if let Some(arrivals) = &mut self.arrivals {
+            let have_all_arrived = arrivals.update(self.context, roster);
+            if !have_all_arrived && !self.assignment.is_draining() {
+                return Ok(None);
+            }
+            self.arrivals = None;
+        }
+        self.assignment.update(roster, view.epoch);
+        self.new_view.set_wanted(self.context, self.assignment.needs_new_view());
 
-        let now = Instant::now();
-        if let Some(deadline) = self.drain_ends
-            && (now >= deadline || self.assignment.has_ready_successors(roster))
-        {
+        if self.assignment.has_drained() {
             return Ok(Some(End::Drained));
         }
+        // If all fail, as in an outage of their database, moving the shards would not help.
+        if self.assignment.keeps_failing() && roster.has_sound_others(self.context.node.id()) {
+            return Ok(Some(End::Failing));
+        }
+        let now = Instant::now();
         // By then a sound participant has handed over, and any other has lost its lease. So the
         // fault is that this node does not get their records.
         let Deadlines { prepare, stop, stall } = self.context.deadlines;
@@ -138,8 +159,15 @@ impl<'a, H: Handler> Term<'a, H> {
         if self.assignment.blocked_since().is_some_and(|since| now >= since + patience) {
             return Ok(Some(End::GaveUp("the records of other participants do not arrive")));
         }
-        self.publish(self.assignment.record(roster, is_draining)).await?;
+        self.publish(self.assignment.record(roster)).await?;
         Ok(None)
+    }
+
+    /// Two participants on one node would overwrite each other's records.
+    fn has_conflict(&self, roster: &Roster) -> bool {
+        let oldest_here = roster.members_on(self.context.node.id()).next();
+        count::check(&self.context.group, roster).is_err()
+            || oldest_here.is_some_and(|oldest| oldest.token < self.lease.token())
     }
 
     async fn publish(&mut self, record: Record) -> Result<(), Error> {
@@ -157,15 +185,15 @@ impl<'a, H: Handler> Term<'a, H> {
 
     /// Stops all shards, and waits until their handlers have returned or have missed the deadline.
     async fn stop_all(&mut self) {
+        (self.arrivals, self.new_view) = Default::default();
         self.assignment.close();
         loop {
             // A handler that stops in time must find its lease still valid.
             _ = self.lease.check();
             self.assignment.collect_results(Instant::now());
-            if self.assignment.is_closed() {
+            if self.assignment.runs_nothing() {
                 return;
             }
-            self.drain_ends = None;
             tokio::select! {
                 biased;
                 () = self.assignment.call_ended() => {}
@@ -176,7 +204,9 @@ impl<'a, H: Handler> Term<'a, H> {
 
     fn next_deadline(&self) -> Instant {
         let check = Instant::now() + self.context.deadlines.stall / CHECKS_PER_STALL;
-        self.assignment.next_deadline().into_iter().chain(self.drain_ends).fold(check, Instant::min)
+        // Until the view lists the lease, the wait cannot end.
+        let arrivals = self.published.as_ref().and(self.arrivals.as_ref()).map(Arrivals::deadline);
+        self.assignment.next_deadline().into_iter().chain(arrivals).fold(check, Instant::min)
     }
 }
 

@@ -32,6 +32,8 @@ pub(super) struct History {
     /// The owners of each shard of each group, in the order of their first passed check.
     pub(super) owners: BTreeMap<(String, ShardId), Vec<Ownership>>,
     violation: Option<String>,
+    /// While this is set, every call of `serve` fails, those with a `work_gap` even after their start.
+    pub(super) is_database_down: bool,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -48,17 +50,16 @@ impl Checker {
 
     /// Notes a new owner, whose check has just passed. Returns its place among the shard's owners.
     fn admit(&self, new: Ownership) -> usize {
-        let History { owners, violation } = &mut *self.history();
+        let History { owners, violation, .. } = &mut *self.history();
         let (id, group) = (new.shard.id(), new.shard.group());
         // A shard of another count may have any of this one's keys.
         let rivals = owners.iter().filter(|((other, shard), _)| other != group || *shard == id);
         for ((other, _), earlier) in rivals {
             // A handle never becomes valid again, and each was checked when the next one came.
             let Some(last) = earlier.last() else { continue };
-            let is_restart = last.host == new.host && last.shard.token() == new.shard.token();
             let what = if last.shard.check().is_ok() {
                 "two owners"
-            } else if other == group && last.shard.token() >= new.shard.token() && !is_restart {
+            } else if other == group && last.shard.token() >= new.shard.token() {
                 "the token does not rise"
             } else {
                 continue;
@@ -99,6 +100,11 @@ impl Checker {
         }
     }
 
+    /// The calls of `serve` that have begun `since`.
+    pub(super) fn starts(&self, since: Instant) -> Vec<Ownership> {
+        self.history().owners.values().flatten().filter(|it| it.began > since).cloned().collect()
+    }
+
     /// The longest time without an owner of each shard that has got a new one `since`.
     pub(super) fn pauses(&self, since: Instant) -> Vec<Duration> {
         let mut pauses = Vec::new();
@@ -116,8 +122,20 @@ pub(super) struct Behaviour {
     pub(super) stop_takes: Duration,
     /// The time between two checks. Without it, the handler only waits to be stopped.
     pub(super) work_gap: Option<Duration>,
-    /// Whether the first owner of each shard panics, and so does every preparation.
+    /// Whether the first owner of each shard panics.
     pub(super) panics: bool,
+    /// For the shards below this number, `prepare` panics and `serve` returns at once.
+    pub(super) broken_below: usize,
+    /// When each call of `serve` returns by itself.
+    pub(super) fails_after: Option<Duration>,
+    /// How long the shard of this number takes to prepare and to stop, on top of the above.
+    pub(super) large: Option<(usize, Duration)>,
+}
+
+impl Behaviour {
+    fn extra(self, id: ShardId) -> Duration {
+        self.large.filter(|(index, _)| *index == id.index()).map_or(Duration::ZERO, |(_, it)| it)
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -143,9 +161,11 @@ impl Drop for End<'_> {
 impl Handler for Worker {
     type Prepared = ();
 
-    async fn prepare(&self, _: ShardId) {
-        assert!(!self.behaviour.panics, "a planned panic");
-        sleep(self.behaviour.prepare_takes).await;
+    async fn prepare(&self, id: ShardId) {
+        if id.index() < self.behaviour.broken_below {
+            std::panic::resume_unwind(Box::new("a planned panic"));
+        }
+        sleep(self.behaviour.prepare_takes + self.behaviour.extra(id)).await;
     }
 
     async fn serve(&self, shard: Shard, prepared: Option<()>) {
@@ -163,17 +183,24 @@ impl Handler for Worker {
         });
         let _end = End(&self.checker, &shard, place);
         assert!(!self.behaviour.panics || place > 0, "a planned panic");
-        shard
-            .until_stopped(async {
-                while let Some(gap) = self.behaviour.work_gap {
-                    sleep(gap).await;
-                    _ = shard.check();
-                }
-                pending::<()>().await;
-            })
-            .await;
-        if !self.behaviour.stop_takes.is_zero() {
-            sleep(self.behaviour.stop_takes).await;
+        let is_stopped = shard.until_stopped(self.work_until_failure(&shard)).await.is_none();
+        let stop_takes = self.behaviour.stop_takes + self.behaviour.extra(shard.id());
+        if is_stopped && !stop_takes.is_zero() {
+            sleep(stop_takes).await;
+        }
+    }
+}
+
+impl Worker {
+    async fn work_until_failure(&self, shard: &Shard) {
+        let Behaviour { broken_below, fails_after, work_gap, .. } = self.behaviour;
+        if let Some(length) = fails_after {
+            return sleep(length).await;
+        }
+        while shard.id().index() >= broken_below && !self.checker.history().is_database_down {
+            let Some(gap) = work_gap else { return pending().await };
+            sleep(gap).await;
+            _ = shard.check();
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The search finds no second owner and no falling token, unless a safety rule is removed.
+//! The search finds no second owner and no falling token.
 
 use std::ops::Range;
 
@@ -6,11 +6,8 @@ use gossip::Node;
 use gossip::testing::{Failure, FaultKind, Host, MemoryStore, Network, Outcome, search};
 use tokio::time::sleep;
 
-use super::cluster::{Behaviour, Checker, Cluster, Worker, follow};
+use super::cluster::{Behaviour, Checker, Worker, follow};
 use super::{MS, SECOND};
-use crate::record::Record;
-use crate::safety::{REMOVED, Rule};
-use crate::shard_set::ShardSet;
 use crate::{Deadlines, Error};
 
 const COUNT: usize = 8;
@@ -40,7 +37,7 @@ impl Program {
         }
     }
 
-    /// Participates for a random time, with handlers that are slow or stuck at times.
+    /// Participates for a random time, with handlers that are slow, stuck or failing at times.
     async fn participate(&self, host: &Host, node: &Node) -> Outcome {
         let is_calm = *self.is_calm.borrow();
         let delay = || [0, 0, 20, 300, 60_000][host.random() as usize % 5] * MS;
@@ -48,7 +45,8 @@ impl Program {
             prepare_takes: delay(),
             stop_takes: delay(),
             work_gap: Some(100 * MS),
-            panics: false,
+            fails_after: (!is_calm && host.random().is_multiple_of(3)).then(delay),
+            ..Behaviour::default()
         };
         let is_wrong = !is_calm && host.name() == MISCONFIGURED && host.random().is_multiple_of(2);
         let deadlines = Deadlines { prepare: SECOND, stop: SECOND / 2, stall: 2 * SECOND };
@@ -106,57 +104,6 @@ async fn the_promise_holds_under_random_faults() -> Result<(), Failure> {
 #[ignore = "needs an optimised build: .ci/long runs it"]
 async fn the_promise_holds_for_1000_seeds() -> Result<(), Failure> {
     search_both(0..1000).await
-}
-
-#[tokio::test(start_paused = true)]
-#[ignore = "needs an optimised build: .ci/long runs it"]
-async fn the_search_catches_the_removal_of_each_safety_rule() {
-    let mut missed = Vec::new();
-    for rule in [
-        Rule::HandleNeedsLease,
-        Rule::FixedRanking,
-        Rule::InvalidBeforeRecord,
-        Rule::RanksFirst,
-        Rule::SameCount,
-        Rule::HasSeen,
-        Rule::NotRunning,
-        Rule::TokenOfView,
-    ] {
-        REMOVED.set(Some(rule));
-        match search_both(0..200).await {
-            Err(Failure { seed, reason, .. }) => {
-                println!("{rule:?}: seed {seed}: {reason}");
-                assert!(reason.starts_with("two owners") || reason.starts_with("the token"));
-            }
-            Ok(()) => missed.push(rule),
-        }
-    }
-    assert_eq!(missed, []);
-}
-
-/// The search cannot catch the removal of this rule. It takes two running processes with one name,
-/// of which the newer has not seen the older one's lease. Here a voter plays both.
-#[tokio::test(start_paused = true)]
-async fn a_record_about_another_lease_lets_no_shard_start() -> Outcome {
-    for (removed, starts) in [(None, false), (Some(Rule::RecordOfLease), true)] {
-        REMOVED.set(removed);
-        let network = Network::new(1);
-        let cluster = Cluster::start(&network, COUNT).await;
-        let older = cluster.voters[0].acquire("shards/orders/8/0").await?;
-        let none = ShardSet::of(COUNT, []);
-        let record = Record {
-            lease: older.token().get() + 100,
-            seen: u64::MAX,
-            is_draining: false,
-            running: none.clone(),
-            prepared: none,
-        };
-        cluster.voters[0].state().set("shards/orders/record", record.encode()).await?;
-        let _younger = cluster.join("a", Behaviour::default()).await;
-        sleep(5 * SECOND).await;
-        assert_eq!(cluster.checker.servers().is_empty(), !starts);
-    }
-    Ok(())
 }
 
 /// All voters are lost together, and new processes take over through the store.

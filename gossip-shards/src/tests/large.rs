@@ -22,7 +22,11 @@ async fn a_hundred_participants_start_together_and_survive_a_crash_a_join_and_a_
         }
         cluster.served_by(&names).await;
         println!("delay {delay:?}: all have shards after {:.1?}", began.elapsed());
+        assert!(began.elapsed() <= 6 * SECOND);
         sleep(10 * SECOND).await;
+        let starts = cluster.checker.starts(began).len();
+        println!("  {starts} starts");
+        assert!(2 * starts <= 3 * COUNT);
         let servers = cluster.checker.servers();
         let busiest = names.iter().map(|name| servers.iter().filter(|it| it == name).count()).max();
         assert_eq!((servers.len(), busiest), (COUNT, Some(COUNT.div_ceil(100))));

@@ -164,3 +164,47 @@ async fn the_lease_of_a_crashed_process_with_another_count_is_no_error() -> Outc
     timeout(3 * SECOND, cluster.served_by(&["a"])).await?;
     cluster.checker.result()
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_refused_count_wins_only_a_long_vacancy() -> Outcome {
+    let network = Network::new(1);
+    let cluster = Cluster::start(&network, 16).await;
+    let _sound = cluster.join_all(&["a"], Behaviour::default()).await;
+    let (node, worker) = (cluster.node("b").await, cluster.worker("b", Behaviour::default()));
+    network.host("b").spawn(async move {
+        loop {
+            let shards = follow(&worker.host, &node, 32, Deadlines::default()).await;
+            _ = shards.participate(worker.clone()).await;
+        }
+    });
+    sleep(2 * SECOND).await;
+    network.partition(&["a"]);
+    sleep(3 * SECOND).await;
+    network.heal();
+    timeout(5 * SECOND, cluster.served_by(&["a"])).await?;
+
+    let began = Instant::now();
+    network.host("a").crash();
+    cluster.checker.served_by(32, &["b"]).await;
+    assert!((30 * SECOND..33 * SECOND).contains(&began.elapsed()), "{:?}", began.elapsed());
+    cluster.checker.result()
+}
+
+/// The other handle has asked for a slot that this one does not choose.
+#[tokio::test(start_paused = true)]
+async fn a_second_participant_is_refused_even_if_it_has_won_another_slot() -> Outcome {
+    let network = Network::new(1);
+    let cluster = Cluster::start(&network, 16).await;
+    let node = cluster.node("a").await;
+    let shards = follow(&network.host("a"), &node, 16, Deadlines::default()).await;
+    let _vouched_for = node.acquire("other").await?;
+    network.set_delay(20 * MS..=20 * MS);
+    let second = async {
+        sleep(5 * MS).await;
+        timeout(5 * SECOND, shards.participate(cluster.worker("a", Behaviour::default()))).await
+    };
+    let (first, second) = tokio::join!(node.acquire("shards/orders/16/5"), second);
+    assert!(matches!(second?, Err(Error::AlreadyParticipating)));
+    assert!(node.view().await?.is_some_and(|view| first.is_ok_and(|it| view.epoch > it.token())));
+    cluster.checker.result()
+}

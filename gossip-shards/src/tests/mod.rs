@@ -1,12 +1,15 @@
-//! Tests on gossip's test network. They are unit tests so that they can remove a safety rule.
+//! Tests on gossip's test network. They are unit tests so that they can forge records.
 
 mod cluster;
+mod failures;
 mod faults;
 mod large;
 mod mistakes;
 mod moves;
 mod pure;
 mod released;
+mod safety;
+mod together;
 
 use std::time::Duration;
 

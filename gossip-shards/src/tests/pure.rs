@@ -60,7 +60,9 @@ fn only_the_groups_own_leases_have_slots() {
     let group = Group::new("orders", 16).expect("valid");
     assert_eq!(group.parse_lease(&group.lease_name(127)), Some((16, 127)));
     assert_eq!(group.parse_lease("shards/orders/32/0"), Some((32, 0)));
-    for end in ["2/16/0", "/16", "/16/128", "/16/07", "/16/+7", "/016/7", "/16/7/", "/x/7"] {
+    for end in
+        ["/restart", "2/16/0", "/16", "/16/128", "/16/07", "/16/+7", "/016/7", "/16/7/", "/x/7"]
+    {
         assert_eq!(group.parse_lease(&format!("shards/orders{end}")), None, "{end}");
     }
     assert!(Group::new(&"x".repeat(40), 4096).expect("valid").lease_name(127).len() <= 64);
@@ -69,11 +71,20 @@ fn only_the_groups_own_leases_have_slots() {
 #[test]
 fn a_record_has_its_golden_bytes_and_any_damage_is_survived() {
     let set = |index| ShardSet::of(9, [ShardId::new(index)]);
-    let record =
-        Record { lease: 5, seen: 258, is_draining: true, running: set(1), prepared: set(8) };
+    let record = Record {
+        lease: 5,
+        seen: 258,
+        is_draining: true,
+        is_failing: false,
+        running: set(1),
+        prepared: set(8),
+    };
     let bytes = record.encode();
     assert_eq!(bytes, [1, 1, 5, 0, 0, 0, 0, 0, 0, 0, 2, 1, 0, 0, 0, 0, 0, 0, 2, 0, 0, 1]);
     assert_eq!(Record::decode(&[&bytes[..], b"later fields"].concat(), 9), Some(record.clone()));
+    let failing = Record { is_failing: true, ..record.clone() };
+    assert_eq!(failing.encode(), [&bytes[..], &[1]].concat());
+    assert_eq!(Record::decode(&failing.encode(), 9), Some(failing));
     for at in 0..bytes.len() {
         assert_eq!(Record::decode(&bytes[..at], 9), None);
         for bit in 0..8 {

@@ -89,7 +89,7 @@ fn records_are_read_and_written_alike() {
         let set = |shards: Vec<usize>| ShardSet::of(count, shards.into_iter().map(ShardId::new));
         for FrozenRecord { lease, seen, is_draining, running, prepared, bytes } in records {
             let (running, prepared) = (set(running), set(prepared));
-            let record = Record { lease, seen, is_draining, running, prepared };
+            let record = Record { lease, seen, is_draining, is_failing: false, running, prepared };
             // A release ignores fields that are appended.
             assert!(record.encode().starts_with(&bytes), "{label}: {record:?}");
             assert_eq!(Record::decode(&bytes, count), Some(record), "{label}");

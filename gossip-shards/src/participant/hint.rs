@@ -1,0 +1,36 @@
+//! What nodes publish beside their records, so that they join in good order. Safety depends on none
+//! of it, and nodes of 0.5.0 publish none.
+//!
+//! A hint is three little-endian words: the cluster id, an epoch and a shard count.
+
+use gossip::NodeId;
+use gossip::state::{Snapshot, Status};
+use gossip::voters::View;
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Hint {
+    /// The epoch of the view in which it was written.
+    pub(super) epoch: u64,
+    pub(super) count: usize,
+    /// Whether the process that wrote it runs, and is heard.
+    pub(super) is_live: bool,
+}
+
+pub(super) fn encode(view: &View, count: usize) -> Vec<u8> {
+    [view.genesis.0, view.epoch.get(), count as u64].map(u64::to_le_bytes).concat()
+}
+
+/// The hints of all nodes under a key, except those about another cluster than that of `view`.
+pub(super) fn all<'a>(
+    states: &'a Snapshot,
+    key: String,
+    view: &View,
+) -> impl Iterator<Item = (&'a NodeId, Hint)> {
+    states.iter().filter_map(move |(id, state)| {
+        let words = state.get(&key)?.as_chunks().0.first_chunk::<3>()?;
+        let [cluster, epoch, count] = words.map(u64::from_le_bytes);
+        let hint =
+            Hint { epoch, count: count.try_into().ok()?, is_live: state.status() == Status::Live };
+        (cluster == view.genesis.0).then_some((id, hint))
+    })
+}
