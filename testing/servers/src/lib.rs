@@ -1,4 +1,4 @@
-//! Starts real etcd clusters and Kubernetes API servers for tests and measurements.
+//! Starts real etcd clusters, Kubernetes API servers and PostgreSQL for tests and measurements.
 //!
 //! The programs must be on `PATH`; `.ci/tools` installs them. Each server keeps its files in a
 //! temporary folder, and is killed when its value is dropped or the thread that started it ends.
@@ -7,9 +7,11 @@
 mod api_server;
 mod certificates;
 mod etcd;
+mod postgres;
 mod program;
 
 pub use api_server::ApiServer;
 pub use certificates::{Authority, Certificate};
 pub use etcd::{EtcdCluster, Tls as EtcdTls};
+pub use postgres::{Connection as PostgresConnection, Postgres};
 pub use program::{installed, loopback, output, wait_until};
