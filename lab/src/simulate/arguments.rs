@@ -145,6 +145,9 @@ pub(super) struct Overload {
     /// Use the economy profile
     #[arg(long)]
     pub(super) economy: bool,
+    /// Instead of playing faults, start all nodes at once
+    #[arg(long)]
+    pub(super) start: bool,
     /// Runs of each case
     #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
     pub(super) seeds: u64,

@@ -82,19 +82,22 @@ fn report<T: Display>(figures: &T, check: fn(&T) -> Result<(), String>) -> Resul
     check(figures).map_err(Error::msg)
 }
 
-/// Prints the runs in which something went wrong, and a summary for each size.
+/// Prints each start, each fault after which something went wrong, and a summary for each size.
 fn overload(options: &arguments::Overload) -> Result<()> {
     let (capacity, mut failures) = (f64::from(options.capacity) / 100.0, 0);
+    let triggers: &[Trigger] = if options.start { &[Trigger::Start] } else { &Trigger::FAULTS };
     for &nodes in &options.nodes {
         let mut runs = Vec::new();
         for (seed, voters) in (1..=options.seeds).flat_map(|seed| [(seed, 0), (seed, 3)]) {
             let shape = Shape { nodes: nodes as usize, voters, economy: options.economy, seed };
             let cluster = IdleCluster::new(shape);
             for bottleneck in Bottleneck::ALL {
-                runs.extend(Trigger::ALL.map(|it| cluster.recovery(bottleneck, capacity, it)));
+                runs.extend(triggers.iter().map(|&it| cluster.recovery(bottleneck, capacity, it)));
             }
         }
-        for run in runs.iter().filter(|run| run.check().is_err() || run.wrongly_dead > 0) {
+        for run in
+            runs.iter().filter(|run| options.start || run.check().is_err() || run.wrongly_dead > 0)
+        {
             print(format_args!("  {run}"))?;
         }
         failures += runs.iter().filter(|run| run.check().is_err()).count();

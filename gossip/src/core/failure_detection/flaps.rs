@@ -31,8 +31,6 @@ const REMEMBERED_INTERVALS: u32 = 1200;
 /// A flapping node returns this long after its last outage began. A longer time damps slower
 /// flapping too, and leaves a repaired node idle for longer.
 const KEPT_OUT_INTERVALS: u32 = 295;
-/// The longest time that a node takes to notice congestion.
-const CONGESTION_NOTICED_INTERVALS: u32 = 20;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Flaps {
@@ -126,11 +124,9 @@ impl Flaps {
     /// Finds out whether an outage has begun. Runs once per interval, and after a local pause.
     pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
         let now = cx.now.boot;
-        // Congestion is no fault of this node, and it may be noticed only after it has caused an
-        // outage.
+        // Congestion is no fault of this node, and may be noticed only after it has caused outages.
         if cx.budget.is_congested() && !known.detection.local_health.is_starved() {
-            self.latest
-                .take_if(|outage| now < outage.began + intervals(cx, CONGESTION_NOTICED_INTERVALS));
+            (self.latest, self.previous) = (None, None);
             self.ignores_before = now;
         }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {

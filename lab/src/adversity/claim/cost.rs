@@ -91,6 +91,8 @@ const CLOCK_OFF: &str = "gossip.clock_off";
 const CUT_OFF: &str = "gossip.cut_off";
 /// What a node logs when its pool keeps a member out.
 const EXCLUDED: &str = "gossip.member_excluded";
+/// What a node logs under loss or on a busy machine. Other claims judge the effects.
+const OVERLOADED: &str = "gossip.overloaded";
 
 fn of_bare_loop(log: &Log, most: f64) -> Judgement {
     let Some(BareLoops { loop_percent, node_percent, .. }) = log.bare_loops() else {
@@ -215,6 +217,7 @@ fn no_surprise(log: &Log) -> Judgement {
                 return None;
             }
             Line::Complaint(text) if text.contains(CLOCK_OFF) => return None,
+            Line::Complaint(text) if text.contains(OVERLOADED) => return None,
             Line::Complaint(text) => format!("says: {text}"),
             // The node was told to release a lease that it had already lost when it read the
             // command.

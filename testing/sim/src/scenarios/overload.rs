@@ -41,7 +41,7 @@ impl Bottleneck {
     pub const ALL: [Self; 3] = [Self::Link, Self::Packets, Self::Cpu];
 }
 
-/// What happens to a third of the nodes, none of which votes or holds the lease.
+/// What starts the overload. A fault hits a third of the nodes, but no voter or holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trigger {
     Partition,
@@ -49,14 +49,20 @@ pub enum Trigger {
     /// Only one node is paused.
     Pause,
     Crash,
+    /// All nodes start at once, and know only their seeds.
+    Start,
 }
 
 impl Trigger {
-    pub const ALL: [Self; 4] = [Self::Partition, Self::LongPartition, Self::Pause, Self::Crash];
+    pub const FAULTS: [Self; 4] = [Self::Partition, Self::LongPartition, Self::Pause, Self::Crash];
 
     /// The periods in which a cluster has to recover.
     fn allowed(self) -> u64 {
-        if self == Self::LongPartition { 30 } else { 15 }
+        match self {
+            Self::Partition | Self::Pause | Self::Crash => 15,
+            Self::LongPartition => 30,
+            Self::Start => 60,
+        }
     }
 }
 
@@ -105,13 +111,18 @@ impl Shape {
         self.nodes - (self.nodes + 1) / 3..self.nodes
     }
 
-    fn start(self) -> World {
+    fn hosts(self) -> World {
         let config = Config::builder("sim").voters((0..self.voters).map(|n| format!("n{n}")));
         let config = if self.economy { config.economy() } else { config };
         let mut world = World::new(config.build().expect("valid"), self.nodes, self.seed);
         world.driver.defers_reads = true;
         world.give_disks();
-        let mut world = introduced(world, self.nodes, 1, &mut |_, _| ());
+        world.observers.records_heartbeats = false;
+        world
+    }
+
+    fn start(self) -> World {
+        let mut world = introduced(self.hosts(), self.nodes, 1, &mut |_, _| ());
         run(&mut world, 3, &mut |_| ());
         if self.voters > 0 {
             let (holder, lease) = (self.victims().start - 1, LeaseName::new("a").expect("a name"));
@@ -141,12 +152,16 @@ impl IdleCluster {
     pub fn recovery(&self, bottleneck: Bottleneck, capacity: f64, trigger: Trigger) -> Recovery {
         let Shape { nodes, voters, seed, .. } = self.shape;
         let idle = if trigger == Trigger::Crash { self.idle_with_crash } else { self.idle };
-        let mut world = self.world.clone();
+        let mut world =
+            if trigger == Trigger::Start { self.shape.hosts() } else { self.world.clone() };
         limit(&mut world, bottleneck, capacity, idle);
         let mut harm = Harm::default();
         run(&mut world, 2, &mut |event| harm.note(event));
-        let victims =
-            if trigger == Trigger::Pause { nodes - 1..nodes } else { self.shape.victims() };
+        let victims = match trigger {
+            Trigger::Start => 0..0,
+            Trigger::Pause => nodes - 1..nodes,
+            _ => self.shape.victims(),
+        };
         play(&mut world, trigger, victims.clone(), &mut harm);
 
         let (watched, mut last_bad) = (trigger.allowed() + WATCHED_PERIODS, 0);
@@ -231,6 +246,7 @@ fn play(world: &mut World, trigger: Trigger, victims: Range<usize>, harm: &mut H
             run(world, periods, &mut |event| harm.note(event));
             world.unpause(victims.start);
         }
+        Trigger::Start => world.start_all(),
         Trigger::Crash => victims.for_each(|host| world.crash(host)),
     }
 }

@@ -130,10 +130,11 @@ fn thirty_nodes_recover_with_three_times_their_idle_need() {
 #[ignore = "slow: .ci/slow runs it"]
 fn other_clusters_recover_with_three_times_their_idle_need() {
     for economy in [false, true] {
-        assert_recovers(5, economy, &Bottleneck::ALL, &Trigger::ALL);
-        assert_recovers(50, economy, &Bottleneck::ALL, &Trigger::ALL);
+        assert_recovers(5, economy, &Bottleneck::ALL, &Trigger::FAULTS);
+        assert_recovers(50, economy, &Bottleneck::ALL, &Trigger::FAULTS);
     }
-    assert_recovers(200, false, &[Bottleneck::Link], &Trigger::ALL);
+    assert_recovers(200, false, &[Bottleneck::Link], &Trigger::FAULTS);
+    assert_recovers(200, false, &[Bottleneck::Cpu], &[Trigger::Start]);
 }
 
 /// Twenty nodes that are old enough to take loss for congestion.

@@ -26,12 +26,12 @@ const IDLE_MIN: f64 = 2.0;
 /// which sends more, but they add no capacity.
 const IDLE_GROWTH_MAX: f64 = 1.01;
 
-/// The normal rate for work, per idle heartbeat and per member. With less, checks and link tests
+/// The normal rate for work, per idle heartbeat and per member. With less, checks and relays
 /// would wait on a network that has room. With more, an overload would do more harm before it is
 /// noticed.
 const NORMAL_PER_IDLE: f64 = 10.0;
 const NORMAL_PER_MEMBER: f64 = 0.25;
-/// The normal burst of each kind of work. The least one covers a test of all links.
+/// The normal burst of each kind of work. The least one covers the most checks that can be open.
 const NORMAL_BURST_INTERVALS: f64 = 4.0;
 const NORMAL_BURST_MIN: f64 = 256.0;
 
@@ -66,8 +66,8 @@ const SLOWDOWN: u32 = 5;
 /// For how long that holds after an overload, since those of other nodes may end later.
 const SLOW_INTERVALS: u32 = 100;
 
-/// Traffic that cannot wait takes at most this part of the rate from work, and is remembered up to
-/// so many intervals' worth. So no flood of requests stops a node's own work.
+/// In an overload, traffic that cannot wait takes at most this part of the rate. It is remembered up
+/// to so many intervals' worth. So no flood of requests stops a node's own work.
 const ESSENTIAL_SHARE_MAX: f64 = 0.5;
 const ESSENTIAL_INTERVALS_MAX: f64 = 10.0;
 
@@ -141,8 +141,7 @@ impl Budget {
 
     fn burst(&self, work: Work) -> f64 {
         match (self.overload, work) {
-            // The size of the socket's buffer paces it.
-            (None, Work::Sweep) => f64::INFINITY,
+            (None, _) if work.has_own_pace() => f64::INFINITY,
             (None, _) => (NORMAL_BURST_INTERVALS * self.normal_rate()).max(NORMAL_BURST_MIN),
             (Some(_), _) if work.is_urgent() => URGENT_BURST_INTERVALS * self.idle,
             (Some(overload), Work::Sweep) => {
@@ -234,7 +233,6 @@ impl Budget {
             self.overload = Some(self.congested());
             // No burst is left, and what was sent at the normal rate is not owed at this one.
             self.debts = Work::ALL.map(|work| self.burst(work));
-            self.essential_debt = self.essential_debt.min(self.idle);
         }
     }
 
@@ -256,20 +254,25 @@ impl Budget {
         (overload.calm_for < CALM_INTERVALS).then_some(overload)
     }
 
-    /// Divides one interval's rate among the debts, by weighted max-min fairness.
     fn repay(&mut self) {
-        let mut left = self.overload.map_or(self.normal_rate(), |overload| overload.rate);
-        self.essential_debt =
-            (self.essential_debt - self.idle).clamp(-self.idle, ESSENTIAL_INTERVALS_MAX * left);
-        let essential = self.essential_debt.clamp(0.0, ESSENTIAL_SHARE_MAX * left);
-        self.essential_debt -= essential;
-        left -= essential;
-
-        let sweep = &mut self.debts[Work::Sweep as usize];
-        *sweep = match self.overload {
-            Some(_) => (*sweep - SWEEP_PER_MEMBER * self.members).max(0.0),
-            None => 0.0,
+        let Some(Overload { rate, .. }) = self.overload else {
+            self.essential_debt = 0.0;
+            for work in Work::ALL.into_iter().filter(|work| work.has_own_pace()) {
+                self.debts[work as usize] = 0.0;
+            }
+            return self.divide(self.normal_rate());
         };
+        self.essential_debt =
+            (self.essential_debt - self.idle).clamp(-self.idle, ESSENTIAL_INTERVALS_MAX * rate);
+        let essential = self.essential_debt.clamp(0.0, ESSENTIAL_SHARE_MAX * rate);
+        self.essential_debt -= essential;
+        let sweep = &mut self.debts[Work::Sweep as usize];
+        *sweep = (*sweep - SWEEP_PER_MEMBER * self.members).max(0.0);
+        self.divide(rate - essential);
+    }
+
+    /// Divides what is `left` of one interval's rate among the debts, by weighted max-min fairness.
+    fn divide(&mut self, mut left: f64) {
         if self.debts.iter().all(|&debt| debt == 0.0) {
             return;
         }

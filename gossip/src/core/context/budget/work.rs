@@ -41,13 +41,20 @@ impl Work {
     /// what is only a fallback, or causes many replies.
     pub(super) fn weight(self) -> f64 {
         match self {
-            Self::Probes | Self::Checks | Self::Sweep | Self::Suspicions | Self::Updates => 4.0,
-            Self::LinkTests | Self::Polls | Self::Relaying | Self::AntiEntropy | Self::Joins => 1.0,
+            Self::Probes | Self::Checks | Self::Sweep | Self::Relaying => 4.0,
+            Self::Suspicions | Self::Updates => 4.0,
+            Self::LinkTests | Self::Polls | Self::AntiEntropy | Self::Joins => 1.0,
         }
+    }
+
+    /// Whether it probes all members on a schedule on which its results depend. Only an overload
+    /// postpones it.
+    pub(super) fn has_own_pace(self) -> bool {
+        matches!(self, Self::Sweep | Self::LinkTests)
     }
 
     /// Whether the detection of a single crash waits for it.
     pub(super) fn is_urgent(self) -> bool {
-        matches!(self, Self::Probes | Self::Suspicions | Self::Polls)
+        matches!(self, Self::Probes | Self::Relaying | Self::Suspicions | Self::Polls)
     }
 }

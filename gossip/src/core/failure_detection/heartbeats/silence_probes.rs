@@ -5,6 +5,7 @@ use std::time::Duration;
 use super::Detection;
 use super::local_health::read_delay_max;
 use super::peer::Peer;
+use super::peer::probe_rounds::ProbeRounds;
 use crate::core::context::Context;
 use crate::core::context::budget::Work;
 use crate::core::failure_detection::probing::{Prober, Reply};
@@ -18,6 +19,10 @@ const REPROBE_INTERVALS: u32 = 4;
 /// node is not taken for a crash. Each further round would add half a default interval to every
 /// detection.
 pub(super) const ROUNDS_MIN: u32 = 2;
+
+/// An overloaded node asks relays only in so many rounds, which is enough to get around a burst of
+/// loss on one link. Against random loss, direct probes are far cheaper.
+pub(super) const OVERLOAD_RELAY_ROUNDS: u32 = 8;
 
 /// The weight of another observer's suspicion, as a fraction of the threshold. It must stay well
 /// below one, so that a single sick observer cannot make others suspect a node.
@@ -81,7 +86,12 @@ impl Detection {
         let is_urgent = peer.is_trusted() && !peer.is_reported_twice();
         let gap =
             if is_urgent { reply_timeout(peer, interval) } else { REPROBE_INTERVALS * interval };
-        let uses_relays = uses_relays && !peer.is_reported() && !cx.budget.is_overloaded();
+        let uses_relays = if cx.budget.is_overloaded() {
+            let rounds = peer.probes.as_ref().map_or(0, ProbeRounds::unanswered);
+            (1..OVERLOAD_RELAY_ROUNDS).contains(&rounds) && !peer.is_reported_twice()
+        } else {
+            uses_relays && !peer.is_reported()
+        };
         let (route, instance, target) = (peer.route(), peer.instance, peer.key);
 
         let probes = peer.probes.get_or_insert_default();

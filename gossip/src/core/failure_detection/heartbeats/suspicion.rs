@@ -12,7 +12,7 @@ use super::local_health::read_delay_max;
 use super::peer::Peer;
 use super::peer::probe_rounds::ProbeRounds;
 use super::silence_probes::{
-    ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence,
+    OVERLOAD_RELAY_ROUNDS, ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence,
 };
 use super::{Detection, DetectorReading};
 use crate::core::context::Context;
@@ -133,7 +133,12 @@ impl Detection {
         let limit = peer.silence.reaches(cx.config.silence_max);
         if cx.budget.is_overloaded() {
             let missed = (1 + OVERLOAD_HEARTBEATS * peer.rate.peer_period()) * interval;
-            let probe_at = peer.silence.reaches(missed).min(limit);
+            let mut probe_at = peer.silence.reaches(missed).min(limit);
+            if let Some(answered) = peer.probes.as_ref().and_then(ProbeRounds::answered)
+                && !peer.is_trusted()
+            {
+                probe_at = probe_at.max(answered + missed);
+            }
             if now < probe_at {
                 // The overload may end before that.
                 return probe_at.min(now + interval);
@@ -244,7 +249,7 @@ impl Detection {
     fn judge(&self, cx: &Context, peer: &Peer) -> Option<Opinion> {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         if let Some(probes) = &peer.probes
-            && probes.show_alive(now, REPLY_VALID_INTERVALS * interval)
+            && probes.show_alive(now, REPLY_VALID_INTERVALS * cx.budget.slowdown() * interval)
         {
             return Some(Opinion::Unsure);
         }
@@ -332,8 +337,10 @@ impl Detection {
         };
         let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
         if cx.budget.is_overloaded() && !peer.is_reported_twice() {
-            // No relays are asked, and the budget stretches the rounds, so they are counted.
-            if probes.map_or(0, ProbeRounds::unanswered) > self.probes_needed() {
+            // The budget stretches the rounds, so they are counted.
+            if probes.map_or(0, ProbeRounds::unanswered)
+                > self.probes_needed().max(OVERLOAD_RELAY_ROUNDS)
+            {
                 return direct_fail_at;
             }
             return next_probe.max(cx.now.boot + Duration::from_nanos(1));
