@@ -1,8 +1,11 @@
 //! A node's handle to a group: routing, and taking part.
 
 use std::fmt;
+use std::future::poll_fn;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
 use std::sync::Arc;
+use std::task::Poll;
 
 use gossip::Node;
 use tokio::sync::watch;
@@ -18,13 +21,30 @@ pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 pub(crate) type Spawner = Arc<dyn Fn(Task) + Send + Sync>;
 
+fn on_host_of(node: Node) -> Spawner {
+    Arc::new(move |task| node.spawn_on_host(task))
+}
+
+/// Makes a panic end only its task, whatever runs that. A search on the test network still fails.
+fn catching_panics(spawner: Spawner, node: Node) -> Spawner {
+    Arc::new(move |mut task| {
+        let node = node.clone();
+        spawner(Box::pin(poll_fn(move |cx| {
+            catch_unwind(AssertUnwindSafe(|| task.as_mut().poll(cx))).unwrap_or_else(|panic| {
+                node.report_caught_panic(panic);
+                Poll::Ready(())
+            })
+        })));
+    })
+}
+
 /// Describes a group. Created by [`Shards::builder`].
 #[must_use]
 pub struct Builder {
     name: String,
     count: usize,
     deadlines: Deadlines,
-    spawner: Spawner,
+    spawner: Option<Spawner>,
 }
 
 impl Builder {
@@ -33,21 +53,10 @@ impl Builder {
         Self { deadlines, ..self }
     }
 
-    /// Starts tasks with this instead of `tokio::spawn`. On gossip's test network, they must be
-    /// those of the host:
-    ///
-    /// ```
-    /// # fn example(host: gossip::testing::Host) -> gossip_shards::Builder {
-    /// gossip_shards::Shards::builder("orders", 64).spawn_with(move |task| {
-    ///     host.spawn(async {
-    ///         task.await;
-    ///         Ok(())
-    ///     });
-    /// })
-    /// # }
-    /// ```
+    /// Starts tasks with this, for example on another runtime. The default is
+    /// [`Node::spawn_on_host`]: `tokio::spawn`, or the node's host on gossip's test network.
     pub fn spawn_with(self, spawn: impl Fn(Task) + Send + Sync + 'static) -> Self {
-        Self { spawner: Arc::new(spawn), ..self }
+        Self { spawner: Some(Arc::new(spawn)), ..self }
     }
 
     /// Starts to follow the group on a node.
@@ -61,7 +70,9 @@ impl Builder {
         let group = Arc::new(Group::new(&name, count)?);
         let observer = Observer::new(node, group.clone()).await?;
         let (sender, roster) = watch::channel(observer.roster().clone());
+        let spawner = spawner.unwrap_or_else(|| on_host_of(node.clone()));
         spawner(Box::pin(follow(observer, sender, Roster::new(group.clone()))));
+        let spawner = catching_panics(spawner, node.clone());
         let context = Context::new(node.clone(), group, deadlines, spawner);
         Ok(Shards { context: Arc::new(context), roster })
     }
@@ -110,8 +121,7 @@ impl Shards {
 
     /// Like [`new`](Self::new), with further options.
     pub fn builder(name: impl Into<String>, count: usize) -> Builder {
-        let spawner = Arc::new(|task| drop(tokio::spawn(task)));
-        Builder { name: name.into(), count, deadlines: Deadlines::default(), spawner }
+        Builder { name: name.into(), count, deadlines: Deadlines::default(), spawner: None }
     }
 
     /// All shards of the group.

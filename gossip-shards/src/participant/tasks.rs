@@ -1,8 +1,5 @@
 //! Runs the handler in tasks of their own, so that it can neither hold up nor crash the participant.
 
-use std::future::poll_fn;
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::pin::pin;
 use std::sync::Arc;
 use std::task::Poll;
 
@@ -14,15 +11,15 @@ use crate::shards::Spawner;
 /// A call of the handler. Dropping this drops its future.
 #[derive(Debug)]
 pub(super) struct Call<T> {
-    /// `None` is the result of a panic.
-    result: oneshot::Receiver<Option<T>>,
+    /// A panic closes this without a value.
+    result: oneshot::Receiver<T>,
 }
 
 impl<T> Call<T> {
     /// The result once the call has ended, which is `None` unless it has returned.
     pub(super) fn try_take(&mut self) -> Poll<Option<T>> {
         match self.result.try_recv() {
-            Ok(result) => Poll::Ready(result),
+            Ok(result) => Poll::Ready(Some(result)),
             Err(oneshot::error::TryRecvError::Empty) => Poll::Pending,
             Err(oneshot::error::TryRecvError::Closed) => Poll::Ready(None),
         }
@@ -30,6 +27,7 @@ impl<T> Call<T> {
 }
 
 pub(super) struct Tasks {
+    /// It catches the panics of its tasks.
     spawner: Spawner,
     ended: Arc<Notify>,
 }
@@ -43,16 +41,18 @@ impl Tasks {
         &self,
         future: impl Future<Output = T> + Send + 'static,
     ) -> Call<T> {
-        let ((mut sender, result), ended) = (oneshot::channel(), self.ended.clone());
+        let ((sender, result), ended) = (oneshot::channel(), self.ended.clone());
         (self.spawner)(Box::pin(async move {
+            let mut notice = EndNotice(Some(ended));
+            // Declared last, so that a panic closes the channel before the participant wakes.
+            let mut sender = sender;
             let value = tokio::select! {
                 biased;
-                () = sender.closed() => return,
-                value = catch_panic(future) => value,
+                () = sender.closed() => return notice.cancel(),
+                value = future => value,
             };
             // The participant may have stopped waiting.
             _ = sender.send(value);
-            ended.notify_one();
         }));
         Call { result }
     }
@@ -63,11 +63,19 @@ impl Tasks {
     }
 }
 
-async fn catch_panic<T>(future: impl Future<Output = T>) -> Option<T> {
-    let mut future = pin!(future);
-    poll_fn(|cx| {
-        catch_unwind(AssertUnwindSafe(|| future.as_mut().poll(cx).map(Some)))
-            .unwrap_or(Poll::Ready(None))
-    })
-    .await
+/// Wakes the participant when it is dropped, and so also after a panic.
+struct EndNotice(Option<Arc<Notify>>);
+
+impl EndNotice {
+    fn cancel(&mut self) {
+        self.0 = None;
+    }
+}
+
+impl Drop for EndNotice {
+    fn drop(&mut self) {
+        if let Some(ended) = &self.0 {
+            ended.notify_one();
+        }
+    }
 }

@@ -23,6 +23,11 @@ pub(crate) trait VirtualHost: Debug + Send + Sync {
     fn random(&self) -> u64;
     /// Runs a task that is paused and crashed with the host.
     fn spawn(&self, task: BoxFuture<'static, ()>);
+    /// The same for a task that is not the node's own.
+    #[cfg(feature = "testing")]
+    fn spawn_for_application(&self, task: BoxFuture<'static, ()>) {
+        self.spawn(task);
+    }
     fn resolve(&self, host: &str) -> IpAddr;
     fn bind(&self, port: u16) -> BoxFuture<'_, io::Result<Box<dyn Transport>>>;
     fn open_directory(&self, path: &Path) -> Result<Box<dyn Directory>, StorageError>;
@@ -30,6 +35,9 @@ pub(crate) trait VirtualHost: Debug + Send + Sync {
     /// A check of a lease has passed.
     #[cfg(feature = "testing")]
     fn on_lease_check(&self) {}
+    /// The application has caught a panic, and goes on.
+    #[cfg(feature = "testing")]
+    fn on_caught_panic(&self, _panic: &(dyn std::any::Any + Send)) {}
     /// A node has been given a seed on loopback.
     #[cfg(feature = "testing")]
     fn on_loopback_seed(&self, _seed: &str) {}

@@ -38,6 +38,8 @@ mod keys;
 
 mod monitoring;
 
+mod tasks;
+
 // These add no methods to `Node` or `Builder`.
 mod error;
 mod holder;
@@ -104,6 +106,7 @@ use crate::{Event, NodeId};
 /// | [Clocks](#clocks) | [`clock`](Self::clock) |
 /// | [Encryption](#encryption) | [`keys`](Self::keys), [`reload_keys`](Self::reload_keys) |
 /// | [Monitoring](#monitoring) | [`metrics`](Self::metrics), [`counters`](Self::counters), [`report`](Self::report) |
+/// | [Tasks](#tasks) | [`spawn_on_host`](Self::spawn_on_host) |
 ///
 /// # Errors
 ///

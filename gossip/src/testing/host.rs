@@ -1,5 +1,6 @@
 //! A host: its tasks, its clocks and its disk.
 
+use std::any::Any;
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,6 +13,7 @@ use tracing::Instrument as _;
 
 use super::clock::HostClock;
 use super::disk::Disk;
+use super::mistakes::text_of;
 use super::moments::Moment;
 use super::net::{Socket, TcpListener, TcpStream, UdpSocket};
 use super::scheduler::HostState;
@@ -116,10 +118,8 @@ impl Host {
     /// with the host's name.
     pub fn spawn(&self, task: impl Future<Output = Outcome> + Send + 'static) -> TaskHandle {
         let (host, (done, finished)) = (self.clone(), oneshot::channel());
-        // With a lower level, a filter could pass a warning and drop its span.
-        let span = tracing::error_span!(parent: None, "host", name = self.name());
-        self.0.spawn(Box::pin(async move {
-            match task.instrument(span).await {
+        self.0.spawn_for_application(Box::pin(async move {
+            match task.await {
                 // The handle may have been dropped.
                 Ok(()) => _ = done.send(()),
                 Err(error) => host.0.world.fail(format_args!("{}: {error}", host.name())),
@@ -312,6 +312,12 @@ impl VirtualHost for Shared {
         self.world.scheduler.spawn(self.ip, task);
     }
 
+    fn spawn_for_application(&self, task: BoxFuture<'static, ()>) {
+        // With a lower level, a filter could pass a warning and drop its span.
+        let span = tracing::error_span!(parent: None, "host", name = self.name.as_str());
+        self.spawn(Box::pin(task.instrument(span)));
+    }
+
     fn resolve(&self, host: &str) -> IpAddr {
         self.world.resolve(host)
     }
@@ -339,6 +345,10 @@ impl VirtualHost for Shared {
 
     fn on_lease_check(&self) {
         self.world.note_moment(self.ip, Moment::Check);
+    }
+
+    fn on_caught_panic(&self, panic: &(dyn Any + Send)) {
+        self.world.report_caught_panic(&self.name, text_of(panic));
     }
 
     fn on_loopback_seed(&self, seed: &str) {

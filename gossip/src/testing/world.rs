@@ -142,6 +142,14 @@ impl World {
         }
     }
 
+    /// Fails a search. Any other test may have planned the panic.
+    pub(super) fn report_caught_panic(&self, host: &str, message: &str) {
+        match self.mode {
+            Mode::Plain => self.note(format_args!("{host}: survives a panic: {message}")),
+            Mode::Search => self.record_failure(format_args!("{host}: {message}")),
+        }
+    }
+
     /// A report with the timeline up to now.
     pub(super) fn report(&self, reason: impl fmt::Display) -> Failure {
         let reason = reason.to_string();

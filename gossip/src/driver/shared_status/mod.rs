@@ -65,6 +65,11 @@ impl SharedStatus {
         Self { virtual_host: platform.virtual_host.clone(), ..self }
     }
 
+    #[cfg(feature = "testing")]
+    pub(crate) fn virtual_host(&self) -> Option<&dyn super::platform::VirtualHost> {
+        self.virtual_host.as_deref()
+    }
+
     pub(crate) fn clocks(&self) -> Clocks {
         self.clocks.clone()
     }

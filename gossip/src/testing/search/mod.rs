@@ -56,6 +56,8 @@ use crate::hash;
 ///
 /// - a runtime with several threads, or whose time is not paused;
 /// - a panic in a task from `tokio::spawn`;
+/// - a panic that was [caught and reported](crate::Node::report_caught_panic), as is one in a
+///   handler of `gossip-shards`;
 /// - a fault on a host that has never run anything, as when its name is misspelt;
 /// - a seed address on loopback, which is that of no host;
 /// - a task that loops while no time passes, as on a closed channel.

@@ -1,0 +1,4 @@
+//! Sharded code on gossip's test network, written as an application would write it.
+#![allow(clippy::expect_used, reason = "helpers of tests are tests")]
+
+mod handlers;
