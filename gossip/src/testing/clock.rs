@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::lock;
+use super::lock::lock;
 use crate::core::types::time::Now;
 use crate::driver::clock::VirtualClock;
 

@@ -13,12 +13,15 @@ use tracing::Instrument as _;
 
 use super::clock::HostClock;
 use super::disk::Disk;
+use super::lock::lock;
 use super::mistakes::text_of;
 use super::moments::Moment;
-use super::net::{Socket, TcpListener, TcpStream, UdpSocket};
+use super::net::Socket;
+use super::outcome::Outcome;
+use super::ports::PORT;
 use super::scheduler::HostState;
+use super::sockets::{TcpListener, TcpStream, UdpSocket};
 use super::world::{Program, World};
-use super::{Outcome, PORT, lock};
 use crate::core::context::rng::Rng;
 use crate::driver::clock::VirtualClock;
 use crate::driver::error::StorageError;

@@ -12,7 +12,7 @@ use std::{panic, thread};
 
 use tokio::runtime::{Handle, RuntimeFlavor};
 
-use super::lock;
+use super::lock::lock;
 
 /// For how much real time one poll of a task may run before it is reported.
 const POLL_TIME_MAX: Duration = Duration::from_secs(10);

@@ -47,41 +47,35 @@ mod clock;
 mod disk;
 mod fault;
 mod host;
+mod lock;
 mod mistakes;
 mod moments;
 mod net;
 mod network;
+mod outcome;
 mod player;
+mod ports;
 mod random_faults;
+mod schedule;
 mod scheduler;
 mod search;
 mod seeds;
+mod sockets;
 mod store;
 mod timeline;
 #[cfg(feature = "turmoil")]
 pub mod turmoil;
 mod world;
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
-
 pub use self::fault::{Fault, Target};
 pub use self::host::{Host, TaskHandle};
 pub use self::moments::Moment;
-pub use self::net::{TcpListener, TcpStream, UdpSocket};
 pub use self::network::Network;
+pub use self::outcome::Outcome;
+pub use self::ports::PORT;
 pub use self::random_faults::FaultKind;
 pub use self::search::search;
 pub use self::seeds::check_seeds;
+pub use self::sockets::{TcpListener, TcpStream, UdpSocket};
 pub use self::store::MemoryStore;
 pub use self::timeline::Failure;
-
-/// The result of a test or a program, in which `?` takes any error.
-pub type Outcome = Result<(), Box<dyn std::error::Error + Send + Sync>>;
-
-/// The port of a node that has not chosen one.
-pub const PORT: u16 = 7000;
-
-/// No lock is held while the application's code runs, so a panic leaves nothing half changed.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}

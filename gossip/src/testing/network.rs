@@ -9,12 +9,13 @@ use std::time::Duration;
 use tokio::task::JoinHandle;
 
 use super::host::Host;
+use super::lock::lock;
 use super::mistakes::{check_runtime, watch_panics};
 use super::net::Conditions;
-use super::search::Schedule;
+use super::ports::PORT;
+use super::schedule::Schedule;
 use super::store::MemoryStore;
 use super::world::{Mode, World};
-use super::{PORT, lock};
 use crate::{Builder, Node};
 
 /// How many of the first hosts are seeds.

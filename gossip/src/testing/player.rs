@@ -8,7 +8,7 @@ use tokio::time::{Instant, sleep_until};
 
 use super::fault::{Effect, Fault, Target};
 use super::host::Host;
-use super::lock;
+use super::lock::lock;
 use super::moments::{Moment, Wait};
 use super::network::Network;
 use super::random_faults::step_clock;

@@ -13,7 +13,7 @@ use std::task::{Context, Poll, Wake, Waker};
 use tokio::task::coop;
 use tokio::time::Instant;
 
-use super::lock;
+use super::lock::lock;
 use super::mistakes::{PollWatch, text_of};
 use crate::core::context::rng::Rng;
 use crate::driver::platform::BoxFuture;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use super::lock;
+use super::lock::lock;
 use crate::store::{Store, StoreError, Version};
 
 /// The time of a request on its way, and of its answer. A crash or an outage can come in between.

@@ -35,7 +35,8 @@ use turmoil::net::UdpSocket;
 
 use super::clock::HostClock;
 use super::disk::Disk;
-use super::{PORT, lock};
+use super::lock::lock;
+use super::ports::PORT;
 use crate::core::context::rng::Rng;
 use crate::driver::clock::VirtualClock;
 use crate::driver::error::StorageError;

@@ -15,7 +15,7 @@ use tokio::sync::{Notify, watch};
 use tokio::task::coop;
 use tokio::time::{Instant, sleep};
 
-use super::lock;
+use super::lock::lock;
 use super::mistakes::warn;
 use super::moments::{Moment, Moments};
 use super::net::{Conditions, Links, crashed};

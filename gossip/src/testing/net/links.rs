@@ -11,15 +11,15 @@ use tokio::time::Instant;
 use super::conditions::Conditions;
 use super::streams::{Streams, crashed};
 use crate::core::context::rng::Rng;
-use crate::testing::lock;
+use crate::testing::lock::lock;
 use crate::transport::Transport;
 
 /// Further datagrams are lost while so many wait in a socket, as in a full buffer.
 const INBOX_MAX: usize = 4096;
 
 pub(in crate::testing) struct Links {
-    pub(super) conditions: Conditions,
-    pub(super) streams: Streams,
+    pub(in crate::testing) conditions: Conditions,
+    pub(in crate::testing) streams: Streams,
     /// By the time of arrival, and then in the order of sending.
     in_flight: BTreeMap<(Instant, u64), Datagram>,
     sent: u64,
@@ -73,7 +73,12 @@ impl Links {
             .ok_or_else(crashed)
     }
 
-    pub(super) fn send(&mut self, socket: &Socket, to: SocketAddr, bytes: &[u8]) -> io::Result<()> {
+    pub(in crate::testing) fn send(
+        &mut self,
+        socket: &Socket,
+        to: SocketAddr,
+        bytes: &[u8],
+    ) -> io::Result<()> {
         self.inbox(socket)?;
         let from = socket.addr;
         let delay = self.conditions.datagram_delay(from.ip(), to.ip());
@@ -86,7 +91,7 @@ impl Links {
         Ok(())
     }
 
-    pub(super) fn poll_receive(
+    pub(in crate::testing) fn poll_receive(
         &mut self,
         cx: &Context<'_>,
         socket: &Socket,

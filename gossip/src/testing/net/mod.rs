@@ -1,13 +1,9 @@
-//! What passes between hosts: datagrams and streams, and the sockets at their ends.
+//! What passes between hosts: datagrams and streams.
 
 mod conditions;
 mod links;
 mod streams;
-mod tcp;
-mod udp;
 
 pub(super) use self::conditions::{Conditions, between};
 pub(super) use self::links::{Links, Socket};
-pub(super) use self::streams::crashed;
-pub use self::tcp::{TcpListener, TcpStream};
-pub use self::udp::UdpSocket;
+pub(super) use self::streams::{EndId, crashed};

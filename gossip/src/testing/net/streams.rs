@@ -22,7 +22,7 @@ const CLIENT_PORTS: RangeInclusive<u16> = 49_152..=u16::MAX;
 
 /// One end of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct EndId {
+pub(in crate::testing) struct EndId {
     connection: u64,
     is_server: bool,
 }
@@ -103,7 +103,7 @@ struct Backlog {
 }
 
 #[derive(Default)]
-pub(super) struct Streams {
+pub(in crate::testing) struct Streams {
     /// Both ends of a connection stay until both are gone.
     ends: BTreeMap<EndId, End>,
     listeners: BTreeMap<SocketAddr, Backlog>,
@@ -117,7 +117,7 @@ pub(super) struct Streams {
 /// What sockets do.
 impl Streams {
     /// Returns the listener's number.
-    pub(super) fn listen(&mut self, addr: SocketAddr) -> io::Result<u64> {
+    pub(in crate::testing) fn listen(&mut self, addr: SocketAddr) -> io::Result<u64> {
         if self.listeners.contains_key(&addr) {
             return Err(io::Error::new(ErrorKind::AddrInUse, format!("{addr} is in use")));
         }
@@ -126,7 +126,12 @@ impl Streams {
         Ok(number)
     }
 
-    pub(super) fn stop_listening(&mut self, net: &mut Conditions, addr: SocketAddr, number: u64) {
+    pub(in crate::testing) fn stop_listening(
+        &mut self,
+        net: &mut Conditions,
+        addr: SocketAddr,
+        number: u64,
+    ) {
         let own = self.listeners.extract_if(addr..=addr, |_, backlog| backlog.number == number);
         let waiting: Vec<EndId> = own.flat_map(|(_, backlog)| backlog.ends).collect();
         for id in waiting {
@@ -135,7 +140,7 @@ impl Streams {
     }
 
     /// Returns the server's end, and the client's address.
-    pub(super) fn poll_accept(
+    pub(in crate::testing) fn poll_accept(
         &mut self,
         cx: &Context<'_>,
         addr: SocketAddr,
@@ -152,7 +157,7 @@ impl Streams {
     }
 
     /// Returns the client's end, and its address.
-    pub(super) fn connect(
+    pub(in crate::testing) fn connect(
         &mut self,
         net: &mut Conditions,
         from: IpAddr,
@@ -167,7 +172,11 @@ impl Streams {
         (id, addr)
     }
 
-    pub(super) fn poll_connected(&mut self, cx: &Context<'_>, id: EndId) -> Poll<io::Result<()>> {
+    pub(in crate::testing) fn poll_connected(
+        &mut self,
+        cx: &Context<'_>,
+        id: EndId,
+    ) -> Poll<io::Result<()>> {
         let end = self.end(id)?;
         match end.state {
             State::Opening => {
@@ -181,7 +190,7 @@ impl Streams {
     }
 
     /// Returns at most `max` bytes, and none at the end of the stream.
-    pub(super) fn poll_read(
+    pub(in crate::testing) fn poll_read(
         &mut self,
         cx: &Context<'_>,
         id: EndId,
@@ -205,7 +214,7 @@ impl Streams {
         Poll::Ready(Ok(bytes))
     }
 
-    pub(super) fn poll_write(
+    pub(in crate::testing) fn poll_write(
         &mut self,
         net: &mut Conditions,
         cx: &Context<'_>,
@@ -231,7 +240,7 @@ impl Streams {
     }
 
     /// Ends the direction from this end to the other.
-    pub(super) fn finish(&mut self, net: &mut Conditions, id: EndId) {
+    pub(in crate::testing) fn finish(&mut self, net: &mut Conditions, id: EndId) {
         if let Some(end) = self.ends.get_mut(&id)
             && matches!(end.state, State::Opening | State::Open)
             && !std::mem::replace(&mut end.has_sent_finish, true)
@@ -241,7 +250,7 @@ impl Streams {
     }
 
     /// Drops an end. What it has written still arrives.
-    pub(super) fn close(&mut self, net: &mut Conditions, id: EndId) {
+    pub(in crate::testing) fn close(&mut self, net: &mut Conditions, id: EndId) {
         let Some(end) = self.ends.get(&id).filter(|end| !end.is_gone()) else { return };
         if matches!(end.unsent.front(), Some(Segment::Connect)) {
             // The other host has not heard of the connection.

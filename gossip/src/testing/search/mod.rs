@@ -1,6 +1,5 @@
 //! Searches for the faults that make a test fail.
 
-mod schedule;
 mod shrink;
 mod swarm;
 
@@ -12,17 +11,18 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use self::schedule::Numbered;
-pub(super) use self::schedule::Schedule;
 use self::shrink::{Failed, shrink};
 use self::swarm::Hosts;
+use super::fault::Fault;
+use super::lock::lock;
 use super::mistakes::{QuietPanics, check_runtime, text_of};
 use super::network::Network;
+use super::outcome::Outcome;
 use super::random_faults::FaultKind;
+use super::schedule::Numbered;
 use super::seeds::chosen_seed;
 use super::timeline::{Failure, Timeline};
 use super::world::Mode;
-use super::{Outcome, lock};
 use crate::core::context::rng::Rng;
 use crate::hash;
 
@@ -142,7 +142,7 @@ impl Network {
     }
 
     /// The number of this call of `explore`, and its faults.
-    fn plan(&self, kinds: &[FaultKind], length: Duration) -> (usize, Vec<super::Fault>) {
+    fn plan(&self, kinds: &[FaultKind], length: Duration) -> (usize, Vec<Fault>) {
         let mut hosts = Hosts { names: Vec::new(), with_programs: Vec::new() };
         for host in self.all_hosts().iter().filter(|host| host.takes_faults() && host.is_running())
         {

@@ -1,8 +1,8 @@
 //! Removes the faults that a failure does not need.
 
-use super::schedule::{Numbered, Schedule};
 use crate::testing::fault::{Effect, Fault, Target};
 use crate::testing::moments::Moment;
+use crate::testing::schedule::{Numbered, Schedule};
 use crate::testing::timeline::Failure;
 
 /// The most runs that shrinking may take.

@@ -9,8 +9,8 @@ use std::task::{Context, Poll, ready};
 
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
-use super::streams::EndId;
 use crate::testing::moments::Moment;
+use crate::testing::net::EndId;
 use crate::testing::world::World;
 
 /// Accepts streams on a host. Created by [`Host::tcp_listen`](crate::testing::Host::tcp_listen).

@@ -3,13 +3,13 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use crate::testing::fault::Fault;
+use super::fault::Fault;
 
 /// A fault, with the number of the call of `explore` that plays it.
 pub(super) type Numbered = (usize, Fault);
 
 #[derive(Debug, Clone, Default)]
-pub(in crate::testing) struct Schedule {
+pub(super) struct Schedule {
     /// What to play instead of the seed's faults.
     pub(super) replacement: Option<Vec<Numbered>>,
     /// The length of each call of `explore` so far.

@@ -7,8 +7,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::task::Poll;
 
-use super::links::Socket;
 use crate::testing::moments::Moment;
+use crate::testing::net::Socket;
 use crate::testing::world::World;
 use crate::transport::Transport as _;
 
