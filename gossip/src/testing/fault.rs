@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::moments::Moment;
+use super::net::Quirk;
 
 /// The host that a [`Fault`] hits. A name converts into it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,7 +41,14 @@ pub struct Fault {
     pub(super) after: Option<Moment>,
     pub(super) delay_ms: u64,
     pub(super) for_ms: u64,
-    pub(super) until_grant_ms: Option<u64>,
+    /// What ends it sooner, and how many milliseconds after that.
+    pub(super) until: Option<(Ending, u64)>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Ending {
+    Grant,
+    Takeover,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -55,6 +63,7 @@ pub(super) enum Effect {
     ClockStep(Target, i64),
     ClockDrift(Target, i32),
     StoreOutage,
+    Streams(Quirk),
 }
 
 impl Effect {
@@ -66,7 +75,11 @@ impl Effect {
             | Self::Cut(target, _)
             | Self::ClockStep(target, _)
             | Self::ClockDrift(target, _) => Some(target),
-            Self::Partition(_) | Self::Loss { .. } | Self::Delay { .. } | Self::StoreOutage => None,
+            Self::Partition(_)
+            | Self::Loss { .. }
+            | Self::Delay { .. }
+            | Self::StoreOutage
+            | Self::Streams(_) => None,
         }
     }
 }
@@ -74,7 +87,7 @@ impl Effect {
 /// # What happens
 impl Fault {
     fn new(effect: Effect) -> Self {
-        Self { effect, at_ms: 0, after: None, delay_ms: 0, for_ms: 1000, until_grant_ms: None }
+        Self { effect, at_ms: 0, after: None, delay_ms: 0, for_ms: 1000, until: None }
     }
 
     /// A host is paused.
@@ -126,6 +139,24 @@ impl Fault {
     pub fn store_outage() -> Self {
         Self::new(Effect::StoreOutage)
     }
+
+    /// A host that crashes meanwhile does not reset its streams when it is back. The other end
+    /// hears nothing until it writes, so a read without a timeout waits for ever.
+    pub fn half_open_streams() -> Self {
+        Self::new(Effect::Streams(Quirk::HalfOpen))
+    }
+
+    /// A link that is cut in one direction stalls its streams in both, for lack of
+    /// acknowledgements.
+    pub fn two_way_stalls() -> Self {
+        Self::new(Effect::Streams(Quirk::TwoWayStalls))
+    }
+
+    /// Reads and writes on streams often take only some of the bytes, and the rest of such a write
+    /// arrives a millisecond later.
+    pub fn split_streams() -> Self {
+        Self::new(Effect::Streams(Quirk::Split))
+    }
 }
 
 /// # When
@@ -155,7 +186,16 @@ impl Fault {
 
     /// It ends this long after another host is granted a lease that its host had, if that is sooner.
     pub fn until_grant_ms(self, ms: u64) -> Self {
-        Self { until_grant_ms: Some(ms), ..self }
+        Self { until: Some((Ending::Grant, ms)), ..self }
+    }
+
+    /// It ends this long after others have taken over from its host, if that is sooner: a view has
+    /// freed the host's last lease, and another host is then granted a lease or passes a check.
+    /// This includes shards, which move without a grant.
+    ///
+    /// Of this and [`until_grant_ms`](Self::until_grant_ms), the later call counts.
+    pub fn until_takeover_ms(self, ms: u64) -> Self {
+        Self { until: Some((Ending::Takeover, ms)), ..self }
     }
 }
 
@@ -183,6 +223,9 @@ impl fmt::Display for Fault {
             Effect::ClockStep(host, ms) => write!(f, "Fault::clock_step({host}, {ms})"),
             Effect::ClockDrift(host, ppm) => write!(f, "Fault::clock_drift({host}, {ppm})"),
             Effect::StoreOutage => f.write_str("Fault::store_outage()"),
+            Effect::Streams(Quirk::HalfOpen) => f.write_str("Fault::half_open_streams()"),
+            Effect::Streams(Quirk::TwoWayStalls) => f.write_str("Fault::two_way_stalls()"),
+            Effect::Streams(Quirk::Split) => f.write_str("Fault::split_streams()"),
         }?;
         write!(f, ".at_ms({})", self.at_ms)?;
         if let Some(moment) = self.after {
@@ -192,6 +235,10 @@ impl fmt::Display for Fault {
             write!(f, ".delay_ms({})", self.delay_ms)?;
         }
         write!(f, ".for_ms({})", self.for_ms)?;
-        self.until_grant_ms.map_or(Ok(()), |ms| write!(f, ".until_grant_ms({ms})"))
+        match self.until {
+            Some((Ending::Grant, ms)) => write!(f, ".until_grant_ms({ms})"),
+            Some((Ending::Takeover, ms)) => write!(f, ".until_takeover_ms({ms})"),
+            None => Ok(()),
+        }
     }
 }

@@ -23,13 +23,14 @@ use super::scheduler::HostState;
 use super::sockets::{TcpListener, TcpStream, UdpSocket};
 use super::world::{Program, World};
 use crate::core::context::rng::Rng;
+use crate::core::types::view::View;
 use crate::driver::clock::VirtualClock;
 use crate::driver::error::StorageError;
 use crate::driver::platform::{BoxFuture, VirtualHost};
 use crate::driver::storage::directory::Directory;
 use crate::lease::LeaseState;
 use crate::transport::Transport;
-use crate::{Builder, Event, Node};
+use crate::{Builder, Event, Node, NodeId};
 
 /// The wall clock at the start of every run: 1 January 2030.
 const WALL_AT_START: Duration = Duration::from_secs(1_893_456_000);
@@ -147,7 +148,7 @@ impl Host {
 /// What the application sends through these suffers the same faults as the nodes' datagrams. An
 /// address is a host's name or [`ip`](Self::ip), with a port: `n2:80`.
 impl Host {
-    /// Accepts [streams](TcpStream) on a port.
+    /// Accepts [streams](TcpStream) on a port. Port 0 picks a free one.
     ///
     /// # Errors
     ///
@@ -167,7 +168,7 @@ impl Host {
         TcpStream::connect(self.0.world.clone(), from.ip(), to).await
     }
 
-    /// A socket for datagrams on a port.
+    /// A socket for datagrams on a port. Port 0 picks a free one.
     ///
     /// # Errors
     ///
@@ -346,8 +347,12 @@ impl VirtualHost for Shared {
         }
     }
 
-    fn on_lease_check(&self) {
-        self.world.note_moment(self.ip, Moment::Check);
+    fn on_view(&self, node: &NodeId, view: &View) {
+        lock(&self.world.moments).note_view(self.ip, node, view);
+    }
+
+    fn on_lease_check(&self, is_peek: bool) {
+        self.world.note_moment(self.ip, if is_peek { Moment::WorkerCheck } else { Moment::Check });
     }
 
     fn on_caught_panic(&self, panic: &(dyn Any + Send)) {

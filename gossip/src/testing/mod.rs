@@ -46,6 +46,7 @@
 mod clock;
 mod disk;
 mod fault;
+mod holders;
 mod host;
 mod lock;
 mod mistakes;

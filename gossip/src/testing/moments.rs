@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use super::holders::Holders;
+use crate::NodeId;
+use crate::core::types::view::{ClusterId, View};
 use crate::lease::LeaseName;
 
 /// Something that a host does, for [`Fault::after`](super::Fault::after).
@@ -17,17 +20,51 @@ pub enum Moment {
     Send,
     /// The application reads from one of its sockets.
     Receive,
+    /// A check by [`Lease::peek`](crate::Lease::peek) passes, as that of a shard does. This leaves
+    /// out the task that only keeps the lease. Until any host has had one, every check counts.
+    WorkerCheck,
+}
+
+impl Moment {
+    fn counts_as(self, other: Self) -> bool {
+        self == other || (self, other) == (Self::WorkerCheck, Self::Check)
+    }
+
+    fn shows_holder(self) -> bool {
+        matches!(self, Self::Grant | Self::Check | Self::WorkerCheck)
+    }
+}
+
+/// What a fault waits for, in order to begin or to end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Awaited {
+    Moment(Moment),
+    /// The grant of a lease that this host had before.
+    GrantAfter(IpAddr),
+    /// A view that frees the last lease of this host, or of any, and then `UseOfLease`.
+    Takeover(Option<IpAddr>),
+    /// A grant or a check.
+    UseOfLease,
+}
+
+impl Awaited {
+    fn is_met(self, moment: Moment, previous_holder: Option<IpAddr>) -> bool {
+        match self {
+            Self::Moment(awaited) => moment.counts_as(awaited),
+            Self::GrantAfter(host) => moment == Moment::Grant && previous_holder == Some(host),
+            Self::Takeover(_) => false,
+            Self::UseOfLease => moment.shows_holder(),
+        }
+    }
 }
 
 /// A wait for a moment on one of some hosts.
 #[derive(Debug)]
 pub(super) struct Wait {
-    pub(super) moment: Moment,
+    pub(super) awaited: Awaited,
     pub(super) hosts: Vec<IpAddr>,
     /// Whether only the latest holder of a lease counts, if there is one.
     pub(super) needs_holder: bool,
-    /// If set, only the grant of a lease counts that this host had before.
-    pub(super) previous_holder: Option<IpAddr>,
     /// Whether the host must do nothing more until the fault has begun.
     pub(super) stops_host: bool,
 }
@@ -38,6 +75,7 @@ pub(super) struct Moments {
     holder: Option<IpAddr>,
     /// The host that each lease was last granted to.
     holders: BTreeMap<LeaseName, IpAddr>,
+    clusters: BTreeMap<ClusterId, Holders>,
     /// The kinds of moments that any host has had.
     seen: Vec<Moment>,
     /// By their ids. One that has ended has its host.
@@ -50,8 +88,13 @@ impl Moments {
         self.holder
     }
 
-    pub(super) fn has_seen(&self, moment: Moment) -> bool {
-        self.seen.contains(&moment)
+    /// What a fault that is aimed at `moment` waits for. `None` if no host has had such a moment.
+    pub(super) fn worth_awaiting(&self, moment: Moment) -> Option<Moment> {
+        match moment {
+            _ if self.seen.iter().any(|seen| seen.counts_as(moment)) => Some(moment),
+            Moment::WorkerCheck => self.worth_awaiting(Moment::Check),
+            _ => None,
+        }
     }
 
     /// Returns the previous holder.
@@ -76,6 +119,18 @@ impl Moments {
         self.waits.get(&id).is_some_and(|(_, host)| host.is_some())
     }
 
+    pub(super) fn note_view(&mut self, host: IpAddr, node: &NodeId, view: &View) {
+        for loser in self.clusters.entry(view.genesis).or_default().update(host, node, view) {
+            for (wait, _) in self.waits.values_mut() {
+                if let Awaited::Takeover(from) = wait.awaited
+                    && from.is_none_or(|from| from == loser)
+                {
+                    wait.awaited = Awaited::UseOfLease;
+                }
+            }
+        }
+    }
+
     /// Ends the waits for this moment. Returns whether the host must stop, if there were any.
     pub(super) fn note(
         &mut self,
@@ -83,19 +138,18 @@ impl Moments {
         moment: Moment,
         previous_holder: Option<IpAddr>,
     ) -> Option<bool> {
-        if !self.has_seen(moment) {
+        if !self.seen.contains(&moment) {
             self.seen.push(moment);
         }
-        if matches!(moment, Moment::Grant | Moment::Check) {
+        if moment.shows_holder() {
             self.holder = Some(host);
         }
         let is_holder = self.holder.is_none_or(|holder| holder == host);
         let mut must_stop = None;
         for (wait, ended_by) in self.waits.values_mut().filter(|(_, host)| host.is_none()) {
-            if wait.moment == moment
+            if wait.awaited.is_met(moment, previous_holder)
                 && wait.hosts.contains(&host)
                 && (is_holder || !wait.needs_holder)
-                && (wait.previous_holder.is_none() || wait.previous_holder == previous_holder)
             {
                 must_stop = must_stop.max(Some(wait.stops_host));
                 *ended_by = Some(host);

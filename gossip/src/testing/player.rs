@@ -6,10 +6,11 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until};
 
-use super::fault::{Effect, Fault, Target};
+use super::fault::{Effect, Ending, Fault, Target};
 use super::host::Host;
 use super::lock::lock;
-use super::moments::{Moment, Wait};
+use super::moments::{Awaited, Moment, Wait};
+use super::net::Quirk;
 use super::network::Network;
 use super::random_faults::step_clock;
 use super::scheduler::HostState;
@@ -129,7 +130,7 @@ impl Player<'_> {
         if let (Phase::AwaitingMoment, Some(host)) = (&entry.phase, host) {
             entry.phase = Phase::Delayed(host);
             entry.due = after(now, entry.fault.delay_ms);
-        } else if let Some(ms) = entry.fault.until_grant_ms {
+        } else if let Some((_, ms)) = entry.fault.until {
             entry.due = entry.due.min(after(now, ms));
         }
     }
@@ -139,13 +140,13 @@ impl Player<'_> {
         if let Some(id) = self.entries[at].wait.take() {
             world.end_wait(id);
         }
-        let (phase, due, wait) = match (self.entries[at].phase.clone(), fault.after) {
-            (Phase::Scheduled, Some(moment)) if lock(&world.moments).has_seen(moment) => {
+        let moment = fault.after.and_then(|moment| lock(&world.moments).worth_awaiting(moment));
+        let (phase, due, wait) = match (self.entries[at].phase.clone(), moment) {
+            (Phase::Scheduled, Some(moment)) => {
                 let wait = Wait {
-                    moment,
+                    awaited: Awaited::Moment(moment),
                     hosts: self.candidates(&fault.effect).iter().map(Host::ip).collect(),
                     needs_holder: fault.effect.target() == Some(&Target::Holder),
-                    previous_holder: None,
                     stops_host: fault.delay_ms == 0,
                 };
                 (Phase::AwaitingMoment, now + WAIT_MAX, Some(wait))
@@ -157,22 +158,25 @@ impl Player<'_> {
             (Phase::Delayed(host), _) => {
                 on_begin(&fault);
                 self.begin(&fault.effect, &host);
-                let mut hosts: Vec<IpAddr> =
-                    self.network.all_hosts().iter().map(Host::ip).collect();
-                hosts.retain(|&ip| fault.effect.target().is_none() || ip != host.ip());
-                let wait = Wait {
-                    moment: Moment::Grant,
-                    hosts,
-                    needs_holder: false,
-                    previous_holder: fault.effect.target().map(|_| host.ip()),
-                    stops_host: false,
-                };
-                (Phase::Active(host), after(now, fault.for_ms), fault.until_grant_ms.map(|_| wait))
+                let target = fault.effect.target().map(|_| host.ip());
+                let wait = fault.until.map(|(ending, _)| self.wait_for(ending, target));
+                (Phase::Active(host), after(now, fault.for_ms), wait)
             }
             (Phase::Active(_) | Phase::AwaitingMoment | Phase::Over, _) => return self.finish(at),
         };
         let wait = wait.map(|wait| lock(&world.moments).add(wait));
         self.entries[at] = Entry { fault, phase, due, wait };
+    }
+
+    /// The wait for the ending of a fault, which may have hit one host.
+    fn wait_for(&self, ending: Ending, target: Option<IpAddr>) -> Wait {
+        let mut hosts: Vec<IpAddr> = self.network.all_hosts().iter().map(Host::ip).collect();
+        hosts.retain(|&ip| Some(ip) != target);
+        let awaited = match ending {
+            Ending::Grant => target.map_or(Awaited::Moment(Moment::Grant), Awaited::GrantAfter),
+            Ending::Takeover => Awaited::Takeover(target),
+        };
+        Wait { awaited, hosts, needs_holder: false, stops_host: false }
     }
 
     fn finish(&mut self, at: usize) {
@@ -229,6 +233,7 @@ impl Player<'_> {
             }
             Effect::ClockDrift(_, ppm) => host.set_clock_drift(*ppm),
             Effect::StoreOutage => network.set_store_available(false),
+            Effect::Streams(quirk) => self.set_quirk(*quirk, true),
         }
     }
 
@@ -245,6 +250,8 @@ impl Player<'_> {
             (Effect::ClockStep(_, ms), _) => {
                 step_clock(host, Duration::from_millis(ms.unsigned_abs()), *ms < 0);
             }
+            (Effect::Streams(_), _) if self.active().any(|(other, _)| other == effect) => {}
+            (Effect::Streams(quirk), _) => self.set_quirk(*quirk, false),
             (Effect::Pause(_) | Effect::Crash(_) | Effect::StoreOutage, Some(_)) => {}
             (_, Some((other, its_host))) => self.begin(other, its_host),
             (Effect::Pause(_), None) => host.resume(),
@@ -255,6 +262,12 @@ impl Player<'_> {
             (Effect::ClockDrift(..), None) => host.set_clock_drift(0),
             (Effect::StoreOutage, None) => network.set_store_available(true),
         }
+    }
+
+    fn set_quirk(&self, quirk: Quirk, is_on: bool) {
+        let world = &self.network.world;
+        world.note_fault(format_args!("{quirk} {}", if is_on { "begin" } else { "end" }));
+        world.change_conditions(|it| it.set_quirk(quirk, is_on));
     }
 
     fn set_cut(&self, effect: &Effect, host: &Host, is_cut: bool) {

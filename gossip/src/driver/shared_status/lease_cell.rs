@@ -91,19 +91,20 @@ impl LeaseCell {
 
     /// Like [`remaining`](Self::remaining), but also resets the watchdog. For the lease's owner.
     pub(crate) fn check(&self) -> Option<Duration> {
-        self.read(true).inspect(|_| self.note_check())
+        self.read(true).inspect(|_| self.note_check(false))
     }
 
     /// Like [`check`](Self::check), but leaves the watchdog alone.
     pub(crate) fn peek(&self) -> Option<Duration> {
-        self.read(false).inspect(|_| self.note_check())
+        self.read(false).inspect(|_| self.note_check(true))
     }
 
     /// Tells a test network, which may aim a fault at this moment.
-    fn note_check(&self) {
+    #[cfg_attr(not(feature = "testing"), expect(unused_variables, reason = "only tests read it"))]
+    fn note_check(&self, is_peek: bool) {
         #[cfg(feature = "testing")]
         if let Some(host) = &self.status.virtual_host {
-            host.on_lease_check();
+            host.on_lease_check(is_peek);
         }
     }
 

@@ -38,6 +38,12 @@ impl Task {
             files.update(&self.core, self.clocks.boot());
         }
         self.no_voters.check(&self.core, || self.clocks.now());
+        #[cfg(feature = "testing")]
+        if let Some(host) = &self.platform.virtual_host
+            && let Some(view) = self.core.quorum().view()
+        {
+            host.on_view(&self.core.identity().id, view);
+        }
         while let Some(event) = self.core.poll_event() {
             log_event(&event);
             self.platform.on_event(&event);

@@ -12,6 +12,7 @@ use super::conditions::Conditions;
 use super::streams::{Streams, crashed};
 use crate::core::context::rng::Rng;
 use crate::testing::lock::lock;
+use crate::testing::ports::free_addr;
 use crate::transport::Transport;
 
 /// Further datagrams are lost while so many wait in a socket, as in a full buffer.
@@ -60,7 +61,7 @@ impl Links {
         if !is_crashed {
             return self.streams.restart(&mut self.conditions, host);
         }
-        self.streams.crash(host);
+        self.streams.crash(&self.conditions, host);
         for (_, inbox) in self.inboxes.extract_if(.., |addr, _| addr.ip() == host) {
             inbox.reader.into_iter().for_each(Waker::wake);
         }
@@ -139,9 +140,7 @@ pub(in crate::testing) struct Socket {
 impl Socket {
     pub(in crate::testing) fn bind(links: Arc<Mutex<Links>>, addr: SocketAddr) -> io::Result<Self> {
         let mut open = lock(&links);
-        if open.inboxes.contains_key(&addr) {
-            return Err(io::Error::new(io::ErrorKind::AddrInUse, format!("{addr} is in use")));
-        }
+        let addr = free_addr(addr, open.bound, |addr| open.inboxes.contains_key(addr))?;
         open.bound += 1;
         let number = open.bound;
         open.inboxes.insert(addr, Inbox { number, ..Inbox::default() });

@@ -2,16 +2,19 @@
 //!
 //! Bytes arrive once and in order, or not at all. They wait while their link is cut or their
 //! receiver is down. A crashed host sends nothing, and resets its connections when it is back.
+//! Each [`Quirk`] makes this less kind.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::io::{self, ErrorKind};
 use std::net::{IpAddr, SocketAddr};
 use std::ops::RangeInclusive;
 use std::task::{Context, Poll, Waker};
+use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::conditions::Conditions;
+use super::conditions::{Conditions, Quirk};
+use crate::testing::ports::free_addr;
 
 /// A write waits while so many bytes are on their way or unread.
 const BUFFER_MAX: usize = 64 * 1024;
@@ -19,6 +22,8 @@ const BUFFER_MAX: usize = 64 * 1024;
 const BACKLOG_MAX: usize = 1024;
 /// The ports of outgoing connections.
 const CLIENT_PORTS: RangeInclusive<u16> = 49_152..=u16::MAX;
+/// How much later the rest of a split write arrives: the least that tokio's timers can wait.
+const SPLIT_GAP: Duration = Duration::from_millis(1);
 
 /// One end of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,6 +56,8 @@ enum State {
     /// The application has dropped this end.
     Closed,
     Crashed,
+    /// Crashed, and the other end is told only when it sends something.
+    Forgotten,
 }
 
 struct End {
@@ -60,6 +67,8 @@ struct End {
     unsent: VecDeque<Segment>,
     /// When the last segment that has left will arrive. No later one overtakes it.
     last_arrival: Option<Instant>,
+    /// What is added to the delay of the next segment.
+    gap: Duration,
     /// The bytes that this end has written and the other has not read.
     unread: usize,
     received: VecDeque<u8>,
@@ -76,6 +85,7 @@ impl End {
             state: State::Opening,
             unsent: VecDeque::new(),
             last_arrival: None,
+            gap: Duration::ZERO,
             unread: 0,
             received: VecDeque::new(),
             has_sent_finish: false,
@@ -90,7 +100,7 @@ impl End {
     }
 
     fn is_gone(&self) -> bool {
-        matches!(self.state, State::Closed | State::Crashed)
+        matches!(self.state, State::Closed | State::Crashed | State::Forgotten)
     }
 }
 
@@ -116,14 +126,12 @@ pub(in crate::testing) struct Streams {
 
 /// What sockets do.
 impl Streams {
-    /// Returns the listener's number.
-    pub(in crate::testing) fn listen(&mut self, addr: SocketAddr) -> io::Result<u64> {
-        if self.listeners.contains_key(&addr) {
-            return Err(io::Error::new(ErrorKind::AddrInUse, format!("{addr} is in use")));
-        }
+    /// Returns the listener's address and number.
+    pub(in crate::testing) fn listen(&mut self, addr: SocketAddr) -> io::Result<(SocketAddr, u64)> {
+        let addr = free_addr(addr, self.counter, |addr| self.listeners.contains_key(addr))?;
         let number = self.next_number();
         self.listeners.insert(addr, Backlog { number, ..Backlog::default() });
-        Ok(number)
+        Ok((addr, number))
     }
 
     pub(in crate::testing) fn stop_listening(
@@ -185,13 +193,14 @@ impl Streams {
             }
             State::Open => Poll::Ready(Ok(())),
             State::Reset => Poll::Ready(Err(ErrorKind::ConnectionRefused.into())),
-            State::Closed | State::Crashed => Poll::Ready(Err(crashed())),
+            State::Closed | State::Crashed | State::Forgotten => Poll::Ready(Err(crashed())),
         }
     }
 
     /// Returns at most `max` bytes, and none at the end of the stream.
     pub(in crate::testing) fn poll_read(
         &mut self,
+        net: &mut Conditions,
         cx: &Context<'_>,
         id: EndId,
         max: usize,
@@ -207,7 +216,8 @@ impl Streams {
             end.reader = Some(cx.waker().clone());
             return Poll::Pending;
         }
-        let bytes: Vec<u8> = end.received.drain(..max.min(end.received.len())).collect();
+        let len = net.part_of(max.min(end.received.len()));
+        let bytes: Vec<u8> = end.received.drain(..len).collect();
         let peer = self.end(id.peer())?;
         peer.unread -= bytes.len();
         peer.writer.take().into_iter().for_each(Waker::wake);
@@ -223,19 +233,25 @@ impl Streams {
     ) -> Poll<io::Result<usize>> {
         let end = self.end(id)?;
         match end.state {
-            State::Closed | State::Crashed => return Poll::Ready(Err(crashed())),
+            State::Closed | State::Crashed | State::Forgotten => {
+                return Poll::Ready(Err(crashed()));
+            }
             State::Reset => return Poll::Ready(Err(ErrorKind::ConnectionReset.into())),
             _ if end.has_sent_finish => return Poll::Ready(Err(ErrorKind::BrokenPipe.into())),
             _ if bytes.is_empty() => return Poll::Ready(Ok(0)),
             State::Opening | State::Open => {}
         }
-        let len = bytes.len().min(BUFFER_MAX - end.unread);
-        if len == 0 {
+        let fitting = bytes.len().min(BUFFER_MAX - end.unread);
+        if fitting == 0 {
             end.writer = Some(cx.waker().clone());
             return Poll::Pending;
         }
+        let len = net.part_of(fitting);
         end.unread += len;
         self.send(net, id, Segment::Data(bytes[..len].to_vec()));
+        if len < fitting {
+            self.end(id)?.gap = SPLIT_GAP;
+        }
         Poll::Ready(Ok(len))
     }
 
@@ -276,7 +292,7 @@ impl Streams {
 /// What hosts and links do.
 impl Streams {
     /// The host forgets its connections, and tells nobody.
-    pub(super) fn crash(&mut self, host: IpAddr) {
+    pub(super) fn crash(&mut self, net: &Conditions, host: IpAddr) {
         self.crashed.insert(host);
         for (_, backlog) in self.listeners.extract_if(.., |addr, _| addr.ip() == host) {
             backlog.acceptor.into_iter().for_each(Waker::wake);
@@ -284,12 +300,25 @@ impl Streams {
         let on_host = self.ends.iter().filter(|(_, end)| end.addr.ip() == host);
         let ids: Vec<EndId> = on_host.map(|(id, _)| *id).collect();
         for id in ids {
-            if let Some(end) = self.ends.get_mut(&id) {
-                // The reset leaves when the host is back.
-                end.unsent = VecDeque::from([Segment::Reset]);
-                end.wake();
+            // TCP repeats a handshake and probes a full buffer, and either would draw a reset.
+            let is_peer_quiet = self
+                .ends
+                .get(&id.peer())
+                .is_some_and(|peer| peer.state == State::Open && peer.unread < BUFFER_MAX);
+            let Some(end) = self.ends.get_mut(&id) else { continue };
+            end.wake();
+            match end.state {
+                State::Forgotten => {}
+                State::Open | State::Closed if is_peer_quiet && net.has(Quirk::HalfOpen) => {
+                    end.unsent.clear();
+                    self.set_gone(id, State::Forgotten);
+                }
+                _ => {
+                    // The reset leaves when the host is back.
+                    end.unsent = VecDeque::from([Segment::Reset]);
+                    self.set_gone(id, State::Crashed);
+                }
             }
-            self.set_gone(id, State::Crashed);
         }
     }
 
@@ -321,6 +350,10 @@ impl Streams {
         let Some(end) = self.ends.get_mut(&id) else { return };
         match (end.state, segment) {
             (State::Crashed | State::Reset, _) => {}
+            (State::Forgotten, _) => {
+                end.state = State::Crashed;
+                return self.send(net, id, Segment::Reset);
+            }
             (State::Closed, Segment::Data(_)) => return self.reset(net, id),
             (State::Closed, _) => {}
             (_, Segment::Connect) => return self.admit(net, id),
@@ -380,11 +413,12 @@ impl Streams {
         }
         while !end.unsent.is_empty()
             && let Some(delay) = net.stream_delay(from, to)
-            && let Some(arrival) = Instant::now().checked_add(delay)
+            && let Some(arrival) = Instant::now().checked_add(delay.saturating_add(end.gap))
             && let Some(segment) = end.unsent.pop_front()
         {
             let arrival =
                 *end.last_arrival.insert(end.last_arrival.unwrap_or(arrival).max(arrival));
+            end.gap = Duration::ZERO;
             self.counter += 1;
             self.in_flight.insert((arrival, self.counter), (id, segment));
         }

@@ -129,9 +129,13 @@ impl Network {
     ///
     /// Each seed chooses some of the `kinds`, and how often they come. Some faults last up to 30 s,
     /// and some hit several hosts at once. Many are aimed at the holder of a lease, just after a
-    /// [`Moment`](super::Moment), and end just after the lease has passed on. Only hosts that have
+    /// [`Moment`](super::Moment), and end just after others have taken over. Only hosts that have
     /// a [program](super::Host::run) crash, and none is hit that is
     /// [spared](super::Host::spare), or that the test has stopped itself.
+    ///
+    /// In some seeds, streams are [half-open](Fault::half_open_streams) after crashes,
+    /// [stall both ways](Fault::two_way_stalls) in cuts, or, if `kinds` includes delay, are
+    /// [split](Fault::split_streams).
     ///
     /// A later release may choose other faults for a seed. To keep a failure as a test, use the call
     /// of [`play`](Self::play) that it prints.

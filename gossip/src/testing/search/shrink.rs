@@ -1,6 +1,6 @@
 //! Removes the faults that a failure does not need.
 
-use crate::testing::fault::{Effect, Fault, Target};
+use crate::testing::fault::{Effect, Ending, Fault, Target};
 use crate::testing::moments::Moment;
 use crate::testing::schedule::{Numbered, Schedule};
 use crate::testing::timeline::Failure;
@@ -115,14 +115,14 @@ fn vary(fault: &Fault, variant: u64) -> Fault {
     let step = variant / 2;
     if step > 0 {
         fault.at_ms += step * VARIANT_STEP_MS;
-        fault.until_grant_ms = fault.until_grant_ms.map(|_| 1 << step);
+        fault.until = fault.until.map(|(ending, _)| (ending, 1 << step));
     }
-    if step > 0 && fault.until_grant_ms.is_none() {
+    if step > 0 && fault.until.is_none() {
         fault.for_ms = fault.for_ms.saturating_mul(2).max(LONG_MS);
-        fault.until_grant_ms = step.is_multiple_of(2).then_some(1 << step);
+        fault.until = step.is_multiple_of(2).then_some((Ending::Takeover, 1 << step));
     }
     if variant > 1 && variant % 8 != 7 && fault.effect.target() == Some(&Target::Holder) {
-        fault.after = Some(Moment::Check);
+        fault.after = Some(Moment::WorkerCheck);
     }
     fault
 }

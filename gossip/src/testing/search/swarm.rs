@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use crate::core::context::rng::Rng;
-use crate::testing::fault::{Fault, Target};
+use crate::testing::fault::{Ending, Fault, Target};
 use crate::testing::moments::Moment;
 use crate::testing::random_faults::FaultKind;
 
@@ -21,6 +21,8 @@ const SHORT_MS: (u64, u64) = (50, 3000);
 const FAILOVER_MS: u64 = 1500;
 /// What an application does first with a lease takes about this long.
 const AFTER_GRANT_MS: (u64, u64) = (1, 300);
+/// From a new owner's first read, two round trips after its start, to about its first write.
+const AFTER_TAKEOVER_MS: (u64, u64) = (4, 100);
 
 /// The hosts that may be hit.
 pub(super) struct Hosts {
@@ -44,7 +46,7 @@ pub(super) fn schedule(
     }
     let length_ms = u64::try_from(length.as_millis()).unwrap_or(u64::MAX);
     let mut faults = Vec::new();
-    for kind in chosen {
+    for &kind in &chosen {
         let mut series = Series::new(rng, kind, hosts);
         let mut at = series.gap();
         for _ in 0..FAULTS_MAX {
@@ -58,19 +60,40 @@ pub(super) fn schedule(
         }
     }
     faults.sort_by_key(|fault| fault.at_ms);
-    faults
+    let quirks = quirks_of_streams(rng, kinds, &chosen);
+    quirks.into_iter().map(|quirk| quirk.for_ms(length_ms)).chain(faults).collect()
+}
+
+/// How a seed's streams behave throughout. The kind behaviour stays in some seeds, because it
+/// occurs too: a process that crashes alone has its streams reset.
+fn quirks_of_streams(rng: &mut Rng, allowed: &[FaultKind], chosen: &[FaultKind]) -> Vec<Fault> {
+    let mut quirks = Vec::new();
+    for (applies, chance, quirk) in [
+        (chosen.contains(&FaultKind::Crash), 0.7, Fault::half_open_streams()),
+        (chosen.contains(&FaultKind::Cut), 0.5, Fault::two_way_stalls()),
+        (allowed.contains(&FaultKind::Delay), 0.3, Fault::split_streams()),
+    ] {
+        let draw = rng.unit();
+        if applies && draw < chance {
+            quirks.push(quirk);
+        }
+    }
+    quirks
 }
 
 /// The chance that a seed has a kind. Those that take a host away find the most bugs.
 fn chance_of(kind: FaultKind) -> f64 {
     match kind {
-        FaultKind::Pause | FaultKind::Crash | FaultKind::Partition => 0.55,
+        FaultKind::Pause => 0.75,
+        FaultKind::Partition => 0.5,
+        FaultKind::Crash => 0.7,
+        FaultKind::Cut => 0.35,
         _ => 0.2,
     }
 }
 
 fn expected_length(fault: &Fault) -> u64 {
-    if fault.until_grant_ms.is_some() { FAILOVER_MS } else { fault.for_ms }
+    if fault.until.is_some() { FAILOVER_MS } else { fault.for_ms }
 }
 
 /// The faults of one kind, which follow each other.
@@ -94,10 +117,10 @@ impl<'a> Series<'a> {
         Self {
             kind,
             names: if kind == FaultKind::Crash { &hosts.with_programs } else { &hosts.names },
-            gap_ms: log_uniform(rng, (2000, 12_000)),
+            gap_ms: log_uniform(rng, (2000, 7000)),
             failover_max_ms: *pick(rng, &[4000, 4000, 20_000]),
             aimed: *pick(rng, &[0.3, 0.8, 1.0]),
-            long: *pick(rng, &[0.0, 0.2, 0.5]),
+            long: *pick(rng, &[0.0, 0.2, 0.35]),
             simultaneous: *pick(rng, &[0.0, 0.0, 0.5]),
             rng,
         }
@@ -131,15 +154,19 @@ impl<'a> Series<'a> {
     }
 
     fn aimed_fault(&mut self) -> Fault {
-        use Moment::{Check, Grant, Receive, Send};
+        use Moment::{Check, Grant, Receive, Send, WorkerCheck};
         // A host that goes on after a check may act on a stale lease. One that crashes may have
         // done half of a request.
+        let is_at_work = self.chance(0.6);
         let moment = *match self.kind {
             FaultKind::Crash => pick(self.rng, &[Send, Send, Receive, Check, Grant]),
-            _ => pick(self.rng, &[Check, Check, Check, Check, Send, Receive, Grant]),
+            _ if is_at_work => &WorkerCheck,
+            _ => pick(self.rng, &[Check, Send, Receive, Grant]),
         };
+        // What the holder depends on, such as its storage, loses requests only in a crash.
+        let elsewhere = if self.kind == FaultKind::Crash { 0.75 } else { 0.25 };
         let target = match moment {
-            Send | Receive if self.chance(0.25) => pick(self.rng, self.names).as_str().into(),
+            Send | Receive if self.chance(elsewhere) => pick(self.rng, self.names).as_str().into(),
             _ => Target::Holder,
         };
         let mut fault = match self.kind {
@@ -150,10 +177,11 @@ impl<'a> Series<'a> {
             fault = fault.delay_ms(log_uniform(self.rng, AFTER_GRANT_MS) - 1);
         }
         // The old holder returns while the new one is just starting.
-        if fault.for_ms < LONG_MS.0 && self.kind != FaultKind::Crash && self.chance(0.7) {
-            fault = fault
-                .for_ms(self.failover_max_ms)
-                .until_grant_ms(log_uniform(self.rng, AFTER_GRANT_MS) - 1);
+        if fault.for_ms < LONG_MS.0 && self.kind != FaultKind::Crash && self.chance(0.85) {
+            let ms = log_uniform(self.rng, AFTER_TAKEOVER_MS);
+            // An application with many leases may take long to ask for the one that is free.
+            let ending = if self.rng.below(5) < 4 { Ending::Takeover } else { Ending::Grant };
+            fault = Fault { for_ms: self.failover_max_ms, until: Some((ending, ms)), ..fault };
         }
         fault.after(moment)
     }

@@ -23,7 +23,7 @@ pub struct TcpListener {
 
 impl TcpListener {
     pub(in crate::testing) fn bind(world: Arc<World>, addr: SocketAddr) -> io::Result<Self> {
-        let number = world.with_links(|links| links.streams.listen(addr))?;
+        let (addr, number) = world.with_links(|links| links.streams.listen(addr))?;
         Ok(Self { world, addr, number })
     }
 
@@ -74,6 +74,10 @@ impl Drop for TcpListener {
 ///
 /// A write waits while 64 KiB are on their way or unread. Nothing ever times out: that is left to
 /// the application.
+///
+/// Like TCP, streams can also be [half-open](crate::testing::Fault::half_open_streams),
+/// [stall both ways](crate::testing::Fault::two_way_stalls) and be
+/// [split](crate::testing::Fault::split_streams). A search chooses each for some seeds.
 #[derive(Debug)]
 pub struct TcpStream {
     world: Arc<World>,
@@ -121,7 +125,7 @@ impl AsyncRead for TcpStream {
     ) -> Poll<io::Result<()>> {
         let host = self.local.ip();
         let bytes = ready!(self.world.poll_socket(cx, host, |links, cx| {
-            links.streams.poll_read(cx, self.id, buffer.remaining())
+            links.streams.poll_read(&mut links.conditions, cx, self.id, buffer.remaining())
         }))?;
         buffer.put_slice(&bytes);
         if !bytes.is_empty() {

@@ -6,6 +6,7 @@ mod repeatability;
 mod schedules;
 mod service;
 mod sockets;
+mod stream_quirks;
 #[cfg(feature = "turmoil")]
 mod under_turmoil;
 

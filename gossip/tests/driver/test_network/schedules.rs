@@ -75,6 +75,49 @@ async fn an_aimed_pause_takes_the_holder_after_its_check_and_ends_after_the_next
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_worker_check_is_a_peek_if_there_are_any_and_counts_as_a_check() -> Outcome {
+    use Moment::{Check, WorkerCheck};
+    // The steps are 100 ms apart, and every fourth may peek.
+    for (moment, peeks, at_ms, paused_at) in [
+        (WorkerCheck, true, 150, 4),
+        (WorkerCheck, false, 150, 2),
+        (Check, true, 150, 2),
+        (Check, true, 350, 4),
+    ] {
+        let network = Network::new(1);
+        let nodes = network.start_cluster(1).await?;
+        let lease = nodes[0].acquire("leader").await?;
+        let (steps, last_step) = tokio::sync::watch::channel(0);
+        network.host("n1").spawn(async move {
+            for step in 0..10 {
+                steps.send_replace(step);
+                _ = if peeks && step % 4 == 0 { lease.peek() } else { lease.check().ok() };
+                sleep(SECOND / 10).await;
+            }
+            Ok(())
+        });
+        network.play(SECOND, [Fault::pause("n1").at_ms(at_ms).after(moment)]).await;
+        assert_eq!(*last_step.borrow(), paused_at, "{moment:?} at {at_ms} ms, peeks: {peeks}");
+    }
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_takeover_of_one_lease_is_its_next_grant() -> Outcome {
+    let network = Network::new(1);
+    let nodes = network.start_cluster(3).await?;
+    let _first = nodes[0].acquire("leader").await?;
+    let first_after_pause = network.host("n1").spawn(async { Ok(()) });
+    let ((), (_second, granted), (_, resumed)) = tokio::join!(
+        network.play(5 * SECOND, [Fault::pause("n1").for_ms(4000).until_takeover_ms(7)]),
+        async { (nodes[1].acquire("leader").await, Instant::now()) },
+        async { (first_after_pause.finished().await, Instant::now()) },
+    );
+    assert_eq!(resumed, granted + Duration::from_millis(7));
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_failure_prints_the_call_that_plays_its_fewest_faults() {
     let found = search(0..20, async |network| {
         // The bug needs two hosts to be down together.
@@ -127,6 +170,10 @@ fn a_fault_prints_as_the_calls_that_make_it() {
         Fault::delay(20).at_ms(1).for_ms(3),
         Fault::clock_step("n1", -5).at_ms(1).for_ms(3),
         Fault::clock_drift("n1", 200).at_ms(1).for_ms(3),
+        Fault::pause("n1").at_ms(1).for_ms(3).until_takeover_ms(2),
+        Fault::half_open_streams().at_ms(1).for_ms(3),
+        Fault::two_way_stalls().at_ms(1).for_ms(3),
+        Fault::split_streams().at_ms(1).for_ms(3),
         Fault::store_outage().at_ms(1).for_ms(3)
     );
 }

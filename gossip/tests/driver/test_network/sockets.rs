@@ -16,7 +16,7 @@ use tokio::time::{Instant, sleep, timeout};
 use super::SECOND;
 
 /// The ends of a connection from n1 to n2.
-async fn connection(network: &Network) -> (TcpStream, TcpStream) {
+pub(super) async fn connection(network: &Network) -> (TcpStream, TcpStream) {
     let hosts = network.hosts(2);
     let mut listener = hosts[1].tcp_listen(80).expect("the port is free");
     let client = hosts[0].tcp_connect("n2:80").await.expect("it listens");
@@ -25,7 +25,7 @@ async fn connection(network: &Network) -> (TcpStream, TcpStream) {
     (client, server)
 }
 
-async fn stalls(stream: &mut TcpStream) -> bool {
+pub(super) async fn stalls(stream: &mut TcpStream) -> bool {
     timeout(60 * SECOND, stream.read_u8()).await.is_err()
 }
 
@@ -151,6 +151,24 @@ async fn a_wrong_address_or_a_used_port_is_an_error() -> Outcome {
     let _listener = host.tcp_listen(80)?;
     assert_eq!(host.tcp_listen(80).map(drop).map_err(|it| it.kind()), Err(ErrorKind::AddrInUse));
     assert!(host.udp_bind(53)?.send_to(&vec![0; 70_000], "n1:53").await.is_err());
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn port_0_picks_a_free_port() -> Outcome {
+    let network = Network::new(1);
+    let host = network.host("n1");
+    let (one, mut other) = (host.tcp_listen(0)?, host.tcp_listen(0)?);
+    assert!(one.local_addr().port() != 0 && one.local_addr() != other.local_addr());
+    let client = host.tcp_connect(other.local_addr()).await?;
+    assert_eq!(other.accept().await?.1, client.local_addr());
+
+    let one = host.udp_bind(0)?;
+    let next_in_turn = host.udp_bind(one.local_addr().port() + 2)?;
+    let other = host.udp_bind(0)?;
+    assert_ne!(other.local_addr(), next_in_turn.local_addr());
+    one.send_to(b"x", other.local_addr()).await?;
+    assert_eq!(other.recv_from(&mut [0]).await?, (1, one.local_addr()));
     Ok(())
 }
 
