@@ -2,3 +2,6 @@
 #![allow(clippy::expect_used, reason = "helpers of tests are tests")]
 
 mod handlers;
+mod planted_bugs;
+mod service;
+mod takeover;

@@ -1,5 +1,6 @@
 //! The search finds each bug of the [service](super::service), and none where there is none.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use gossip::testing::{Failure, search};
@@ -29,6 +30,32 @@ async fn find((bug, symptom): (Bug, &str), first_seed: u64) -> Failure {
     });
     assert_eq!(repeated.await.expect_err("it fails again").timeline, failure.timeline);
     failure
+}
+
+/// Whether a seed shows a bug. Only the first run is played, which saves the time of shrinking.
+async fn shows((bug, symptom): (Bug, &str), seed: u64) -> bool {
+    let has_run = Cell::new(false);
+    let found = search([seed], async |network| {
+        let is_shrinking = has_run.replace(true);
+        if is_shrinking { Ok(()) } else { explore(network, Some(bug)).await }
+    });
+    found.await.is_err_and(|failure| failure.reason.contains(symptom))
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "needs an optimised build: .ci/long runs it"]
+async fn each_bug_shows_in_one_seed_of_five() {
+    let seeds = std::env::var("SEEDS").map_or(200, |seeds| seeds.parse().expect("a number"));
+    let mut fewest = seeds;
+    for bug in BUGS {
+        let mut count = 0;
+        for seed in 0..seeds {
+            count += u64::from(shows(bug, seed).await);
+        }
+        println!("{:?}: shows in {count} of {seeds} seeds", bug.0);
+        fewest = fewest.min(count);
+    }
+    assert!(5 * fewest >= seeds, "a bug shows in only {fewest} of {seeds} seeds");
 }
 
 #[tokio::test(start_paused = true)]
