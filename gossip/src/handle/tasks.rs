@@ -27,11 +27,11 @@ impl Node {
     /// Tells a test network of a panic that the caller has caught, which would otherwise hide a
     /// failed assertion. It fails a `search`, and is a line in the timeline of any other test. On a
     /// real network this does nothing.
-    #[cfg_attr(not(feature = "testing"), expect(unused_variables, reason = "only tests read it"))]
     pub fn report_caught_panic(&self, panic: Box<dyn Any + Send>) {
         #[cfg(feature = "testing")]
         if let Some(host) = self.shared.shared_status.virtual_host() {
             host.on_caught_panic(&*panic);
         }
+        drop(panic);
     }
 }
