@@ -1,5 +1,6 @@
 //! A host: its tasks, its clocks and its disk.
 
+use std::any::Any;
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,19 +13,24 @@ use tracing::Instrument as _;
 
 use super::clock::HostClock;
 use super::disk::Disk;
+use super::lock::lock;
+use super::mistakes::text_of;
 use super::moments::Moment;
-use super::net::{Socket, TcpListener, TcpStream, UdpSocket};
+use super::net::Socket;
+use super::outcome::Outcome;
+use super::ports::PORT;
 use super::scheduler::HostState;
+use super::sockets::{TcpListener, TcpStream, UdpSocket};
 use super::world::{Program, World};
-use super::{Outcome, PORT, lock};
 use crate::core::context::rng::Rng;
+use crate::core::types::view::View;
 use crate::driver::clock::VirtualClock;
 use crate::driver::error::StorageError;
 use crate::driver::platform::{BoxFuture, VirtualHost};
 use crate::driver::storage::directory::Directory;
 use crate::lease::LeaseState;
 use crate::transport::Transport;
-use crate::{Builder, Event, Node};
+use crate::{Builder, Event, Node, NodeId};
 
 /// The wall clock at the start of every run: 1 January 2030.
 const WALL_AT_START: Duration = Duration::from_secs(1_893_456_000);
@@ -116,10 +122,8 @@ impl Host {
     /// with the host's name.
     pub fn spawn(&self, task: impl Future<Output = Outcome> + Send + 'static) -> TaskHandle {
         let (host, (done, finished)) = (self.clone(), oneshot::channel());
-        // With a lower level, a filter could pass a warning and drop its span.
-        let span = tracing::error_span!(parent: None, "host", name = self.name());
-        self.0.spawn(Box::pin(async move {
-            match task.instrument(span).await {
+        self.0.spawn_for_application(Box::pin(async move {
+            match task.await {
                 // The handle may have been dropped.
                 Ok(()) => _ = done.send(()),
                 Err(error) => host.0.world.fail(format_args!("{}: {error}", host.name())),
@@ -144,7 +148,7 @@ impl Host {
 /// What the application sends through these suffers the same faults as the nodes' datagrams. An
 /// address is a host's name or [`ip`](Self::ip), with a port: `n2:80`.
 impl Host {
-    /// Accepts [streams](TcpStream) on a port.
+    /// Accepts [streams](TcpStream) on a port. Port 0 picks a free one.
     ///
     /// # Errors
     ///
@@ -164,7 +168,7 @@ impl Host {
         TcpStream::connect(self.0.world.clone(), from.ip(), to).await
     }
 
-    /// A socket for datagrams on a port.
+    /// A socket for datagrams on a port. Port 0 picks a free one.
     ///
     /// # Errors
     ///
@@ -312,6 +316,12 @@ impl VirtualHost for Shared {
         self.world.scheduler.spawn(self.ip, task);
     }
 
+    fn spawn_for_application(&self, task: BoxFuture<'static, ()>) {
+        // With a lower level, a filter could pass a warning and drop its span.
+        let span = tracing::error_span!(parent: None, "host", name = self.name.as_str());
+        self.spawn(Box::pin(task.instrument(span)));
+    }
+
     fn resolve(&self, host: &str) -> IpAddr {
         self.world.resolve(host)
     }
@@ -337,8 +347,16 @@ impl VirtualHost for Shared {
         }
     }
 
-    fn on_lease_check(&self) {
-        self.world.note_moment(self.ip, Moment::Check);
+    fn on_view(&self, node: &NodeId, view: &View) {
+        lock(&self.world.moments).note_view(self.ip, node, view);
+    }
+
+    fn on_lease_check(&self, is_peek: bool) {
+        self.world.note_moment(self.ip, if is_peek { Moment::WorkerCheck } else { Moment::Check });
+    }
+
+    fn on_caught_panic(&self, panic: &(dyn Any + Send)) {
+        self.world.report_caught_panic(&self.name, text_of(panic));
     }
 
     fn on_loopback_seed(&self, seed: &str) {

@@ -15,7 +15,7 @@ use tokio::sync::{Notify, watch};
 use tokio::task::coop;
 use tokio::time::{Instant, sleep};
 
-use super::lock;
+use super::lock::lock;
 use super::mistakes::warn;
 use super::moments::{Moment, Moments};
 use super::net::{Conditions, Links, crashed};
@@ -139,6 +139,14 @@ impl World {
         match self.mode {
             Mode::Plain => warn(mistake),
             Mode::Search => self.record_failure(mistake),
+        }
+    }
+
+    /// Fails a search. Any other test may have planned the panic.
+    pub(super) fn report_caught_panic(&self, host: &str, message: &str) {
+        match self.mode {
+            Mode::Plain => self.note(format_args!("{host}: survives a panic: {message}")),
+            Mode::Search => self.record_failure(format_args!("{host}: {message}")),
         }
     }
 

@@ -11,15 +11,16 @@ use tokio::time::Instant;
 use super::conditions::Conditions;
 use super::streams::{Streams, crashed};
 use crate::core::context::rng::Rng;
-use crate::testing::lock;
+use crate::testing::lock::lock;
+use crate::testing::ports::free_addr;
 use crate::transport::Transport;
 
 /// Further datagrams are lost while so many wait in a socket, as in a full buffer.
 const INBOX_MAX: usize = 4096;
 
 pub(in crate::testing) struct Links {
-    pub(super) conditions: Conditions,
-    pub(super) streams: Streams,
+    pub(in crate::testing) conditions: Conditions,
+    pub(in crate::testing) streams: Streams,
     /// By the time of arrival, and then in the order of sending.
     in_flight: BTreeMap<(Instant, u64), Datagram>,
     sent: u64,
@@ -60,7 +61,7 @@ impl Links {
         if !is_crashed {
             return self.streams.restart(&mut self.conditions, host);
         }
-        self.streams.crash(host);
+        self.streams.crash(&self.conditions, host);
         for (_, inbox) in self.inboxes.extract_if(.., |addr, _| addr.ip() == host) {
             inbox.reader.into_iter().for_each(Waker::wake);
         }
@@ -73,7 +74,12 @@ impl Links {
             .ok_or_else(crashed)
     }
 
-    pub(super) fn send(&mut self, socket: &Socket, to: SocketAddr, bytes: &[u8]) -> io::Result<()> {
+    pub(in crate::testing) fn send(
+        &mut self,
+        socket: &Socket,
+        to: SocketAddr,
+        bytes: &[u8],
+    ) -> io::Result<()> {
         self.inbox(socket)?;
         let from = socket.addr;
         let delay = self.conditions.datagram_delay(from.ip(), to.ip());
@@ -86,7 +92,7 @@ impl Links {
         Ok(())
     }
 
-    pub(super) fn poll_receive(
+    pub(in crate::testing) fn poll_receive(
         &mut self,
         cx: &Context<'_>,
         socket: &Socket,
@@ -134,9 +140,7 @@ pub(in crate::testing) struct Socket {
 impl Socket {
     pub(in crate::testing) fn bind(links: Arc<Mutex<Links>>, addr: SocketAddr) -> io::Result<Self> {
         let mut open = lock(&links);
-        if open.inboxes.contains_key(&addr) {
-            return Err(io::Error::new(io::ErrorKind::AddrInUse, format!("{addr} is in use")));
-        }
+        let addr = free_addr(addr, open.bound, |addr| open.inboxes.contains_key(addr))?;
         open.bound += 1;
         let number = open.bound;
         open.inboxes.insert(addr, Inbox { number, ..Inbox::default() });

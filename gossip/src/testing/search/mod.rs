@@ -1,6 +1,5 @@
 //! Searches for the faults that make a test fail.
 
-mod schedule;
 mod shrink;
 mod swarm;
 
@@ -12,17 +11,18 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use self::schedule::Numbered;
-pub(super) use self::schedule::Schedule;
 use self::shrink::{Failed, shrink};
 use self::swarm::Hosts;
+use super::fault::Fault;
+use super::lock::lock;
 use super::mistakes::{QuietPanics, check_runtime, text_of};
 use super::network::Network;
+use super::outcome::Outcome;
 use super::random_faults::FaultKind;
+use super::schedule::Numbered;
 use super::seeds::chosen_seed;
 use super::timeline::{Failure, Timeline};
 use super::world::Mode;
-use super::{Outcome, lock};
 use crate::core::context::rng::Rng;
 use crate::hash;
 
@@ -56,6 +56,8 @@ use crate::hash;
 ///
 /// - a runtime with several threads, or whose time is not paused;
 /// - a panic in a task from `tokio::spawn`;
+/// - a panic that was [caught and reported](crate::Node::report_caught_panic), as is one in a
+///   handler of `gossip-shards`;
 /// - a fault on a host that has never run anything, as when its name is misspelt;
 /// - a seed address on loopback, which is that of no host;
 /// - a task that loops while no time passes, as on a closed channel.
@@ -127,9 +129,13 @@ impl Network {
     ///
     /// Each seed chooses some of the `kinds`, and how often they come. Some faults last up to 30 s,
     /// and some hit several hosts at once. Many are aimed at the holder of a lease, just after a
-    /// [`Moment`](super::Moment), and end just after the lease has passed on. Only hosts that have
+    /// [`Moment`](super::Moment), and end just after others have taken over. Only hosts that have
     /// a [program](super::Host::run) crash, and none is hit that is
     /// [spared](super::Host::spare), or that the test has stopped itself.
+    ///
+    /// In some seeds, streams are [half-open](Fault::half_open_streams) after crashes,
+    /// [stall both ways](Fault::two_way_stalls) in cuts, or, if `kinds` includes delay, are
+    /// [split](Fault::split_streams).
     ///
     /// A later release may choose other faults for a seed. To keep a failure as a test, use the call
     /// of [`play`](Self::play) that it prints.
@@ -140,7 +146,7 @@ impl Network {
     }
 
     /// The number of this call of `explore`, and its faults.
-    fn plan(&self, kinds: &[FaultKind], length: Duration) -> (usize, Vec<super::Fault>) {
+    fn plan(&self, kinds: &[FaultKind], length: Duration) -> (usize, Vec<Fault>) {
         let mut hosts = Hosts { names: Vec::new(), with_programs: Vec::new() };
         for host in self.all_hosts().iter().filter(|host| host.takes_faults() && host.is_running())
         {
