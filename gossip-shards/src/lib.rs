@@ -82,13 +82,15 @@ mod safety;
 mod shard;
 mod shard_set;
 mod shards;
+mod spawner;
 
 pub use self::error::Error;
 pub use self::handler::{Deadlines, Handler};
 pub use self::placement::ShardId;
 pub use self::roster::Owner;
 pub use self::shard::{NotOwner, Permit, Shard};
-pub use self::shards::{Builder, Shards, Task};
+pub use self::shards::{Builder, Shards};
+pub use self::spawner::Task;
 
 /// The code examples in the manual, compiled as tests.
 #[cfg(doctest)]

@@ -1,42 +1,19 @@
 //! A node's handle to a group: routing, and taking part.
 
 use std::fmt;
-use std::future::poll_fn;
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::pin::Pin;
 use std::sync::Arc;
-use std::task::Poll;
 
 use gossip::Node;
 use tokio::sync::watch;
 
+use crate::error::Error;
 use crate::group::Group;
+use crate::handler::{Deadlines, Handler};
 use crate::observer::Observer;
 use crate::participant::{self, Context};
+use crate::placement::ShardId;
 use crate::roster::{Owner, Roster};
-use crate::{Deadlines, Error, Handler, ShardId};
-
-/// A task of this crate, for [`Builder::spawn_with`].
-pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
-
-pub(crate) type Spawner = Arc<dyn Fn(Task) + Send + Sync>;
-
-fn on_host_of(node: Node) -> Spawner {
-    Arc::new(move |task| node.spawn_on_host(task))
-}
-
-/// Makes a panic end only its task, whatever runs that. A search on the test network still fails.
-fn catching_panics(spawner: Spawner, node: Node) -> Spawner {
-    Arc::new(move |mut task| {
-        let node = node.clone();
-        spawner(Box::pin(poll_fn(move |cx| {
-            catch_unwind(AssertUnwindSafe(|| task.as_mut().poll(cx))).unwrap_or_else(|panic| {
-                node.report_caught_panic(panic);
-                Poll::Ready(())
-            })
-        })));
-    })
-}
+use crate::spawner::{Spawner, Task, catching_panics, on_host_of};
 
 /// Describes a group. Created by [`Shards::builder`].
 #[must_use]

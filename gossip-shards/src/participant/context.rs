@@ -9,7 +9,7 @@ use tokio::time::timeout;
 use crate::error::Error;
 use crate::group::Group;
 use crate::handler::Deadlines;
-use crate::shards::Spawner;
+use crate::spawner::Spawner;
 
 pub(crate) struct Context {
     pub(super) node: Node,

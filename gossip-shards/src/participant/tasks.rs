@@ -6,7 +6,7 @@ use std::task::Poll;
 use tokio::sync::futures::Notified;
 use tokio::sync::{Notify, oneshot};
 
-use crate::shards::Spawner;
+use crate::spawner::Spawner;
 
 /// A call of the handler. Dropping this drops its future.
 #[derive(Debug)]
