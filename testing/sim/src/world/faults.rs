@@ -173,7 +173,7 @@ impl World {
             Fault::LaggingName => self.faults.name_lags = false,
             // The run queue stays, as processes may be waiting in it.
             Fault::SharedCpu(_) => {
-                self.cpu.iter_mut().for_each(|cpu| cpu.costs = cpu.costs.times(0.0))
+                self.cpu.iter_mut().for_each(|cpu| cpu.costs = cpu.costs.times(0.0));
             }
             Fault::Starve(host, _) => self.hosts[host].starved = 0,
             Fault::PowerFails { host, .. } => self.hosts[host].power_fails = None,
