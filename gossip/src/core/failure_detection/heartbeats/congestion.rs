@@ -38,13 +38,19 @@ impl Detection {
             peer.losses.take_unacknowledged();
             return;
         }
-        let is_overdue = |seq, held| {
-            sent_at(seq).is_some_and(|sent| cx.arrived > sent + held + base_rtt + interval / 2)
-        };
+        let round_trip_max = base_rtt + peer.jitter.allowance(interval);
+        let age = |seq| sent_at(seq).map(|sent| cx.arrived.saturating_sub(sent));
         let is_new = Some(ack.seq.get()) > peer.acks.newest();
         let held = Duration::from_micros(ack.held.into());
-        let was_queued =
-            is_new && held > interval / RESUMED_DIVISOR && is_overdue(ack.seq.get(), held);
+        let mut was_queued = false;
+        if is_new
+            && held > interval / RESUMED_DIVISOR
+            && let Some(age) = age(ack.seq.get())
+        {
+            let round_trip = age.saturating_sub(held);
+            was_queued = round_trip > round_trip_max;
+            peer.jitter.note_round_trip(round_trip, interval);
+        }
 
         // This node's own heartbeats count as lost once a later one is acknowledged. Until then the
         // link may as well be cut in that direction. But a voter whose sweep crowds out its vouchers
@@ -53,8 +59,7 @@ impl Detection {
         if is_new {
             losses = losses.max(peer.losses.take_unacknowledged());
         }
-        if peer.acks.sent_after(ack.seq.get()).is_some_and(|next| is_overdue(next, Duration::ZERO))
-        {
+        if peer.acks.sent_after(ack.seq.get()).and_then(age) > Some(round_trip_max) {
             let run = peer.losses.note_unacknowledged();
             if cx.budget.is_sweeping() && run > 1 {
                 return cx.budget.note_heartbeat(peer.key, Signs { losses: run, was_queued });

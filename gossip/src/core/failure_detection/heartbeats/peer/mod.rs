@@ -6,6 +6,7 @@
 mod acks;
 mod candidates;
 mod isolation;
+mod jitter;
 mod judgement;
 mod losses;
 mod notes;
@@ -20,6 +21,7 @@ use std::time::Duration;
 use self::acks::Acks;
 use self::candidates::Candidates;
 use self::isolation::Isolation;
+use self::jitter::Jitter;
 use self::judgement::Judgement;
 use self::losses::Losses;
 pub(crate) use self::notes::Notes;
@@ -74,6 +76,7 @@ pub(crate) struct Peer {
     pub(super) probes: Option<ProbeRounds>,
     pub(super) refusals: Refusals,
     pub(super) losses: Losses,
+    pub(super) jitter: Jitter,
     /// When to examine the peer's current silence. `Duration::MAX` leaves that to the next
     /// heartbeats.
     pub(super) examine_at: Duration,
@@ -104,6 +107,7 @@ impl Peer {
             probes: None,
             refusals: Refusals::default(),
             losses: Losses::default(),
+            jitter: Jitter::default(),
             examine_at: Duration::MAX,
         }
     }
