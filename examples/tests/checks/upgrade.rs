@@ -26,9 +26,10 @@ enum Release {
     V0_3,
     V0_4,
     V0_5,
+    V0_6,
     Today,
 }
-use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5};
+use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5, V0_6};
 
 struct Cluster {
     nodes: Nodes,
@@ -52,6 +53,7 @@ fn program(release: Release) -> PathBuf {
         V0_3 => released("0.3.0"),
         V0_4 => released("0.4.0"),
         V0_5 => released("0.5.0"),
+        V0_6 => released("0.6.0"),
         Today => current_program(),
     }
 }
@@ -257,6 +259,12 @@ fn a_cluster_of_0_4_is_upgraded_while_it_runs() {
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_5_is_upgraded_while_it_runs() {
     upgrade_within_cluster_version(V0_5);
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_6_is_upgraded_while_it_runs() {
+    upgrade_within_cluster_version(V0_6);
 }
 
 /// The release knows today's cluster version, so no node is ever outdated.

@@ -16,8 +16,12 @@ pub(super) struct Hint {
     pub(super) is_live: bool,
 }
 
-pub(super) fn encode(view: &View, count: usize) -> Vec<u8> {
+pub(crate) fn encode(view: &View, count: usize) -> Vec<u8> {
     [view.genesis.0, view.epoch.get(), count as u64].map(u64::to_le_bytes).concat()
+}
+
+pub(crate) fn decode(bytes: &[u8]) -> Option<[u64; 3]> {
+    Some(bytes.as_chunks().0.first_chunk()?.map(u64::from_le_bytes))
 }
 
 /// The hints of all nodes under a key, except those about another cluster than that of `view`.
@@ -27,8 +31,7 @@ pub(super) fn all<'a>(
     view: &View,
 ) -> impl Iterator<Item = (&'a NodeId, Hint)> {
     states.iter().filter_map(move |(id, state)| {
-        let words = state.get(&key)?.as_chunks().0.first_chunk::<3>()?;
-        let [cluster, epoch, count] = words.map(u64::from_le_bytes);
+        let [cluster, epoch, count] = decode(state.get(&key)?)?;
         let hint =
             Hint { epoch, count: count.try_into().ok()?, is_live: state.status() == Status::Live };
         (cluster == view.genesis.0).then_some((id, hint))

@@ -16,7 +16,7 @@ mod context;
 mod count;
 mod drain;
 mod failures;
-mod hint;
+pub(crate) mod hint;
 mod new_view;
 mod preparations;
 mod ranks;

@@ -6,6 +6,10 @@
 mod error;
 #[path = "../../gossip-shards/src/group.rs"]
 mod group;
+#[path = "../../gossip-shards/src/participant/hint.rs"]
+mod hint;
+#[path = "../../gossip-shards/src/limits.rs"]
+mod limits;
 #[path = "../../gossip-shards/src/placement.rs"]
 mod placement;
 #[path = "../../gossip-shards/src/record.rs"]
@@ -13,6 +17,10 @@ mod record;
 #[path = "../../gossip-shards/src/shard_set.rs"]
 mod shard_set;
 
+use std::time::Duration;
+
+use gossip::lease::ClusterId;
+use gossip::voters::{LeaseLength, View, Voters};
 use serde_json::{Value, json};
 
 use self::error::Error;
@@ -35,7 +43,9 @@ fn main() -> Result<(), Error> {
             "keys": keys.map(|key| (key, ShardId::of_key(key.as_bytes(), count).index())),
             "first_ranking": group.ranking().of(ShardId::new(0)),
             "rankings_hash": rankings_hash(&group),
-            "records": [record(count, false), record(count, true)],
+            "records": ([(false, false), (true, false), (false, true)].map(|it| record(count, it))),
+            "restart_lease": group.restart_lease_name(),
+            "hint": hint(&group),
         });
         println!("{values}");
     }
@@ -50,16 +60,32 @@ fn rankings_hash(group: &Group) -> u64 {
     })
 }
 
-fn record(count: usize, is_draining: bool) -> Value {
+fn hint(group: &Group) -> Value {
+    let length = LeaseLength::clamped(Duration::from_secs(1));
+    let mut view = View::genesis(ClusterId(0xf1e2_d3c4_b5a6_9788), Voters::default(), length);
+    for _ in 0..300 {
+        view.epoch = view.epoch.next();
+    }
+    json!({
+        "joining_key": group.joining_key(),
+        "count_key": group.count_key(),
+        "cluster_id": view.genesis.0,
+        "epoch": view.epoch.get(),
+        "bytes": hint::encode(&view, group.count()),
+    })
+}
+
+fn record(count: usize, (is_draining, is_failing): (bool, bool)) -> Value {
     let (lease, seen) = (70_000, 5_000_000_000);
     let (running, prepared) = ([0, count / 3], [count / 2, count - 1]);
     let set = |shards: [usize; 2]| ShardSet::of(count, shards.map(ShardId::new));
     let record =
-        Record { lease, seen, is_draining, running: set(running), prepared: set(prepared) };
+        Record { lease, seen, is_draining, is_failing, running: set(running), prepared: set(prepared) };
     json!({
         "lease": lease,
         "seen": seen,
         "is_draining": is_draining,
+        "is_failing": is_failing,
         "running": running,
         "prepared": prepared,
         "bytes": record.encode(),

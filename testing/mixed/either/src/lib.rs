@@ -12,7 +12,9 @@ mod v0_2;
 mod v0_3;
 #[cfg(feature = "earlier")]
 mod v0_4;
+#[cfg(feature = "earlier")]
 mod v0_5;
+mod v0_6;
 
 pub use today::*;
 

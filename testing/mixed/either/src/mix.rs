@@ -16,7 +16,9 @@ pub enum Version {
     V0_3,
     #[cfg(feature = "earlier")]
     V0_4,
+    #[cfg(feature = "earlier")]
     V0_5,
+    V0_6,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.

@@ -13,9 +13,9 @@ use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
 use crate::state::{Batch, Snapshot};
-use crate::v0_5;
+use crate::v0_6;
 #[cfg(feature = "earlier")]
-use crate::{v0_1, v0_2, v0_3, v0_4};
+use crate::{v0_1, v0_2, v0_3, v0_4, v0_5};
 
 /// A node of today, or one of a release.
 #[derive(Debug, Clone)]
@@ -29,7 +29,9 @@ pub enum Node {
     V0_3(Box<v0_3::Old>),
     #[cfg(feature = "earlier")]
     V0_4(Box<v0_4::Old>),
+    #[cfg(feature = "earlier")]
     V0_5(Box<v0_5::Old>),
+    V0_6(Box<v0_6::Old>),
 }
 
 /// Evaluates the first expression for a node of today, and the second for one of a release.
@@ -49,8 +51,11 @@ macro_rules! split {
             #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_4($node) => $old,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_5($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_6($node) => $old,
         }
     };
 }
@@ -64,7 +69,9 @@ macro_rules! since_0_3 {
             Node::V0_3($node) => $new,
             #[cfg(feature = "earlier")]
             Node::V0_4($node) => $new,
+            #[cfg(feature = "earlier")]
             Node::V0_5($node) => $new,
+            Node::V0_6($node) => $new,
             #[cfg(feature = "earlier")]
             Node::V0_1(_) | Node::V0_2(_) => $older,
         }
@@ -111,8 +118,12 @@ impl Node {
             Version::V0_4 if v0_4::Old::reads(&setup.durable) => {
                 Self::V0_4(Box::new(v0_4::Old::new(now, &setup)))
             }
+            #[cfg(feature = "earlier")]
             Version::V0_5 if v0_5::Old::reads(&setup.durable) => {
                 Self::V0_5(Box::new(v0_5::Old::new(now, &setup)))
+            }
+            Version::V0_6 if v0_6::Old::reads(&setup.durable) => {
+                Self::V0_6(Box::new(v0_6::Old::new(now, &setup)))
             }
             _ => {
                 setup.identity.boot = Minor::announce(random);
@@ -129,7 +140,9 @@ impl Node {
             Version::V0_3 => Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, None))),
             #[cfg(feature = "earlier")]
             Version::V0_4 => Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, None))),
+            #[cfg(feature = "earlier")]
             Version::V0_5 => Self::V0_5(Box::new(v0_5::Old::with_store(now, &setup, None))),
+            Version::V0_6 => Self::V0_6(Box::new(v0_6::Old::with_store(now, &setup, None))),
             _ => Self::Today(Box::new(today::core::Node::with_store(now, setup, None))),
         }
     }
@@ -153,7 +166,9 @@ impl Node {
             Self::V0_3(_) => Version::V0_3,
             #[cfg(feature = "earlier")]
             Self::V0_4(_) => Version::V0_4,
+            #[cfg(feature = "earlier")]
             Self::V0_5(_) => Version::V0_5,
+            Self::V0_6(_) => Version::V0_6,
         }
     }
 
@@ -173,12 +188,17 @@ impl Node {
         either!(self, handle_written(now, good));
     }
 
-    /// No release retries a write.
+    /// A release before 0.6.0 retries no write.
     pub fn retry_write(&mut self, now: Now) -> bool {
-        split!(self, node => node.retry_write(now), false)
+        match self {
+            Self::Today(node) => node.retry_write(now),
+            Self::V0_6(node) => node.retry_write(now),
+            #[cfg(feature = "earlier")]
+            _ => false,
+        }
     }
 
-    /// The releases call voters well without evidence, so their reports are not checked.
+    /// Most releases call voters well without evidence, so their reports are not checked.
     pub fn voter_health(&self) -> Option<VoterHealth> {
         split!(self, node => node.voter_health(), None)
     }
@@ -351,7 +371,9 @@ impl Node {
             Self::V0_3(node) => node.write_state(now, batch),
             #[cfg(feature = "earlier")]
             Self::V0_4(node) => node.write_state(now, batch),
+            #[cfg(feature = "earlier")]
             Self::V0_5(node) => node.write_state(now, batch),
+            Self::V0_6(node) => node.write_state(now, batch),
             #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
         }
@@ -363,7 +385,9 @@ impl Node {
             Self::Today(node) => node.flush_state(now),
             #[cfg(feature = "earlier")]
             Self::V0_4(node) => node.flush_state(now),
+            #[cfg(feature = "earlier")]
             Self::V0_5(node) => node.flush_state(now),
+            Self::V0_6(node) => node.flush_state(now),
             #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) | Self::V0_3(_) => 0,
         }
