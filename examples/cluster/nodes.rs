@@ -7,11 +7,13 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
-use fleet::{Fleet, Heard, State, interrupt};
+use fleet::{Fleet, Heard, Printed, State, interrupt};
 use tempfile::TempDir;
 
 /// The lease that the user can make nodes acquire and release.
 pub(crate) const LEASE: &str = "lead";
+/// How long to wait for the error message of a node that did not start.
+const CAUSE_WAIT: Duration = Duration::from_millis(500);
 
 /// The settings that all nodes share.
 #[derive(Debug, Clone)]
@@ -38,6 +40,10 @@ pub(crate) struct Nodes {
     plan: Plan,
     addrs: Vec<SocketAddr>,
     fleet: Fleet,
+    /// Whether each node has ever printed an event.
+    has_started: Vec<bool>,
+    /// The first error of a node that had not.
+    start_error: Option<String>,
     /// The deadline of the whole run.
     end: Option<Instant>,
     /// The nodes' data directories, removed when the nodes are dropped.
@@ -58,6 +64,8 @@ impl Nodes {
             role: Some(crate::NODE),
             addrs: fleet::free_addrs(plan.count)?,
             fleet: Fleet::new(plan.count),
+            has_started: vec![false; plan.count],
+            start_error: None,
             plan,
             end: longest.and_then(|longest| Instant::now().checked_add(longest)),
             data: tempfile::Builder::new()
@@ -150,8 +158,8 @@ impl Nodes {
 
     /// Waits for the next output of any node. Returns `None` on timeout.
     ///
-    /// Returns an error if a signal has arrived, or [`TimeIsOver`]. In both cases the program must
-    /// exit.
+    /// Returns an error if a signal has arrived or a node did not start, or [`TimeIsOver`]. The
+    /// program must then exit.
     pub(crate) fn hear(&mut self, until: Instant) -> anyhow::Result<Option<Heard>> {
         let soonest = self.end.map_or(until, |end| end.min(until));
         let left = soonest.saturating_duration_since(Instant::now());
@@ -161,6 +169,37 @@ impl Nodes {
         if self.end.is_some_and(|end| Instant::now() >= end) {
             return Err(TimeIsOver.into());
         }
+        if let Some(heard) = &heard {
+            self.check_start(heard)?;
+        }
         Ok(heard)
+    }
+
+    fn check_start(&mut self, Heard { by, what, .. }: &Heard) -> anyhow::Result<()> {
+        match what {
+            _ if self.has_started[*by] => {}
+            Printed::Line(_) => self.has_started[*by] = true,
+            Printed::Complaint(line) => self.note_start_error(line),
+            Printed::End => {
+                // Another thread reads standard error, so the cause may still be under way.
+                let until = Instant::now() + CAUSE_WAIT;
+                while self.start_error.is_none() && Instant::now() < until {
+                    if let Some(Heard { what: Printed::Complaint(line), .. }) =
+                        self.fleet.hear(CAUSE_WAIT)
+                    {
+                        self.note_start_error(&line);
+                    }
+                }
+                let cause = self.start_error.as_deref().unwrap_or("it ended without a message");
+                anyhow::bail!("{} did not start: {cause}", Self::name(*by));
+            }
+        }
+        Ok(())
+    }
+
+    fn note_start_error(&mut self, line: &str) {
+        if let Some(cause) = line.strip_prefix("error: ") {
+            self.start_error.get_or_insert_with(|| cause.to_owned());
+        }
     }
 }

@@ -77,6 +77,7 @@ impl Process {
     }
 
     fn spawn(mut command: Command) -> anyhow::Result<Self> {
+        command.env(crate::parent::PARENT_VARIABLE, std::process::id().to_string());
         // In a process group of its own, a process does not receive Ctrl-C from the terminal. This
         // program does, and ends the others itself.
         #[cfg(unix)]
