@@ -8,11 +8,13 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use gossip::faults::{Direction, Fault, LinkFaults};
-use gossip::{Event, Node, Verdict};
-use tokio::time::{sleep, timeout};
+use gossip::{Node, Verdict};
+use tokio::time::{interval, sleep, timeout};
 
 /// A detector that has heard few heartbeats is slow to suspect, so the nodes first run this long.
 const WARM_UP: Duration = Duration::from_secs(5);
+/// This program's own threshold.
+const LEVEL: f64 = 8.0;
 /// Long enough for a busy machine.
 const LIMIT: Duration = Duration::from_secs(30);
 
@@ -30,14 +32,12 @@ async fn main() -> anyhow::Result<()> {
     let n2 = voter("n2").seed(n1.addr().to_string()).start().await?;
     let n3 = voter("n3").seed(n1.addr().to_string()).faults(faults.clone()).start().await?;
 
-    let start = Instant::now();
-    let silence_n3 = async {
-        sleep(WARM_UP).await;
-        println!("{:5.2} s  n3 goes silent, like a host without power", WARM_UP.as_secs_f64());
-        faults.set(Direction::In, None, Fault::CUT);
-        faults.set(Direction::Out, None, Fault::CUT);
-    };
-    let (printed, ()) = tokio::join!(timeout(LIMIT, print_until_dead(&n1, &n3, start)), silence_n3);
+    println!("n1, n2 and n3 exchange heartbeats for {WARM_UP:?}");
+    sleep(WARM_UP).await;
+    println!("n3 goes silent, like a host without power");
+    faults.set(Direction::In, None, Fault::CUT);
+    faults.set(Direction::Out, None, Fault::CUT);
+    let printed = timeout(LIMIT, print_until_dead(&n1, &n3)).await;
 
     for node in [n1, n2, n3] {
         node.shutdown().await;
@@ -45,23 +45,17 @@ async fn main() -> anyhow::Result<()> {
     printed.with_context(|| format!("n3 was not declared dead within {LIMIT:?}"))?
 }
 
-/// Prints each opinion and verdict that `node` learns, until `peer` is declared dead.
-async fn print_until_dead(node: &Node, peer: &Node, start: Instant) -> anyhow::Result<()> {
-    let mut events = node.events();
+/// Prints what `node` thinks of `peer`, until that is dead and its level has reached [`LEVEL`].
+async fn print_until_dead(node: &Node, peer: &Node) -> anyhow::Result<()> {
+    let (id, start) = (peer.id(), Instant::now());
+    let mut ticks = interval(Duration::from_millis(400));
     loop {
-        let event = events.next().await.context("the node has stopped")?;
-        let seconds = start.elapsed().as_secs_f64();
-        match event {
-            Event::Opinion { observer, target, opinion, phi, .. } => {
-                println!("{seconds:5.2} s  {observer} on {target}: {opinion}, φ = {phi:.1}");
-            }
-            Event::Verdict { id, verdict, .. } => {
-                println!("{seconds:5.2} s  {id} is {verdict}");
-                if id == *peer.id() && matches!(verdict, Verdict::Dead { .. }) {
-                    return Ok(());
-                }
-            }
-            _ => {}
+        ticks.tick().await;
+        let level = node.suspicion_level(id).await?.context("the nodes have not met")?;
+        let (seconds, verdict) = (start.elapsed().as_secs_f64(), node.verdict(id).await?);
+        println!("{seconds:.1} s  {id}: level {:.1} ({:?}), {verdict}", level.value, level.source);
+        if level.value >= LEVEL && matches!(verdict, Verdict::Dead { .. }) {
+            return Ok(());
         }
     }
 }

@@ -9,6 +9,7 @@ use gossip::NodeId;
 use gossip::report::{Line, Report};
 use gossip_page::Collector;
 
+use crate::levels;
 use crate::nodes::Nodes;
 
 /// How many errors are kept: more than fit on most terminals.
@@ -41,6 +42,7 @@ impl EventLog {
     /// Records one line of a node's output.
     pub(crate) fn record(&mut self, heard: &Heard) {
         match &heard.what {
+            Printed::Line(line) if levels::parse(line).is_some() => {}
             Printed::Line(line) => match serde_json::from_str(line) {
                 Ok(Line { report: Report::Error { message, .. }, .. }) => {
                     self.record_error(heard, &message);

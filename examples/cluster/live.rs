@@ -77,6 +77,7 @@ pub(crate) fn show(nodes: &mut Nodes, model: &mut Model) -> anyhow::Result<()> {
         if look.is_multiple_of(QUERY_EVERY) {
             for index in live.nodes.in_state(State::Running) {
                 live.nodes.command(index, "suspicions");
+                live.nodes.command(index, "levels");
                 live.nodes.command(index, "clocks");
             }
         }

@@ -11,6 +11,7 @@
 
 mod broken;
 mod event_log;
+mod levels;
 mod live;
 mod model;
 mod nodes;
@@ -36,8 +37,8 @@ use nodes::{Nodes, Plan, TimeIsOver};
 /// Without a terminal, prints events line by line until interrupted. All node processes exit with
 /// this one, however it exits.
 ///
-/// Exit status: 0, also with the key q; 1 after an error or if a check of the tour failed; 130 if
-/// interrupted, also by Ctrl-C.
+/// Exit status: 0, also with the key q; 1 after an error, as when a node does not start, or if a
+/// check of the tour failed; 130 if interrupted, also by Ctrl-C.
 #[derive(Debug, Parser)]
 #[command(name = "cluster", version, args_conflicts_with_subcommands = true)]
 struct Args {

@@ -8,6 +8,7 @@ use gossip::lease::{ClusterId, Epoch, LeaseName};
 use gossip::report::{LeaseState, Line, Opinion, QuorumStatus, Report, Suspicion, Verdict, View};
 use gossip::{Incarnation, NodeId};
 
+use crate::levels::{self, Levels};
 use crate::nodes::Nodes;
 
 /// How many events are kept: more than fit on any terminal.
@@ -71,6 +72,8 @@ pub(crate) struct Model {
     start: Instant,
     /// Opinions, indexed by observer and then by target.
     held: Vec<Vec<Option<Held>>>,
+    /// Each node's suspicion levels.
+    levels: Vec<Levels>,
     pub(crate) ready: Vec<bool>,
     /// The nodes' incarnations, once they have reported one.
     pub(crate) incarnations: Vec<Option<Incarnation>>,
@@ -87,6 +90,7 @@ impl Model {
         Self {
             start: Instant::now(),
             held: vec![vec![None; count]; count],
+            levels: vec![Levels::new(); count],
             ready: vec![false; count],
             incarnations: vec![None; count],
             quorum: vec![Quorum::default(); count],
@@ -103,6 +107,10 @@ impl Model {
         self.held[observer][target]
     }
 
+    pub(crate) fn level(&self, by: usize, target: usize) -> Option<f64> {
+        self.levels[by].get(&NodeId::new(Nodes::name(target)).ok()?).copied()
+    }
+
     pub(crate) fn holds(&self, observer: usize, target: usize, opinion: Opinion) -> bool {
         self.held(observer, target).is_some_and(|h| h.opinion == opinion)
     }
@@ -110,6 +118,7 @@ impl Model {
     /// Forgets what a process knew, because it has been started or killed.
     pub(crate) fn forget(&mut self, index: usize) {
         self.held[index].fill(None);
+        self.levels[index].clear();
         self.quorum[index] = Quorum::default();
         self.ready[index] = false;
         self.clocks[index] = None;
@@ -126,6 +135,10 @@ impl Model {
     pub(crate) fn hear(&mut self, heard: Heard) -> Option<&Fact> {
         let Heard { at, by, what } = heard;
         let (what, node, text) = match what {
+            Printed::Line(line) if let Some(levels) = levels::parse(&line) => {
+                self.levels[by] = levels;
+                return None;
+            }
             Printed::Line(line) => match serde_json::from_str::<Line>(&line) {
                 Ok(Line { report, .. }) => {
                     let node = self.learn(by, &report);

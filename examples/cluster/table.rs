@@ -11,6 +11,7 @@ use gossip::report::{Opinion, QuorumStatus, Verdict};
 
 use crate::broken::Broken;
 use crate::event_log::Entry;
+use crate::levels;
 use crate::model::{Held, Model};
 use crate::nodes::{Nodes, Plan};
 
@@ -120,8 +121,8 @@ impl Table<'_> {
              {loss:.0} %   {seconds:.0} s"
         );
         let long = " A majority of the voters (*) decides verdicts, in numbered views. Cells: how \
-                    strongly the row suspects the column (φ).";
-        let short = " Cells: how strongly the row suspects the column (φ). * marks a voter.";
+                    strongly the row suspects the column.";
+        let short = " Cells: how strongly the row suspects the column. * marks a voter.";
         let meaning = if long.chars().count() <= width { long } else { short };
         let names: String =
             viewport.columns.clone().map(|i| format!("{:>CELL_WIDTH$}", Nodes::name(i))).collect();
@@ -263,7 +264,7 @@ impl Table<'_> {
         }
     }
 
-    /// How many observers suspect a node.
+    /// How many running nodes suspect a node.
     fn suspected_by(&self, index: usize) -> (Color, String) {
         let suspects =
             |by: &usize| self.held(*by, index).is_some_and(|held| held.opinion == Opinion::Suspect);
@@ -275,11 +276,12 @@ impl Table<'_> {
         }
     }
 
-    /// A running node's opinion of another. There is none about a node that it knows to be dead or
-    /// to have left.
+    /// A running node's suspicion level for another.
     fn held(&self, by: usize, target: usize) -> Option<Held> {
-        let gone = matches!(self.model.verdict(by, target), Some(Verdict::Dead | Verdict::Left));
-        self.model.held(by, target).filter(|_| self.states[by] == State::Running && !gone)
+        let phi = self.model.level(by, target).filter(|_| self.states[by] == State::Running)?;
+        let is_dead = self.model.verdict(by, target) == Some(Verdict::Dead);
+        let is_unsure = self.model.holds(by, target, Opinion::Unsure) && !is_dead;
+        Some(Held { opinion: levels::shown_as(phi, self.plan.threshold, is_unsure).into(), phi })
     }
 
     fn cell(&self, index: usize, target: usize) -> Piece {
@@ -375,7 +377,7 @@ mod tests {
     use std::time::{Duration, Instant};
 
     use fleet::{Heard, Printed};
-    use gossip::report::Line;
+    use serde_json::json;
 
     use super::*;
 
@@ -386,15 +388,11 @@ mod tests {
             Plan { count, interval: Duration::from_millis(100), threshold: 5.0, opinions: false };
         let mut model = Model::new(count);
         for by in 0..count {
-            for target in (0..count).filter(|target| *target != by) {
-                let line = format!(
-                    r#"{{"t":1.0,"event":"suspected","node":"{}","incarnation":1,"phi":{}}}"#,
-                    Nodes::name(target),
-                    100 + target
-                );
-                assert!(serde_json::from_str::<Line>(&line).is_ok());
-                model.hear(Heard { at: Duration::ZERO, by, what: Printed::Line(line) });
-            }
+            let levels = (0..count).map(|target| (Nodes::name(target), json!(100 + target)));
+            let mut levels = serde_json::Map::from_iter(levels);
+            levels.remove(&Nodes::name(by));
+            let line = json!({ "event": "levels", "levels": levels }).to_string();
+            model.hear(Heard { at: Duration::ZERO, by, what: Printed::Line(line) });
         }
         let text = "n1, n2, n3 and n4 suspect n5: its port is closed (ICMP port unreachable)";
         let events = vec![Entry { seconds: 1.0, text: text.to_owned(), is_error: false }];
@@ -447,7 +445,7 @@ mod tests {
     }
 
     #[test]
-    fn dead_nodes_are_not_shown_as_suspected() {
+    fn a_dead_node_keeps_its_level() {
         let began = Instant::now();
         let plan = Plan {
             count: 3,
@@ -462,9 +460,10 @@ mod tests {
         };
         hear(r#""event":"suspected","phi":7.0"#);
         hear(r#""event":"verdict","verdict":"dead","epoch":2"#);
+        hear(r#""event":"levels","levels":{"n3":9.5}"#);
         let states = vec![State::Running, State::Paused, State::Down];
         let table = Table { plan: &plan, states, model: &model, shown: &shown };
-        assert_eq!((table.held(0, 2), table.suspected_by(2).1), (None, "nobody".to_owned()));
+        assert_eq!([table.cell(0, 2).2, table.suspected_by(2).1], [" 9.5!", "all 1"]);
         assert_eq!(table.in_words(2, "n3", false, 20)[2].1, Attribute::Reset);
         assert!(table.in_words(2, "n3", false, 20)[2].2.starts_with("down, dead"));
     }

@@ -74,7 +74,8 @@
 //!   heartbeats and replies to probes. As it rises, the observer probes the node directly and
 //!   indirectly, and failed probes raise it further. At the threshold, the observer publishes a
 //!   versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached
-//!   the node. [`Node::suspicion`] returns each observer's opinion.
+//!   the node. [`Node::suspicion_level`] gives one level for each member, which keeps rising after
+//!   a crash.
 //! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is
 //!   unsure instead of suspicious.
 //! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without
@@ -168,3 +169,4 @@ pub use crate::core::types::identity::{Identity, Incarnation, NodeId};
 pub use crate::core::types::metadata::Metadata;
 pub use crate::core::types::opinion::{Opinion, Suspicion};
 pub use crate::core::types::record::{Record, Status};
+pub use crate::core::types::suspicion_level::SuspicionLevel;

@@ -5,7 +5,9 @@
 //! [`Pause`] belong to a member's [`Record`](crate::Record), and [`Link`] is the quality of the
 //! link to a neighbour. Events carry a [`MetadataChange`], a [`SuspicionReason`] or a [`Refusal`].
 //! [`Node::matrix`](crate::Node::matrix) returns a [`HeldOpinion`] for each observer and target,
-//! and [`Node::detector`](crate::Node::detector) a [`DetectorReading`].
+//! and [`Node::detector`](crate::Node::detector) a [`DetectorReading`]. A
+//! [`SuspicionLevel`](crate::SuspicionLevel) has a [`LevelSource`], and a wait for one ends with a
+//! [`WaitOutcome`].
 
 pub use crate::core::DetectorReading;
 pub use crate::core::events::event::Refusal;
@@ -14,5 +16,8 @@ pub use crate::core::types::identity::{BootId, StorageId, Version};
 pub use crate::core::types::metadata::MetadataChange;
 pub use crate::core::types::opinion::SuspicionReason;
 pub use crate::core::types::record::Pause;
+pub use crate::core::types::suspicion_level::LevelSource;
+#[cfg(feature = "tokio")]
+pub use crate::driver::level_waits::WaitOutcome;
 #[cfg(feature = "tokio")]
 pub use crate::handle::HeldOpinion;

@@ -191,7 +191,9 @@ pub(crate) struct Member {
     pub(crate) unreachable: bool,
     #[serde(default)]
     pub(crate) exclusion: Option<Exclusion>,
-    /// The agent's suspicion level for it. Null unless the agent observes it and has heard it.
+    #[serde(flatten)]
+    pub(crate) level: Level,
+    /// The φ of the agent's detector for it. Null unless the agent observes it and has heard it.
     #[serde(default)]
     pub(crate) phi: Option<f64>,
     /// After how many seconds of silence the agent would doubt it. Null if `phi` is.
@@ -204,6 +206,7 @@ impl Member {
         member: &gossip::Member,
         exclusions: &BTreeMap<NodeId, gossip::pool::Exclusion>,
         reading: Option<&DetectorReading>,
+        level: Level,
     ) -> Self {
         // A partially connected member is suspected without a link too, although it answers.
         let unreachable = member.opinion == Some(gossip::Opinion::Suspect)
@@ -213,7 +216,23 @@ impl Member {
         let usable = Filter::default().admits(member) && exclusion.is_none();
         let phi = reading.map(|reading| finite_phi(reading.phi));
         let timeout = reading.map(|reading| reading.timeout.as_secs_f64());
-        Self { member: member.into(), usable, unreachable, exclusion, phi, timeout }
+        Self { member: member.into(), usable, unreachable, exclusion, level, phi, timeout }
+    }
+}
+
+/// The agent's suspicion level for a node. Both are null for itself, and for a node that has left.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(crate) struct Level {
+    pub(crate) suspicion_level: Option<f64>,
+    pub(crate) suspicion_source: Option<report::LevelSource>,
+}
+
+impl From<Option<gossip::SuspicionLevel>> for Level {
+    fn from(level: Option<gossip::SuspicionLevel>) -> Self {
+        Self {
+            suspicion_level: level.map(|level| level.value),
+            suspicion_source: level.map(|level| level.source.into()),
+        }
     }
 }
 

@@ -12,7 +12,7 @@ const key = (kind, text) => el('span', { class: `key ${kind}` }, text)
 const section = el('section', { id: 'detector', 'aria-labelledby': 'detector-head' },
   el('h2', { id: 'detector-head' }, 'How ', picker('observer', 'observer'), ' observes ', picker('target', 'observed node')),
   el('p', { id: 'reading' }),
-  figure('level', el('b', {}, 'Suspicion level φ'), ' rises until the next heartbeat'),
+  figure('level', el('b', {}, 'Suspicion level'), ' rises until the node is heard'),
   figure('timeout', el('span', {}, key('timeout', 'Timeout'), ': the silence that would be suspected'), key('silence', 'actual silence')),
   figure('closeup', el('b', {}), el('span', {})))
 document.getElementById('main').prepend(section)
@@ -38,7 +38,8 @@ export function picked() {
 
 let link = []
 let now = 0
-/** The samples of the last `WINDOW` seconds. */
+/** The samples of the last `WINDOW` seconds, and those of them in which the target was observed. */
+let levels = []
 let samples = []
 /** The samples of the current silence, from its heartbeat on. */
 let silence = []
@@ -48,11 +49,13 @@ let doubted = null
 const isTrusted = ({ opinion }) => opinion === 'trust'
 
 function receive(message) {
-  if (String(message.link) !== String(link)) [link, samples, silence, doubted] = [message.link, [], [], null]
+  if (String(message.link) !== String(link)) [link, levels, samples, silence, doubted] = [message.link, [], [], [], null]
   now = message.now
   for (const sample of message.samples) {
+    if (sample.at <= levels.at(-1)?.at) continue
+    levels.push(sample)
+    if (!sample.opinion) continue
     const last = samples.at(-1)
-    if (last && sample.at <= last.at) continue
     // A gap in the samples may hide heartbeats, unless the silence spans it.
     const follows = last && sample.at - last.at <= Math.max(GAP, sample.silence)
     if (!follows || sample.silence < last.silence) silence = []
@@ -63,6 +66,7 @@ function receive(message) {
     if (end ? sample.silence <= 1.2 * end.silence : isTrusted(sample) || sample.endsTrust) silence.push(sample)
     if (sample.endsTrust) doubted = silence
   }
+  levels = levels.filter(({ at }) => at > now - WINDOW)
   samples = samples.filter(({ at }) => at > now - WINDOW)
 }
 
@@ -117,21 +121,24 @@ function plot(id, across, up) {
 }
 
 const DOUBTS = { suspect: 'suspected', unsure: 'unsure' }
-/** Leaves room above the threshold. The level of a dead node rises without a limit. */
-const levelAxis = list => ({ ticks: ticks(1.5 * (list.length ? Math.min(...list.map(({ threshold }) => threshold)) : 5), 4), label: String })
+/** Leaves room above the threshold, and reaches at least to `most`. */
+function levelAxis(list, most = 0) {
+  const threshold = list.length ? Math.min(...list.map(({ threshold }) => threshold)) : 5
+  return { ticks: ticks(Math.max(1.5 * threshold, most), 4), label: String }
+}
 
 function drawOverTime() {
   const timeAxis = { ticks: [-WINDOW, -WINDOW * 2 / 3, -WINDOW / 3, 0], label: age => age ? `${-age} s ago` : 'now' }
   const over = field => sample => [sample.at - now, sample[field]]
   const ends = samples.filter(({ endsTrust }) => endsTrust)
 
-  const level = plot('level', timeAxis, levelAxis(samples))
+  const level = plot('level', timeAxis, levelAxis(samples, highest(levels, 'level')))
   const [first, last] = [samples[0], samples.at(-1)]
-  level.show(`φ over the last ${WINDOW} s: at most ${highest(samples, 'phi').toFixed(1)}`,
+  level.show(`The level over the last ${WINDOW} s: at most ${highest(levels, 'level').toFixed(1)}`,
     last && level.threshold(last.threshold),
     ends.map(end => level.upright('doubt', end.at - now)),
     ends.slice(-1).map(end => level.labelAbove('doubt', end.at - now, DOUBTS[end.opinion])),
-    level.line('phi', samples, over('phi')))
+    level.line('phi', levels, over('level')))
 
   const timeout = plot('timeout', timeAxis, { ticks: ticks(1.1 * (highest(samples, 'timeout') || 0.25), 4), label: value => value ? `${value} s` : '0' })
   const story = last && `The timeout went from ${duration(first.timeout)} to ${duration(last.timeout)}. `

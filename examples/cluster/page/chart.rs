@@ -26,7 +26,7 @@ pub(crate) struct Chart {
 #[derive(Debug, Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 pub(crate) enum Answer {
-    Detector { node: String, reading: Option<Reading> },
+    Detector { node: String, suspicion_level: Option<f64>, reading: Option<Reading> },
 }
 
 /// A [`gossip::member::DetectorReading`], with times in seconds.
@@ -43,8 +43,10 @@ pub(crate) struct Reading {
 struct Sample {
     /// Seconds since the cluster was created.
     at: f64,
+    level: f64,
+    /// There is none while the target is not observed.
     #[serde(flatten)]
-    reading: Reading,
+    reading: Option<Reading>,
 }
 
 #[derive(Debug, Serialize)]
@@ -73,14 +75,16 @@ impl Chart {
 
     /// Keeps a node's answer, unless it is about a link that was drawn before.
     pub(crate) fn hear(&mut self, at: Duration, by: usize, answer: Answer) {
-        let Answer::Detector { node, reading: Some(reading) } = answer else { return };
+        let Answer::Detector { node, suspicion_level: Some(level), reading } = answer else {
+            return;
+        };
         if by != self.observer || node != Nodes::name(self.target) {
             return;
         }
         if self.samples.len() == SAMPLES_KEPT {
             self.samples.pop_front();
         }
-        self.samples.push_back(Sample { at: at.as_secs_f64(), reading });
+        self.samples.push_back(Sample { at: at.as_secs_f64(), level, reading });
     }
 
     /// The latest samples, for the browser.

@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use fleet::{Heard, Printed};
 use gossip::report::{Line, Report};
 
+use crate::levels;
 use crate::nodes::Nodes;
 use server::Server;
 use watched::Watched;
@@ -66,6 +67,10 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
         let until = ask_at.min(Instant::now() + POLL_INTERVAL);
         while let Some(Heard { at, by, what }) = nodes.hear(until)? {
             let report = match what {
+                Printed::Line(line) if let Some(levels) = levels::parse(&line) => {
+                    watched.set_levels(by, levels);
+                    None
+                }
                 Printed::Line(line) => match serde_json::from_str(&line) {
                     Ok(answer) => {
                         watched.chart().hear(at, by, answer);

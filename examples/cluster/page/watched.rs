@@ -7,13 +7,15 @@ use std::time::Duration;
 use fleet::State;
 use gossip::NodeId;
 use gossip::error::StopReason;
-use gossip::report::{QuorumStatus, Report, Suspicion};
+use gossip::member::HeldOpinion;
+use gossip::report::{Opinion, QuorumStatus, Report, Suspicion};
 use gossip_page::{Collector, Overview};
 use serde::Serialize;
 
 use super::chart::Chart;
 use super::order::{Order, place};
 use crate::broken::Broken;
+use crate::levels::{self, Levels};
 use crate::nodes::{LEASE, Nodes, Plan};
 
 /// What each node has reported, and the faults that the user has injected.
@@ -33,8 +35,9 @@ struct Told {
     name: NodeId,
     story: Collector,
     standing: Option<QuorumStatus>,
-    /// Its last answer to `suspicions`.
-    suspicions: Option<Report>,
+    /// Its last answers to `suspicions` and `levels`.
+    suspicions: Vec<Suspicion>,
+    levels: Levels,
 }
 
 /// What the page needs for its buttons.
@@ -70,7 +73,8 @@ impl Watched {
             name: name.clone(),
             story: Collector::new("cluster", name.clone()).with_cast(names.iter().cloned()),
             standing: None,
-            suspicions: None,
+            suspicions: Vec::new(),
+            levels: Levels::new(),
         };
         let nodes = names.iter().map(told).collect();
         let message = "Try it: add jitter, then silence a node.".to_owned();
@@ -88,7 +92,7 @@ impl Watched {
         let told = &mut self.nodes[by];
         match report {
             Report::Standing { standing, .. } => told.standing = Some(*standing),
-            Report::Suspicions { .. } => told.suspicions = Some(report.clone()),
+            Report::Suspicions { suspicions, .. } => told.suspicions.clone_from(suspicions),
             _ => {}
         }
         told.story.hear(at, report);
@@ -105,11 +109,17 @@ impl Watched {
         )
     }
 
+    pub(crate) fn set_levels(&mut self, by: usize, levels: Levels) {
+        self.nodes[by].story.set_levels(levels.clone());
+        self.nodes[by].levels = levels;
+    }
+
     /// A process has ended.
     pub(crate) fn ended(&mut self, by: usize, at: Duration) {
         let told = &mut self.nodes[by];
         told.story.hear(at, &Report::stopped(&told.name, &StopReason::Shutdown));
-        (told.standing, told.suspicions) = (None, None);
+        told.standing = None;
+        told.levels.clear();
     }
 
     /// The node whose perspective the page shows: the selected one, or else the first that is in
@@ -128,6 +138,7 @@ impl Watched {
         let seen_by = self.seen_by(nodes);
         for index in nodes.in_state(State::Running) {
             nodes.command(index, "suspicions");
+            nodes.command(index, "levels");
             nodes.command(index, "standing");
         }
         for question in ["votes", "view", "counters", "clocks", "members"] {
@@ -171,24 +182,24 @@ impl Watched {
     }
 
     /// A node knows only the published opinions of other observers. This replaces them with each
-    /// observer's own reply.
+    /// node's own levels.
     fn merge_opinions(&mut self, nodes: &Nodes, now: Duration, seen_by: usize) {
-        let first_hand = |index: usize| -> Vec<Suspicion> {
-            let Some(Report::Suspicions { suspicions, .. }) = &self.nodes[index].suspicions else {
-                return Vec::new();
-            };
-            suspicions
-                .iter()
-                .filter(|said| said.observer == self.nodes[index].name)
-                .cloned()
-                .collect()
-        };
-        let all = nodes.in_state(State::Running).into_iter().flat_map(first_hand).collect();
-        let Some(mut merged) = self.nodes[seen_by].suspicions.clone() else { return };
-        if let Report::Suspicions { suspicions, .. } = &mut merged {
-            *suspicions = all;
+        let mut cells = Vec::new();
+        for index in nodes.in_state(State::Running) {
+            let Told { name, suspicions, levels, .. } = &self.nodes[index];
+            for (target, &phi) in levels {
+                let own = suspicions.iter().find(|it| it.observer == *name && it.node == *target);
+                let is_unsure = own.is_some_and(|own| own.opinion == Opinion::Unsure);
+                let opinion = levels::shown_as(phi, nodes.plan().threshold, is_unsure);
+                cells.push(HeldOpinion {
+                    observer: name.clone(),
+                    target: target.clone(),
+                    opinion,
+                    phi,
+                });
+            }
         }
-        self.nodes[seen_by].story.hear(now, &merged);
+        self.nodes[seen_by].story.hear(now, &Report::suspicions(&cells));
     }
 
     /// Executes the user's command, and stores the message to display.

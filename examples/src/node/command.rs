@@ -16,6 +16,7 @@ use crate::list::parse_list;
 pub(crate) enum Command {
     Members,
     Workers,
+    Levels,
     Suspicions,
     Detector {
         target: NodeId,
@@ -67,6 +68,7 @@ impl Command {
     pub(crate) const HELP: &[&str] = &[
         "members",
         "workers",
+        "levels",
         "suspicions",
         "detector NAME",
         "counters",
@@ -110,6 +112,7 @@ impl FromStr for Command {
             "" => Self::Nothing,
             "members" => Self::Members,
             "workers" => Self::Workers,
+            "levels" => Self::Levels,
             "suspicions" => Self::Suspicions,
             "counters" => Self::Counters,
             "resume" => Self::Resume,

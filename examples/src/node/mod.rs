@@ -20,6 +20,7 @@ mod session_tests;
 mod tests;
 mod writer;
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -28,7 +29,7 @@ use anyhow::Context;
 use gossip::error::{NodeError, StopReason, Stopped};
 use gossip::faults::LinkFaults;
 use gossip::report::Report;
-use gossip::{Event, Events, Node};
+use gossip::{Event, Events, Node, NodeId};
 use tokio::sync::{Mutex, mpsc};
 
 pub use args::Args;
@@ -260,13 +261,18 @@ impl Session {
                 let workers = self.node.workers().await?;
                 self.printer.print(Report::members(&workers));
             }
+            Command::Levels => {
+                let levels = self.levels().await?;
+                self.printer.print_levels(levels);
+            }
             Command::Suspicions => {
                 let matrix = self.node.matrix().await?;
                 self.printer.print(Report::suspicions(&matrix));
             }
             Command::Detector { target } => {
                 let reading = self.node.detector(&target).await?;
-                self.printer.print_detector(target, reading);
+                let level = self.node.suspicion_level(&target).await?.map(|level| level.value);
+                self.printer.print_detector(target, level, reading);
             }
             Command::Counters => {
                 let counters = self.node.counters().await?;
@@ -337,6 +343,17 @@ impl Session {
         Ok(())
     }
 
+    /// The suspicion levels of the members, and of the dead.
+    async fn levels(&self) -> Result<BTreeMap<NodeId, f64>, Stopped> {
+        let mut levels = self.node.suspicion_levels().await?;
+        if let Some(view) = self.node.view().await? {
+            for id in view.gone.keys() {
+                levels.extend(self.node.suspicion_level(id).await?.map(|it| (id.clone(), it)));
+            }
+        }
+        Ok(levels.into_iter().map(|(id, level)| (id, level.value)).collect())
+    }
+
     async fn on_event(&mut self, event: Event) {
         match event {
             Event::Ready => {
@@ -358,7 +375,7 @@ impl Session {
         }
     }
 
-    async fn report_metadata(&mut self, id: gossip::NodeId) {
+    async fn report_metadata(&mut self, id: NodeId) {
         if let Ok(Some(member)) = self.node.member(&id).await {
             self.printer.print(Report::metadata(&member));
         }

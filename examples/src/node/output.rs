@@ -1,6 +1,7 @@
 //! The node's output: JSON Lines, as `gossip::report` defines them, the event `pool` and the
-//! answer `detector`.
+//! answers `levels` and `detector`.
 
+use std::collections::BTreeMap;
 use std::future::Future;
 use std::io::{self, Write};
 use std::time::{Duration, Instant};
@@ -21,7 +22,8 @@ const FINISH_MAX: Duration = Duration::from_secs(5);
 enum Output {
     Report(Line),
     Pool { at: Duration, members: Vec<String> },
-    Detector { at: Duration, target: NodeId, reading: Option<DetectorReading> },
+    Levels { at: Duration, levels: BTreeMap<NodeId, f64> },
+    Detector { at: Duration, target: NodeId, level: Option<f64>, reading: Option<DetectorReading> },
 }
 
 /// Prints in a separate thread, so that a reader that stops reading does not stop the node.
@@ -53,8 +55,17 @@ impl Printer {
         self.send(|at| Output::Pool { at, members });
     }
 
-    pub(crate) fn print_detector(&mut self, target: NodeId, reading: Option<DetectorReading>) {
-        self.send(|at| Output::Detector { at, target, reading });
+    pub(crate) fn print_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
+        self.send(|at| Output::Levels { at, levels });
+    }
+
+    pub(crate) fn print_detector(
+        &mut self,
+        target: NodeId,
+        level: Option<f64>,
+        reading: Option<DetectorReading>,
+    ) {
+        self.send(|at| Output::Detector { at, target, level, reading });
     }
 
     fn send(&mut self, line: impl FnOnce(Duration) -> Output) {
@@ -108,13 +119,15 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
                     serde_json::to_writer(&mut out, &members)?;
                     out.write_all(b"}")?;
                 }
-                Output::Detector { at, target, reading } => {
+                Output::Levels { at, levels } => {
+                    let (t, levels) = (at.as_secs_f64(), json!(levels));
+                    write!(out, r#"{{"t":{t:.6},"event":"levels","levels":{levels}}}"#)?;
+                }
+                Output::Detector { at, target, level, reading } => {
                     let (t, node) = (at.as_secs_f64(), json!(target));
                     let reading = json!(reading.as_ref().map(reading_as_json));
-                    write!(
-                        out,
-                        r#"{{"t":{t:.6},"event":"detector","node":{node},"reading":{reading}}}"#
-                    )?;
+                    write!(out, r#"{{"t":{t:.6},"event":"detector","node":{node},"#)?;
+                    write!(out, r#""reading":{reading},"suspicion_level":{}}}"#, json!(level))?;
                 }
             }
             out.write_all(b"\n")?;

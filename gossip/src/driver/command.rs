@@ -8,6 +8,7 @@ use tokio::sync::{mpsc, oneshot};
 use super::error::{KeyFileError, StartError};
 use super::feeds;
 use super::handover::Handover;
+use super::level_waits;
 use super::seed_parsing::Seed;
 use super::shared_status::LeaseCell;
 use crate::NodeId;
@@ -45,6 +46,8 @@ pub(crate) enum Command {
     Keys(KeyRequest),
     /// A request about pools or watches on lease holders.
     Feeds(feeds::Request),
+    /// Reply once a suspicion level has reached a threshold.
+    WaitForLevel(level_waits::Request),
     /// Announce a pause of this length, and stop so that another process can continue.
     HandOver(Duration, oneshot::Sender<Option<Handover>>),
     /// Return the leases inherited from the previous process.

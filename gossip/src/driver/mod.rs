@@ -19,6 +19,7 @@ pub(crate) mod feeds;
 pub(crate) mod handover;
 pub(crate) mod key_file;
 pub(crate) mod leases;
+pub(crate) mod level_waits;
 pub(crate) mod net;
 mod no_voters;
 mod on_eviction;

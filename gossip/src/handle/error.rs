@@ -76,6 +76,12 @@ pub enum NodeError {
     /// written.
     #[error(transparent)]
     State(#[from] WriteError),
+    /// No suspicion level can reach this threshold.
+    #[error("the threshold is {threshold}: pass a finite number, such as 8")]
+    Threshold {
+        /// The value that was passed.
+        threshold: f64,
+    },
     /// The node no longer runs.
     #[error(transparent)]
     Stopped(#[from] Stopped),

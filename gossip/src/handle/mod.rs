@@ -96,7 +96,7 @@ use crate::{Event, NodeId};
 /// | [Starting and stopping](#starting-and-stopping) | [`builder`](Self::builder), [`ready`](Self::ready), [`leave`](Self::leave), [`shutdown`](Self::shutdown), [`stopped`](Self::stopped) |
 /// | [Members and pools](#members-and-pools) | [`members`](Self::members), [`member`](Self::member), [`watch`](Self::watch), [`pool`](Self::pool) |
 /// | [Events](#events) | [`events`](Self::events) |
-/// | [Suspicion](#suspicion) | [`suspicion`](Self::suspicion), [`matrix`](Self::matrix), [`announce_pause`](Self::announce_pause) |
+/// | [Suspicion](#suspicion) | [`suspicion_level`](Self::suspicion_level), [`wait_for_suspicion`](Self::wait_for_suspicion), [`announce_pause`](Self::announce_pause) |
 /// | [Identity, metadata and readiness](#identity-metadata-and-readiness) | [`id`](Self::id), [`addr`](Self::addr), [`set_metadata`](Self::set_metadata), [`set_ready`](Self::set_ready), [`set_draining`](Self::set_draining) |
 /// | [State and broadcasts](#state-and-broadcasts) | [`state`](Self::state), [`broadcast`](Self::broadcast) |
 /// | [Leases](#leases) | [`acquire`](Self::acquire), [`release`](Self::release), [`holder`](Self::holder), [`watch_holder`](Self::watch_holder) |

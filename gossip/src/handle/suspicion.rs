@@ -1,15 +1,72 @@
-//! Reading the observers' opinions, and announcing a pause to this node's observers.
+//! Reading suspicion levels and opinions, and announcing a pause to this node's observers.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::{Core, Node, NodeError, Now};
+use crate::driver::Command;
+use crate::driver::level_waits::{Request, WaitOutcome};
 use crate::error::Stopped;
 use crate::member::DetectorReading;
-use crate::{NodeId, Opinion, Suspicion};
+use crate::{NodeId, Opinion, Suspicion, SuspicionLevel};
 
 /// # Suspicion
 impl Node {
+    /// How strongly this node suspects `member`. The level keeps rising after a crash, with and
+    /// without voters.
+    ///
+    /// `None` for this node's own name, and for one that is unknown, forgotten or has left. A dead
+    /// member has a level while this node remembers the verdict. The call scans no list of members.
+    pub async fn suspicion_level(
+        &self,
+        member: &NodeId,
+    ) -> Result<Option<SuspicionLevel>, Stopped> {
+        let member = member.clone();
+        self.ask(move |core, now| core.suspicion_level(&member, now.boot)).await
+    }
+
+    /// The [`suspicion_level`](Self::suspicion_level) of each of the other
+    /// [`members`](Self::members), all read at the same moment. The dead are no members.
+    pub async fn suspicion_levels(&self) -> Result<BTreeMap<NodeId, SuspicionLevel>, Stopped> {
+        self.ask(|core, now| core.suspicion_levels(now.boot)).await
+    }
+
+    /// Waits until the [`suspicion_level`](Self::suspicion_level) of the present incarnation of
+    /// `member` is at least `threshold`, or the member leaves, restarts or is forgotten.
+    ///
+    /// It returns up to an interval late, so it can miss a shorter peak of a live member's level.
+    /// It goes on if this node rejoins. Dropping the future ends the wait.
+    ///
+    /// ```
+    /// use gossip::error::NodeError;
+    /// use gossip::member::WaitOutcome;
+    /// use gossip::{Node, NodeId};
+    ///
+    /// async fn supervise(node: &Node, worker: &NodeId) -> Result<(), NodeError> {
+    ///     match node.wait_for_suspicion(worker, 8.0).await? {
+    ///         WaitOutcome::Reached(level) => println!("{worker} is at {:.1}", level.value),
+    ///         other => println!("{worker}: {other:?}"),
+    ///     }
+    ///     Ok(())
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    ///
+    /// [`NodeError`] if `threshold` is not finite, or the node stops.
+    pub async fn wait_for_suspicion(
+        &self,
+        member: &NodeId,
+        threshold: f64,
+    ) -> Result<WaitOutcome, NodeError> {
+        if !threshold.is_finite() {
+            return Err(NodeError::Threshold { threshold });
+        }
+        let member = member.clone();
+        let wait = |answer| Command::WaitForLevel(Request { member, threshold, answer });
+        Ok(self.request(wait).await?)
+    }
+
     /// Every observer's opinion of `target`, or none if it is not a member. This node's own φ is
     /// computed during the call.
     pub async fn suspicion(&self, target: &NodeId) -> Result<Vec<Suspicion>, Stopped> {

@@ -73,6 +73,10 @@ const EXCLUDED_UNTIL: (&str, &str) = (
 /// The most members that get a sample of their own, so that a fault cannot flood the monitoring.
 const EXCLUSIONS_MAX: usize = 32;
 const RTT: (&str, &str) = ("gossip_rtt_seconds", "Round-trip time to neighbours");
+const MEMBER_LEVEL: (&str, &str) = (
+    "gossip_member_suspicion_level",
+    "Suspicion level of a member, which keeps rising after a crash",
+);
 const MEMBER_PHI: (&str, &str) = ("gossip_member_phi", "Suspicion level of a neighbour");
 const MEMBER_TIMEOUT: (&str, &str) =
     ("gossip_member_timeout_seconds", "The silence after which this node would doubt a neighbour");
@@ -175,6 +179,9 @@ impl Node {
 
     /// Only present neighbours have samples, so their number does not grow with the cluster.
     fn collect_detectors(&self, all: &mut Collector, now: Now) {
+        for (member, level) in self.monitored_levels(now.boot) {
+            all.add(Kind::Gauge, MEMBER_LEVEL, &[("member", member.as_str())], level);
+        }
         let readings = self.detectors(now.boot);
         // Two loops, because samples of the same name must be adjacent.
         for (member, reading) in &readings {

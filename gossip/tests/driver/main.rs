@@ -9,6 +9,7 @@ mod common;
 mod flood;
 mod keys;
 mod leases;
+mod levels;
 mod node;
 mod system;
 mod test_network;

@@ -50,6 +50,7 @@ pub struct Collector {
     /// The number of members, all healthy, that are not listed.
     pub(crate) others: usize,
     pub(crate) suspicions: Vec<Suspicion>,
+    pub(crate) levels: BTreeMap<NodeId, f64>,
     pub(crate) view: Option<View>,
     pub(crate) votes: Option<VoterHealth>,
     pub(crate) founders_missing: Vec<NodeId>,
@@ -88,6 +89,7 @@ impl Collector {
             members: Vec::new(),
             others: 0,
             suspicions: Vec::new(),
+            levels: BTreeMap::new(),
             view: None,
             votes: None,
             founders_missing: Vec::new(),
@@ -155,6 +157,11 @@ impl Collector {
             }
             event => self.on_event(at, event),
         }
+    }
+
+    /// Replaces the node's suspicion levels. [`ask`](Self::ask) includes this.
+    pub fn set_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
+        self.levels = levels;
     }
 
     fn on_event(&mut self, at: Duration, event: &Report) {
@@ -225,6 +232,15 @@ impl Collector {
             )),
         ];
         reports.iter().flatten().for_each(|report| self.hear(at, report));
+        let levels = node.suspicion_levels().await?;
+        self.levels = levels.into_iter().map(|(id, level)| (id, level.value)).collect();
+        for dead in self.view.iter().flat_map(|view| &view.dead) {
+            if self.timeline.get(&dead.node).is_some()
+                && let Some(level) = node.suspicion_level(&dead.node).await?
+            {
+                self.levels.insert(dead.node.clone(), level.value);
+            }
+        }
         self.store = node.store_status().await?;
         self.others = all - members.len();
         self.data.clear();

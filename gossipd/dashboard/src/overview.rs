@@ -82,6 +82,8 @@ pub struct MemberRow {
     pub state: State,
     /// How many members suspect it.
     pub accusers: usize,
+    /// The reporting node's suspicion level for it. Null for that node itself, or if it has left.
+    pub suspicion_level: Option<f64>,
     /// Its address. Null if it is dead or has left.
     pub addr: Option<SocketAddr>,
     /// Its metadata.

@@ -113,6 +113,7 @@ function members(overview, controls) {
     el('th', { role: 'rowheader', scope: 'row', class: visible(member.node).length > 36 ? 'long' : null }, member.node),
     cell('state', tag(member.state, member.state === 'suspected' && member.accusers
       ? `suspected by ${member.accusers}` : undefined)),
+    cell('level', member.suspicion_level?.toFixed(1)),
     cell('line', lane(member, overview.now, width)),
     hasMetadata && el('td', { role: 'cell', class: 'says', title: metadataText(member) }, metadataText(member)),
     hasData && cell('says', member.data && dataSize(member.data)),
@@ -122,7 +123,8 @@ function members(overview, controls) {
   const ages = el('span', { class: 'ages' }, [span(width) + ' ago', span(width / 2), 'now'].map(age => el('span', {}, age)))
   fill('members',
     el('table', { role: 'table' },
-      el('thead', { role: 'rowgroup' }, el('tr', { role: 'row' }, head('name'), head('state', 'state'), head(ages, 'line'),
+      el('thead', { role: 'rowgroup' }, el('tr', { role: 'row' }, head('name'), head('state', 'state'),
+        head('suspicion level', 'level'), head(ages, 'line'),
         hasMetadata && head('metadata', 'says'), hasData && head('key/value state', 'says'),
         head('address', 'addr'), controls && head('break it', 'break'))),
       el('tbody', { role: 'rowgroup' }, overview.members.map(row))),

@@ -8,7 +8,7 @@ use gossip::report::{MemberClock, Opinion, Status, SuspicionReason, Verdict, Vot
 use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::{EventRecord, Exclusion};
+use super::{EventRecord, Exclusion, Level};
 
 /// A present or former member. Has all fields of a member in a list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -30,6 +30,8 @@ pub(crate) struct About {
     pub(crate) unreachable: bool,
     #[serde(default)]
     pub(crate) exclusion: Option<Exclusion>,
+    #[serde(flatten)]
+    pub(crate) level: Level,
     #[serde(default)]
     pub(crate) phi: Option<f64>,
     #[serde(default)]

@@ -19,7 +19,7 @@ pub(crate) struct Members {
     /// Only those with this metadata
     #[arg(long, value_name = "KEY=VALUE", value_parser = pair)]
     meta: Vec<(String, String)>,
-    /// Also show the suspicion level φ and the timeout of each member that this agent observes
+    /// Also show the suspicion level of each member, and the φ and timeout of each neighbour
     #[arg(long)]
     levels: bool,
 }
@@ -67,11 +67,11 @@ fn describe(members: &[Member], with_levels: bool) -> String {
 fn table(members: &[Member], with_levels: bool) -> Table {
     let mut headings = vec!["name", "verdict", "suspected by"];
     if with_levels {
-        headings.extend(["φ", "timeout"]);
+        headings.extend(["level", "φ", "timeout"]);
     }
     headings.extend(["address", "metadata"]);
     let mut table = Table::new(&headings);
-    for Member { member, unreachable, phi, timeout, .. } in members {
+    for Member { member, unreachable, level, phi, timeout, .. } in members {
         let accusers = match member.accusers {
             _ if *unreachable => "unreachable".to_owned(),
             0 => "nobody".to_owned(),
@@ -80,6 +80,7 @@ fn table(members: &[Member], with_levels: bool) -> Table {
         let mut cells = vec![member.node.to_string(), member.verdict.to_string(), accusers];
         if with_levels {
             let absent = || "-".to_owned();
+            cells.push(level.suspicion_level.map_or_else(absent, |level| format!("{level:.1}")));
             cells.push(phi.map_or_else(absent, |phi| format!("{phi:.1}")));
             cells.push(timeout.map_or_else(absent, |seconds| format!("{seconds:.3}s")));
         }

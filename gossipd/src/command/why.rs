@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use gossip::Metadata;
-use gossip::report::{Opinion, Status, Verdict};
+use gossip::report::{LevelSource, Opinion, Status, Verdict};
 
 use super::Shell;
 use crate::answer::{About, DescribedEvent, ObserverOpinion};
@@ -32,6 +32,15 @@ fn describe(about: &About) -> String {
         // Writing to a string does not fail.
         _ = write!(text, "\n{line}");
     };
+    if let Some(level) = about.level.suspicion_level {
+        let source = match about.level.suspicion_source {
+            Some(LevelSource::Detector) => ", as this agent's detector measures it",
+            Some(LevelSource::Reports) => ", by the reports of other members",
+            Some(LevelSource::Extrapolated) => ", extrapolated since it reached the threshold",
+            _ => "",
+        };
+        say(format!("Its suspicion level is {level:.1}{source}."));
+    }
     if about.addr.is_some() && about.verdict == Verdict::Undecided {
         say("There is no verdict: the cluster has no voters, too few are heard, or they do not \
              agree."
@@ -152,6 +161,7 @@ mod tests {
             usable: false,
             unreachable: false,
             exclusion: None,
+            level: None.into(),
             phi: None,
             timeout: None,
             pause: None,

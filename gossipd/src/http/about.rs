@@ -38,8 +38,9 @@ pub(super) async fn about(
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
     let exclusions = agent.exclusions().await?;
     let reading = node.detector(&id).await?;
+    let level = node.suspicion_level(&id).await?.into();
     let described_member =
-        member.as_ref().map(|member| Member::new(member, &exclusions, reading.as_ref()));
+        member.as_ref().map(|member| Member::new(member, &exclusions, reading.as_ref(), level));
     let (usable, unreachable, phi, timeout) = described_member
         .as_ref()
         .map(|member| (member.usable, member.unreachable, member.phi, member.timeout))
@@ -74,6 +75,7 @@ pub(super) async fn about(
         usable,
         unreachable,
         exclusion: exclusions.get(&id).copied().map(Into::into),
+        level,
         phi,
         timeout,
         pause: record.and_then(|record| match record.status {

@@ -19,12 +19,19 @@ pub(super) async fn members(
     ToRead(agent): ToRead,
     Params(params): Params<Vec<(String, String)>>,
 ) -> Result<Json<Members>, Problem> {
-    let (members, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
+    let (listed, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
     let readings = agent.node().detectors().await?;
-    let mut members: Vec<Member> = members
-        .iter()
-        .map(|member| Member::new(member, &exclusions, readings.get(&member.record.identity.id)))
-        .collect();
+    let mut levels = agent.node().suspicion_levels().await?;
+    let mut members = Vec::new();
+    for member in &listed {
+        let id = &member.record.identity.id;
+        let level = match levels.remove(id) {
+            // It may have been declared dead since it was listed.
+            None => agent.node().suspicion_level(id).await?,
+            level => level,
+        };
+        members.push(Member::new(member, &exclusions, readings.get(id), level.into()));
+    }
     for (name, value) in &params {
         match (metadata_filter(name, value)?, &**name, &**value) {
             (Some((key, value)), ..) => {

@@ -11,6 +11,7 @@ use tokio::time::{sleep, timeout};
 use crate::agents::{Agent, eventually, gossipd};
 
 const PHI: &str = "gossip_member_phi";
+const LEVEL: &str = "gossip_member_suspicion_level";
 const TIMEOUT: &str = "gossip_member_timeout_seconds";
 
 /// A member's entry in `/v1/members`, or null.
@@ -58,11 +59,11 @@ fn only_an_observed_member_has_a_level_and_the_table_shows_it_on_request() {
     let table = n1.ask(&["members"]);
     assert_eq!(cells(&table, 0), ["name", "verdict", "suspected by", "address", "metadata"]);
     let table = n1.ask(&["members", "--levels"]);
-    assert_eq!(cells(&table, 0)[3..], ["φ", "timeout", "address", "metadata"]);
-    assert_eq!(cells(&table, 1)[3..5], ["-", "-"]);
+    assert_eq!(cells(&table, 0)[3..], ["level", "φ", "timeout", "address", "metadata"]);
+    assert_eq!(cells(&table, 1)[3..6], ["-", "-", "-"]);
     let other = cells(&table, 2);
-    assert!(other[3].parse::<f64>().is_ok(), "{table}");
-    assert!(other[4].strip_suffix('s').is_some_and(|it| it.parse::<f64>().is_ok()), "{table}");
+    assert!(other[3..5].iter().all(|cell| cell.parse::<f64>().is_ok()), "{table}");
+    assert!(other[5].strip_suffix('s').is_some_and(|it| it.parse::<f64>().is_ok()), "{table}");
 }
 
 #[test]
@@ -97,6 +98,26 @@ fn series_have_escaped_names_and_end_when_the_member_leaves_or_is_unreachable() 
     eventually("one has crashed", || has_series_of(&["n2"]));
     let crashed = listed(&n1, "n3");
     assert!(crashed["unreachable"] == true && crashed["phi"].is_null(), "{crashed}");
+}
+
+#[test]
+fn a_dead_member_keeps_a_rising_level_and_one_that_left_has_none() {
+    let n1 = Agent::start("n1", None, &["--voters", "n1"]);
+    n1.ask(&["wait", "quorum", "--timeout", "60s"]);
+    let [leaves, crashes] = ["n2", "n3"].map(|name| Agent::start(name, Some(&n1), &[]));
+    for name in ["n2", "n3"] {
+        eventually("it is measured", || listed(&n1, name)["suspicion_source"] == "detector");
+    }
+    leaves.ask(&["leave"]);
+    drop(crashes);
+    eventually("it is dead, at a high level", || {
+        let about = n1.get("/v1/members/n3");
+        about["verdict"] == "dead" && about["suspicion_level"].as_f64() > Some(8.0)
+    });
+    assert!(n1.ask(&["why", "n3"]).contains(", extrapolated since it reached the threshold."));
+    assert!(n1.get("/v1/members/n2")["suspicion_level"].is_null());
+    let levels = samples(&scrape(&n1), LEVEL);
+    assert!(levels.keys().eq(["n3"]) && levels["n3"] > 8.0, "{levels:?}");
 }
 
 /// The text format allows only one header for each metric.

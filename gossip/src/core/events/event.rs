@@ -108,6 +108,9 @@ pub enum Event {
         incarnation: Incarnation,
     },
     /// An observer, possibly this node, changed its opinion of a node.
+    ///
+    /// An observer also withdraws its doubt when it stops observing a crashed node. So while this
+    /// node misses the target too, another observer's *trust* is reported only once it is back.
     Opinion {
         /// The node that holds the opinion.
         observer: NodeId,

@@ -67,6 +67,12 @@ impl<'a> Knowledge<'a> {
             && !self.detection.doubts(key)
     }
 
+    /// Whether the voters have suspended the listed incarnation of a member.
+    pub(crate) fn is_suspended(self, key: Key) -> bool {
+        let Some((view, slot)) = self.view.zip(self.members().listed(key)) else { return false };
+        view.suspension(&slot.record.identity.id, slot.incarnation()).is_some()
+    }
+
     /// Whether an observer's opinions may be current: neither this node nor two others doubt the
     /// observer.
     pub(crate) fn is_credible(self, observer: Key) -> bool {

@@ -6,12 +6,14 @@
 //! | `reachability` | which members answer probes, and the status of each |
 //! | `flaps` | whether this node keeps failing |
 //! | `mass_failure` | whether many members have failed together |
+//! | `levels` | one suspicion level for each member, from the findings of the others |
 //!
 //! `probing` sends and relays their probes, and `knowledge` is what they read of the rest of the node.
 
 pub(crate) mod flaps;
 pub(crate) mod heartbeats;
 pub(crate) mod knowledge;
+pub(crate) mod levels;
 pub(crate) mod mass_failure;
 pub(crate) mod probing;
 pub(crate) mod reachability;

@@ -8,7 +8,7 @@ use super::{Membership, Removal};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
+use crate::core::types::opinion::{Opinions, SuspicionReason};
 use crate::core::types::record::Record;
 use crate::core::types::view::View;
 
@@ -34,6 +34,7 @@ impl Membership {
             Merged::New => self.on_joined(cx, key, record),
             Merged::NewIncarnation(previous) => {
                 self.note_voter_storage(view, &previous.identity);
+                self.withdrawals.remove(key);
                 self.note_superseded(view, &previous.identity);
                 self.on_joined(cx, key, record);
             }
@@ -45,6 +46,7 @@ impl Membership {
                     id: identity.id.clone(),
                     incarnation: identity.incarnation,
                 });
+                self.withdrawals.remove(key);
                 self.leave_rings(key);
                 self.note_removal(Removal::Left);
             }
@@ -94,7 +96,7 @@ impl Membership {
             self.disseminate_opinions(opinions);
         }
         let mut targets: Vec<Key> = opinions.doubts.iter().map(|doubt| doubt.target).collect();
-        // A target that is only in the previous set is trusted again.
+        // A doubt that is only in the previous set is withdrawn.
         if let Some(before) = &before {
             targets.extend(before.doubts.iter().map(|doubt| doubt.target));
         }
@@ -145,21 +147,26 @@ impl Membership {
 
     /// Emits an event for a change in another observer's opinion of one target.
     pub(super) fn emit_opinion(
-        &self,
+        &mut self,
         cx: &mut Context,
         before: Option<&Opinions>,
         after: &Opinions,
         target: Key,
     ) {
         let before = before.and_then(|set| set.of(target));
-        // A doubt about an unreachable member is no news, but its withdrawal is.
-        let (subject, doubt, opinion, phi) = match (before, after.of(target)) {
+        let doubt = match (before, after.of(target)) {
             (None, None) => return,
             (Some(old), Some(new)) if old.counts_like(new) => return,
-            (_, Some(new)) => (self.members.of(target), new, new.opinion, new.level.phi()),
-            (Some(old), None) => (self.members.listed(target), old, Opinion::Trust, 0.0),
+            (_, Some(new)) => new,
+            (Some(old), None) => {
+                if self.members.is_current(old) {
+                    self.withdrawals.insert(after.observer, target);
+                }
+                return;
+            }
         };
-        if let Some(subject) = subject
+        // A doubt about an unreachable member is no news.
+        if let Some(subject) = self.members.of(target)
             && subject.incarnation() == doubt.incarnation
             && let Some(observer) = self.members.of(after.observer)
         {
@@ -167,8 +174,8 @@ impl Membership {
                 observer: observer.record.identity.id.clone(),
                 target: subject.record.identity.id.clone(),
                 incarnation: doubt.incarnation,
-                opinion,
-                phi,
+                opinion: doubt.opinion,
+                phi: doubt.level.phi(),
             });
         }
     }

@@ -68,7 +68,7 @@ impl Membership {
     /// Emits the events for a change in another observer's opinion of one member. Returns the new
     /// opinion as a set.
     pub(crate) fn emit_doubt(
-        &self,
+        &mut self,
         cx: &mut Context,
         observer: Key,
         before: Option<Doubt>,

@@ -27,6 +27,7 @@ mod trie;
 pub(crate) mod unreachable;
 mod void_opinions;
 mod voter_addrs;
+mod withdrawals;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -39,6 +40,7 @@ use self::stale_records::StaleRecords;
 use self::storage_rollback::Rollbacks;
 use self::void_opinions::VoidOpinions;
 use self::voter_addrs::VoterAddrs;
+use self::withdrawals::Withdrawals;
 use super::context::Context;
 use crate::core::types::identity::{Identity, Key, StorageId};
 use crate::core::types::opinion::Opinions;
@@ -73,6 +75,7 @@ pub(crate) struct Membership {
     pub(crate) updates: UpdateQueue,
     pub(crate) anti_entropy: AntiEntropy,
     void: VoidOpinions,
+    pub(crate) withdrawals: Withdrawals,
     pub(crate) stale: StaleRecords,
     pub(crate) rollbacks: Rollbacks,
     /// Previous incarnations of restarted nodes, until a view has their tombstones.
@@ -98,6 +101,7 @@ impl Membership {
             updates: UpdateQueue::new(2 * cx.config.members_max),
             anti_entropy: AntiEntropy::default(),
             void: VoidOpinions::default(),
+            withdrawals: Withdrawals::default(),
             stale: StaleRecords::default(),
             rollbacks: Rollbacks::default(),
             superseded: Vec::new(),
@@ -285,6 +289,7 @@ impl Membership {
     pub(crate) fn remove_ended(&mut self, key: Key, view: Option<&View>) -> Option<Arc<Record>> {
         debug_assert_ne!(key, self.own, "a node stays in its own member list");
         let record = self.members.remove(key)?;
+        self.withdrawals.remove(key);
         self.note_voter_storage(view, &record.identity);
         self.leave_rings(key);
         Some(record)

@@ -34,6 +34,7 @@ impl Membership {
         let moved = self.members.mark_reachable(key);
         if moved {
             self.rings.add(key);
+            self.withdrawals.on_reachable(key);
             if self.members.reports().of(key).is_some() {
                 self.refute_reports(cx, key);
             }
@@ -47,6 +48,7 @@ impl Membership {
     pub(crate) fn forget(&mut self, cx: &mut Context, key: Key, requested: bool) {
         let Some(record) = self.members.forget(key) else { return };
         let Identity { id, incarnation, .. } = record.identity.clone();
+        self.withdrawals.remove(key);
         self.note_removal(Removal::Lost);
         cx.events.push(Event::Forgotten { id, incarnation });
         cx.note_change();

@@ -78,6 +78,10 @@ impl Reports {
         self.entries.is_empty()
     }
 
+    pub(crate) fn len(&self) -> usize {
+        self.entries.len()
+    }
+
     /// Whether there are neither entries nor outdated opinions.
     pub(crate) fn holds_nothing(&self) -> bool {
         self.is_empty() && self.outdated.is_empty()

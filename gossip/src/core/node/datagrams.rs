@@ -26,6 +26,9 @@ impl Node {
         if !matches!(incoming, Incoming::Excluded(_)) {
             self.warn_of_flapping(frame.from);
         }
+        if !matches!(incoming, Incoming::Exit(_)) {
+            self.lower_level(frame.from);
+        }
         // A transfer of state can be long, and its datagrams say nothing about membership.
         if let Incoming::State(message) = incoming {
             let from = self.detection.reply_addr(frame.from, from);
@@ -238,6 +241,7 @@ impl Node {
                 }
                 self.detection.remove_peer(key, self.cx.now.boot);
                 self.reachability.clear(&mut self.cx, key);
+                self.levels.on_joined(key, record.identity.incarnation);
                 self.seeds.dead.forget(record.addr);
                 self.update_neighbours();
                 self.detection.end_presumption(Some(key));

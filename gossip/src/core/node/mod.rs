@@ -12,6 +12,7 @@ mod heartbeats;
 pub(crate) mod holder;
 mod incoming;
 mod join_and_leave;
+mod levels;
 mod mass_failure;
 pub(crate) mod member;
 mod neighbours;
@@ -42,6 +43,7 @@ use crate::core::failure_detection::flaps::Flaps;
 use crate::core::failure_detection::heartbeats::name_conflict_probe::NameProbes;
 use crate::core::failure_detection::heartbeats::{Detection, Waiting};
 use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::levels::Levels;
 use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::failure_detection::probing::Prober;
 use crate::core::failure_detection::reachability::ReachabilityTracker;
@@ -112,6 +114,7 @@ pub struct Node {
     name_probes: NameProbes,
     reachability: ReachabilityTracker,
     flaps: Flaps,
+    levels: Levels,
     mass_failure: MassFailure,
     seeds: Seeds,
     voting: Voting,
@@ -156,6 +159,7 @@ impl Node {
             name_probes: NameProbes::default(),
             reachability: ReachabilityTracker::default(),
             flaps: Flaps::default(),
+            levels: Levels::default(),
             mass_failure: MassFailure::default(),
             seeds: Seeds::new(seeds, now.boot),
             voting: Voting::new(&cx, durable, rng_seed),
@@ -176,6 +180,7 @@ impl Node {
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);
         }
+        node.start_levels();
         node
     }
 
@@ -228,6 +233,7 @@ impl Node {
         }
         items.clear();
         self.scratch = items;
+        self.update_levels_and_trust();
     }
 
     /// Runs the timers that are due. Call this at or after the time that
@@ -259,10 +265,16 @@ impl Node {
                 Timer::Quorum => self.run_voting(),
             }
         }
+        self.update_levels_and_trust();
     }
 
     /// Advances the clocks and detects a local pause.
     fn advance(&mut self, now: Now) {
+        if !self.levels.is_idle() {
+            let until = self.awake_until(now.boot);
+            self.with_levels(|levels, evidence| levels.keep_readings(evidence, until));
+        }
+        let last_input = self.cx.now.boot;
         self.cx.advance(now);
         self.clocks
             .read(&mut self.cx, self.detection.all_notes_mut().map(|notes| &mut notes.clock));
@@ -279,6 +291,7 @@ impl Node {
         self.membership.handle_local_pause(&self.cx, length);
         self.mass_failure.handle_local_pause(length);
         self.voting.handle_local_pause(length);
+        self.levels.handle_local_pause(length.min(self.cx.now.boot - last_input));
         if !self.is_leaving() {
             self.judge_outage();
         }
@@ -325,6 +338,8 @@ impl Node {
         self.membership.stale.tick(&self.cx);
         self.tick_mass_failure();
         self.tick_voting();
+        self.with_levels(Levels::tick);
+        self.membership.withdrawals.tick();
         self.continue_flush();
     }
 

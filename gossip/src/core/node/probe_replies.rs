@@ -32,6 +32,7 @@ impl Node {
                 self.apply_reachability(change);
             }
             self.publish_changed_opinions();
+            self.update_levels_and_trust();
         }
     }
 
@@ -85,6 +86,7 @@ impl Node {
         if reply.relay.is_some() {
             // Any datagram from the member itself has had this effect already.
             self.note_heard(reply.from);
+            self.lower_level(reply.from);
         } else {
             if let Some((key, addr)) = self.detection.on_address_reply(&self.cx, reply) {
                 self.report_move(key, addr);

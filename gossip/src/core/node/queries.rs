@@ -18,6 +18,8 @@ use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
 use crate::core::quorum::{Quorum, QuorumStatus};
 use crate::core::types::exclusion::Exclusion;
+#[cfg(feature = "tokio")]
+use crate::core::types::identity::Incarnation;
 use crate::core::types::identity::{Identity, Key, NodeId};
 use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
@@ -258,6 +260,7 @@ impl Node {
             // An observer publishes only its doubts.
             match self.membership.members.doubt(observer, target) {
                 Some(doubt) => (doubt.opinion, doubt.level.phi()),
+                None if self.membership.withdrawals.contains(observer, target) => return None,
                 None => (Opinion::Trust, 0.0),
             }
         };
@@ -326,6 +329,14 @@ impl Node {
     /// The verdict on a member, or on a former member.
     pub fn verdict(&self, id: &NodeId) -> Verdict {
         self.voting.verdict(&self.membership, id)
+    }
+
+    /// Whether this incarnation of a member, or a later one, is known to have left.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn has_left(&self, id: &NodeId, incarnation: Incarnation) -> bool {
+        let is_decided = matches!(self.verdict(id), Verdict::Left { .. })
+            && self.view().is_some_and(|view| view.is_gone(id, incarnation));
+        is_decided || self.membership.members.leave_record(id.key()).is_some()
     }
 
     /// Whether this node has caught up with another node's member list, or has no seeds and so is

@@ -156,6 +156,7 @@ impl Node {
         if !self.voting.needed(&self.cx, &self.membership).contains(&key) {
             self.detection.retire(key, self.cx.now.boot);
         }
+        self.with_levels(|levels, evidence| levels.on_unreachable(evidence, key));
         self.membership.mark_unreachable(&mut self.cx, key, addr)
     }
 

@@ -77,10 +77,13 @@ impl Node {
     /// there is one.
     ///
     /// The node keeps its settings, seeds, address, metadata, key/value state, counters and rejoin
-    /// backoff, what it has learnt about its links, and its vote if it has a store. It learns the
-    /// members anew. It holds and wants no leases, so [acquire](Self::acquire) them again. Output
-    /// that was not drained is dropped.
+    /// backoff, what it has learnt about its links, its raised suspicion levels, and its vote if it
+    /// has a store. It learns the members anew. It holds and wants no leases, so
+    /// [acquire](Self::acquire) them again. Output that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
+        let awake_until = self.awake_until(now.boot);
+        self.with_levels(|levels, evidence| levels.keep_readings(evidence, awake_until));
+        self.levels.handle_local_pause(now.boot.saturating_sub(awake_until));
         self.flaps.note_eviction(&self.cx);
         self.publish_flapping();
         let RejoinSetup { incarnation, storage, durable } = setup;
@@ -104,6 +107,8 @@ impl Node {
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);
         let ended = previous.lifecycle.rejoin.ended_at().unwrap_or(now.boot);
         self.detection.inherit(previous.detection, ended);
+        self.levels.inherit(previous.levels);
+        self.start_levels();
         self.flaps = previous.flaps;
         self.cx.budget = previous.cx.budget;
         // This includes who observed a learnt address, so that a peer on the same host does not

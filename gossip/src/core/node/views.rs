@@ -26,6 +26,7 @@ impl Node {
         self.membership.set_cluster_id(view.genesis);
         self.voting.report_decided(&mut self.cx, view, before);
         self.check_lease_owners(view);
+        self.with_levels(|levels, evidence| levels.on_view(evidence, view));
         self.remove_gone(view, before);
         self.forget_outranked(view);
         self.membership.prune_superseded(view);
@@ -45,6 +46,7 @@ impl Node {
         if before.is_none_or(|before| before.vouch_for != view.vouch_for) {
             self.check_lease_length(view);
         }
+        self.update_levels_and_trust();
     }
 
     /// Removes the members for which `view` has a new tombstone.

@@ -9,5 +9,6 @@ pub(crate) mod quorum_status;
 pub(crate) mod record;
 mod reserved_keys;
 pub(crate) mod store;
+pub(crate) mod suspicion_level;
 pub(crate) mod time;
 pub(crate) mod view;

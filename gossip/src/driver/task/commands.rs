@@ -52,6 +52,9 @@ impl Task {
                 Command::Feeds(request) => {
                     self.feeds.handle(&self.core, self.clocks.boot(), request);
                 }
+                Command::WaitForLevel(request) => {
+                    self.level_waits.add(&self.core, self.clocks.boot(), request);
+                }
                 Command::HandOver(pause, answer) => {
                     if let Some(reason) = self.hand_over(pause, answer) {
                         return Some(reason);

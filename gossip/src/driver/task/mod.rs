@@ -36,6 +36,7 @@ use super::exclusion_log::ExclusionLog;
 use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
 use super::leases::Leases;
+use super::level_waits::LevelWaits;
 use super::no_voters::NoVotersWarning;
 use super::on_eviction::OnEviction;
 use super::overload_log::OverloadLog;
@@ -76,6 +77,7 @@ struct Task {
     on_eviction: OnEviction,
     leases: Leases,
     feeds: Feeds,
+    level_waits: LevelWaits,
     readiness: TimedReadiness,
     writes: WriteQueue<Call>,
     no_voters: NoVotersWarning,

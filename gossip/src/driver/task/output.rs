@@ -31,6 +31,7 @@ impl Task {
         }
         self.network.send(&mut self.core);
         self.feeds.refresh(&self.core, || self.clocks.boot());
+        self.level_waits.refresh(&self.core, || self.clocks.boot());
         // Key/value state precedes the events, so that a subscriber that reacts to one does not
         // read older state.
         self.publisher.publish_state(&self.core);

@@ -21,6 +21,7 @@ use crate::driver::feeds::Feeds;
 use crate::driver::handover::Handover;
 use crate::driver::key_file::{KeyFile, Reader};
 use crate::driver::leases::Leases;
+use crate::driver::level_waits::LevelWaits;
 use crate::driver::net::link::Link;
 use crate::driver::net::socket::Capacity;
 use crate::driver::no_voters::NoVotersWarning;
@@ -146,6 +147,7 @@ pub(crate) fn start(
         exclusions: ExclusionLog::default(),
         overload: OverloadLog::default(),
         feeds: Feeds::default(),
+        level_waits: LevelWaits::default(),
         readiness: TimedReadiness::default(),
         writes: WriteQueue::new(),
         publisher,

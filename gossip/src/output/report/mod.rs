@@ -36,7 +36,7 @@ pub use decided::{Grant, Instance, View};
 pub use line::{Line, Report};
 pub use state::{Counters, KeyUse, Member, MemberClock, MetadataChange, Suspicion, Voter};
 pub use word::{
-    DenialReason, LeaseState, Opinion, QuorumStatus, RefusalReason, Status, Storage,
+    DenialReason, LeaseState, LevelSource, Opinion, QuorumStatus, RefusalReason, Status, Storage,
     SuspicionReason, Verdict, VoterCondition,
 };
 

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health;
 use crate::core::quorum::StorageState;
-use crate::core::types::{opinion, quorum_status};
+use crate::core::types::{opinion, quorum_status, suspicion_level};
 
 /// Defines words that are written in snake case. An unknown word is read as `Other`.
 macro_rules! words {
@@ -69,6 +69,15 @@ words_for_variants! {
         Refused,
         /// The node's host has reported that its process has ended.
         Exited,
+    }
+    /// Where a suspicion level comes from.
+    LevelSource from suspicion_level::LevelSource {
+        /// The node's own detector has measured it.
+        Detector,
+        /// It follows from what other nodes report.
+        Reports,
+        /// It has risen with the time since it reached the threshold.
+        Extrapolated,
     }
     /// The status in a node's record.
     Status from crate::Status {

@@ -285,6 +285,11 @@ impl Node {
         either!(self, suspicion(id, now))
     }
 
+    /// No release has it.
+    pub fn suspicion_level(&self, id: &NodeId, now: Duration) -> Option<today::SuspicionLevel> {
+        split!(self, node => node.suspicion_level(id, now), None)
+    }
+
     pub fn verdict(&self, id: &NodeId) -> Verdict {
         either!(self, verdict(id))
     }

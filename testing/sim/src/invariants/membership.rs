@@ -166,7 +166,7 @@ impl Check for OwnPause {
                 continue;
             }
             let heard = world.heard(host, target);
-            let awake = awake_between(world, host, heard);
+            let awake = world.awake_since(host, heard);
             if awake < self.silence_min {
                 return Err(format!(
                     "S8: n{host} no longer trusts n{target} after {:.3} s awake without a \
@@ -185,15 +185,6 @@ fn same_incarnation(world: &World, host: usize, target: usize) -> bool {
         world.hosts[host].node.as_ref().and_then(|node| node.member(&world.hosts[target].id));
     let running = world.hosts[target].node.as_ref().map(|node| node.identity().clone());
     known.map(|member| member.record.identity.clone()) == running
-}
-
-/// How long a host has run since `from`, excluding pauses.
-fn awake_between(world: &World, host: usize, from: Nanos) -> Nanos {
-    let paused: Nanos = world.observers.pauses[host]
-        .iter()
-        .map(|&(start, end)| end.min(world.now).saturating_sub(start.max(from)))
-        .sum();
-    (world.now - from).saturating_sub(paused)
 }
 
 /// L2 and L4: every running node knows and trusts all running nodes, has their newest records, and

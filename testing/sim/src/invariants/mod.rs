@@ -11,6 +11,7 @@ pub mod event_order;
 pub mod forgotten;
 pub mod large_clusters;
 pub mod leases;
+pub mod levels;
 pub mod liveness;
 pub mod membership;
 #[cfg(feature = "lasting")]
@@ -32,6 +33,7 @@ use self::event_order::SameOrder;
 use self::forgotten::ForgottenStayOut;
 use self::large_clusters::SuspectedByObservers;
 use self::leases::NoTwoInQuorum;
+use self::levels::Levels;
 use self::membership::{HonestOpinions, OwnPause, OwnerWrites};
 use self::state::{CopiesWereStates, LeaversHandOver};
 use self::suspensions::SuspectedByMajority;
@@ -59,6 +61,7 @@ pub struct Checks {
     copies_were_states: CopiesWereStates,
     leavers_hand_over: LeaversHandOver,
     no_false_spare_voter: NoFalseSpareVoter,
+    levels: Levels,
 }
 
 impl Checks {
@@ -80,6 +83,7 @@ impl Checks {
             copies_were_states: CopiesWereStates::default(),
             leavers_hand_over: LeaversHandOver::default(),
             no_false_spare_voter: NoFalseSpareVoter::default(),
+            levels: Levels::default(),
         }
     }
 }
@@ -103,6 +107,7 @@ impl Check for Checks {
             &mut self.copies_were_states,
             &mut self.leavers_hand_over,
             &mut self.no_false_spare_voter,
+            &mut self.levels,
         ];
         CommandsAreAlone.after(world, host, events)?;
         all.into_iter().try_for_each(|check| check.after(world, host, events))

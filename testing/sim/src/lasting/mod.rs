@@ -4,6 +4,7 @@
 //! when the cluster has recovered from the schedule, with whatever that has left of it: dead
 //! members, other voters, new addresses. All other checkers go on running.
 
+mod levels;
 pub mod pools;
 
 use gossip::state::Batch;
@@ -36,13 +37,17 @@ pub enum LastingFault {
     /// All hosts restart while their seeds' name gives each only a few of them. They are one
     /// cluster soon after the name is complete.
     LaggingName,
+    /// One member crashes. Its suspicion level rises in time on all others.
+    Crash,
+    /// One member accuses healthy neighbours. That raises no level elsewhere.
+    BadObserver,
 }
 
 /// With fewer members, none can be a bridge or a witness.
 const MEMBERS_MIN: usize = 3;
 
 impl LastingFault {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 10] = [
         Self::PartialLinks,
         Self::Flapping,
         Self::NarrowPath,
@@ -51,6 +56,8 @@ impl LastingFault {
         Self::IdleSubnet,
         Self::Stalls,
         Self::OneLink,
+        Self::Crash,
+        Self::BadObserver,
     ];
 
     /// The fault that follows the schedule of this seed, if any. The modulus is a prime that no
@@ -75,6 +82,8 @@ impl LastingFault {
             Self::IdleSubnet => Stage::new(run, seed)?.idle_subnet().map(drop),
             Self::Flapping => Stage::new(run, seed)?.flapping().map(drop),
             Self::Stalls => Stage::new(run, seed)?.stalls().map(drop),
+            Self::Crash => levels::crash(run, sick, &others),
+            Self::BadObserver => levels::bad_observer(run, sick, &others),
             Self::NarrowPath => narrow_path(run, sick, others, &mut rng),
             Self::LaggingName => {
                 others.push(sick);

@@ -1,6 +1,10 @@
 //! What is recorded about a run, for checkers, tests and measurements. None of it affects the run.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
+
+use gossip::Config;
+use gossip::wire::{Head, InstanceId, decode};
 
 use super::World;
 use crate::Nanos;
@@ -22,6 +26,8 @@ pub struct Observers {
     pub records_heartbeats: bool,
     /// The heartbeats that each host has received from each other.
     heard: Vec<Vec<Heard>>,
+    /// When each host last read a datagram of a process, or its reply through a relay.
+    signs: BTreeMap<(usize, InstanceId), Nanos>,
 }
 
 /// When the newest heartbeat from another host arrived, and when it was sent; and when the first
@@ -42,6 +48,19 @@ impl Observers {
             pauses: vec![Vec::new(); hosts],
             records_heartbeats: true,
             heard: vec![Vec::new(); hosts],
+            signs: BTreeMap::new(),
+        }
+    }
+
+    /// Records a datagram that a host has read.
+    pub(super) fn record_sign(&mut self, config: &Config, host: usize, bytes: &[u8], now: Nanos) {
+        if self.records_heartbeats
+            && let Ok(frame) = decode(config, bytes, &mut Vec::new())
+        {
+            self.signs.insert((host, frame.from), now);
+            if let Head::Alive { life: replier, .. } = frame.head {
+                self.signs.insert((host, replier), now);
+            }
         }
     }
 }
@@ -81,6 +100,20 @@ impl World {
                 *heard = Heard { at: self.now, sent: packet.sent, first };
             }
         }
+    }
+
+    /// When a host last had a sign that a process runs; zero if it never had one.
+    pub fn last_sign(&self, host: usize, of: InstanceId) -> Nanos {
+        self.observers.signs.get(&(host, of)).copied().unwrap_or_default()
+    }
+
+    /// How long a host has run since `from`, excluding pauses.
+    pub fn awake_since(&self, host: usize, from: Nanos) -> Nanos {
+        let paused: Nanos = self.observers.pauses[host]
+            .iter()
+            .map(|&(start, end)| end.min(self.now).saturating_sub(start.max(from)))
+            .sum();
+        (self.now - from).saturating_sub(paused)
     }
 
     /// When one host last got a fresh heartbeat from another; zero if it never did.

@@ -30,6 +30,7 @@ mod lasting;
 mod lease_fairness;
 mod lease_order;
 mod lease_traffic;
+mod levels;
 mod link_memory;
 mod local_verdicts;
 mod lone_founder;

@@ -303,10 +303,21 @@ impl ReachabilityTracker {
     }
 
     fn set_needs_reply(&mut self, cx: &mut Context, key: Key, needs_reply: bool) {
-        if self.table.get(&key).is_some_and(|entry| entry.needs_reply) != needs_reply {
+        if self.needs_reply(key) != needs_reply {
             self.table.entry(key).or_default().needs_reply = needs_reply;
             cx.note_change();
         }
+    }
+
+    /// Whether a member was suspected or not reached, and has not answered since.
+    pub(crate) fn needs_reply(&self, key: Key) -> bool {
+        self.table.get(&key).is_some_and(|entry| entry.needs_reply)
+    }
+
+    /// Whether a member answers the test of its link, or a relay has reached it lately.
+    pub(crate) fn has_answered(&self, key: Key) -> bool {
+        let entry = self.table.get(&key);
+        entry.is_some_and(|it| it.is_reached() || it.was_relayed(self.tick, FRESH_INTERVALS))
     }
 
     pub(crate) fn status(

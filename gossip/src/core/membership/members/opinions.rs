@@ -37,7 +37,7 @@ impl Members {
     }
 
     /// Whether a doubt concerns the current incarnation of a member, reachable or not.
-    pub(super) fn is_current(&self, doubt: &Doubt) -> bool {
+    pub(crate) fn is_current(&self, doubt: &Doubt) -> bool {
         self.listed(doubt.target).is_some_and(|slot| slot.incarnation() == doubt.incarnation)
     }
 

@@ -130,6 +130,11 @@ impl Peer {
         self.opinion() == Opinion::Trust
     }
 
+    /// Whether this node suspects the peer, for silence or another reason.
+    pub(crate) fn is_suspected(&self) -> bool {
+        self.judgement.stated() == Opinion::Suspect
+    }
+
     /// Whether this node publishes a doubt about the peer.
     pub(super) fn is_doubted(&self) -> bool {
         self.neighbour && self.judgement.is_published() && self.judgement.stated() != Opinion::Trust
@@ -187,19 +192,19 @@ impl Peer {
     /// Whether the peer has sent neither a heartbeat nor a reply to a probe for `length`, announced
     /// pauses aside.
     pub(super) fn is_silent(&self, now: Duration, length: Duration) -> bool {
-        now >= self.silence.since(now).max(self.last_reply()) + length
+        now >= self.silence.since(now).max(self.replied_at().unwrap_or_default()) + length
     }
 
     /// When the peer is next due: one interval after the end of its skip or after its last reply,
     /// whichever is later.
     pub(super) fn next_due(&self) -> Duration {
-        self.silence.reaches(Duration::ZERO).max(self.last_reply())
+        self.silence.reaches(Duration::ZERO).max(self.replied_at().unwrap_or_default())
             + self.silence.detector.interval()
     }
 
-    /// When the peer last replied to a probe in its current silence. Zero if it has not.
-    fn last_reply(&self) -> Duration {
-        self.probes.as_ref().and_then(ProbeRounds::answered).unwrap_or_default()
+    /// When the peer last replied to a probe in its current silence.
+    pub(crate) fn replied_at(&self) -> Option<Duration> {
+        self.probes.as_ref().and_then(ProbeRounds::answered)
     }
 
     /// The lateness of a heartbeat or reply. Zero if the peer is suspected or pausing, since it

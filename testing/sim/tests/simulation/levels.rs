@@ -1,0 +1,164 @@
+//! Suspicion levels under single faults, and the mutants of their checkers.
+
+use gossip::member::LevelSource;
+use gossip::{Event, Opinion};
+use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::invariants::levels::{THRESHOLD, level};
+use gossip_sim::lasting::LastingFault;
+use gossip_sim::mutants::LevelBug;
+use gossip_sim::network::Rule;
+use gossip_sim::run::{Failure, Run};
+use gossip_sim::world::{Step, World};
+use gossip_sim::{MS, Nanos, SECOND};
+
+fn cluster(hosts: usize, voters: usize) -> Scenario {
+    Scenario { full_mesh_max: 16, ..Scenario::calm(3, hosts, 100).voters(voters) }
+}
+
+fn started(scenario: &Scenario) -> Result<Run<'_>, Failure> {
+    let mut run = Run::new(scenario, false, &|_| {});
+    run.run_for(20 * SECOND)?;
+    Ok(run)
+}
+
+fn value(run: &Run<'_>, host: usize, target: usize) -> f64 {
+    level(&run.world, host, target).expect("a level").value
+}
+
+#[test]
+fn a_crash_raises_the_level_in_time_and_a_bad_observer_raises_none() -> Result<(), Failure> {
+    for (hosts, voters) in [(3, 3), (5, 0), (24, 0), (24, 3)] {
+        for refuses in [false, true] {
+            let scenario = Scenario { refuses, ..cluster(hosts, voters) };
+            let run = started(&scenario)?;
+            for seed in 1..3 {
+                LastingFault::Crash.play(&mut run.clone(), seed)?;
+            }
+            LastingFault::BadObserver.play(&mut run.clone(), 1)?;
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn each_rule_catches_its_mutant() -> Result<(), Failure> {
+    let scenario = cluster(24, 3);
+    let sound = started(&scenario)?;
+    for (bug, fault, rule) in [
+        (LevelBug::EndsWithDetector, LastingFault::Crash, "accrues: the level falls"),
+        (LevelBug::StopsRising, LastingFault::Crash, "accrues"),
+        (LevelBug::IgnoresVerdicts, LastingFault::Crash, "agrees"),
+        (LevelBug::BelievesOneObserver, LastingFault::BadObserver, "lowered"),
+    ] {
+        let mut run = sound.clone();
+        run.world.mutants.levels = Some(bug);
+        let what = fault.play(&mut run, 1).err().map(|it| it.what).unwrap_or_default();
+        assert!(what.starts_with(rule), "{bug:?}: {what}");
+    }
+    Ok(())
+}
+
+#[test]
+fn only_the_levels_of_neighbours_are_measured() -> Result<(), Failure> {
+    let scenario = cluster(24, 0);
+    let world = started(&scenario)?.world;
+    let (node, now) = (world.hosts[0].node.as_ref().expect("runs"), world.hosts[0].now(world.now));
+    let (levels, detectors) = (node.suspicion_levels(now.boot), node.detectors(now.boot));
+    assert!(levels.len() == 23 && detectors.len() < 23);
+    for (id, level) in levels {
+        match detectors.contains_key(&id) {
+            true => assert_eq!(level.source, LevelSource::Detector),
+            false => assert_eq!((level.source, level.value), (LevelSource::Reports, 0.0)),
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn neither_an_own_nor_an_announced_pause_counts() -> Result<(), Failure> {
+    let scenario = cluster(5, 0);
+    let mut run = started(&scenario)?;
+    run.begin(Fault::Kill(4))?;
+    run.run_for(5 * SECOND)?;
+    let before = value(&run, 0, 4);
+    let length = std::time::Duration::from_secs(10);
+    assert!(run.world.command(0, |node, now| node.announce_pause(now, length).is_ok()));
+    // The checkers do not see a command.
+    run.unchecked = true;
+    let pause = run.begin(Fault::Pause(0))?;
+    run.run_for(9 * SECOND)?;
+    assert_eq!(value(&run, 1, 0), 0.0);
+    run.run_for(6 * SECOND)?;
+    assert!(value(&run, 1, 0) > 8.0);
+
+    // A query may come before the node has noticed its pause.
+    assert!(value(&run, 0, 1) < THRESHOLD && value(&run, 0, 4) < before + 0.2);
+    run.end(&pause)?;
+    assert!(value(&run, 0, 1) < THRESHOLD && (before..before + 0.2).contains(&value(&run, 0, 4)));
+    Ok(())
+}
+
+#[test]
+fn a_member_behind_a_cut_link_stays_low() -> Result<(), Failure> {
+    let scenario = cluster(5, 0);
+    let mut run = started(&scenario)?;
+    run.begin(Fault::Net(Rule::OneWay(vec![4], vec![0])))?;
+    for _ in 0..1000 {
+        run.run_for(30 * MS)?;
+        assert!(value(&run, 0, 4) < THRESHOLD);
+    }
+    Ok(())
+}
+
+#[test]
+fn a_level_outlasts_the_rejoin_of_its_observer() -> Result<(), Failure> {
+    for voters in [0, 3] {
+        let scenario = cluster(6, voters);
+        let mut run = started(&scenario)?;
+        run.begin(Fault::Kill(5))?;
+        run.run_for(5 * SECOND)?;
+        let before = value(&run, 4, 5);
+        let incarnation = run.world.hosts[4].node.as_ref().expect("runs").identity().incarnation;
+        run.world.rejoin(4, incarnation.next());
+        run.world.drain(4);
+        assert_eq!(value(&run, 4, 5), before);
+        run.run_for(5 * SECOND)?;
+        assert!(value(&run, 4, 5) > before + 4.9);
+    }
+    Ok(())
+}
+
+/// The observers whose trust in `n5` the node `n0` reports within this time.
+fn trusting(world: &mut World, length: Nanos) -> Vec<String> {
+    let (until, mut observers) = (world.now + length, Vec::new());
+    while let Some(step) = world.step(until) {
+        let Step::Host(0, events) = step else { continue };
+        for event in events {
+            if let Event::Opinion { observer, target, opinion: Opinion::Trust, .. } = event
+                && target.as_str() == "n5"
+            {
+                observers.push(observer.to_string());
+            }
+        }
+    }
+    observers.sort();
+    observers
+}
+
+#[test]
+fn withdrawn_doubts_are_trust_only_once_the_member_is_back() -> Result<(), Failure> {
+    let scenario = cluster(6, 0);
+    let mut run = started(&scenario)?;
+    let cut = run.begin(Fault::Net(Rule::Partition(vec![5])))?;
+    assert_eq!(trusting(&mut run.world, 20 * SECOND), [""; 0]);
+    run.end(&cut)?;
+    assert_eq!(trusting(&mut run.world, 5 * SECOND), ["n0", "n1", "n2", "n3", "n4"]);
+
+    // This node learns of the verdict after the others have withdrawn their doubts.
+    let scenario = Scenario { refuses: true, ..cluster(6, 3) };
+    let mut run = started(&scenario)?;
+    run.begin(Fault::SlowDisk(0, 500 * MS))?;
+    run.begin(Fault::Kill(5))?;
+    assert_eq!(trusting(&mut run.world, 20 * SECOND), [""; 0]);
+    Ok(())
+}
