@@ -177,7 +177,7 @@ pub enum Fault {
     /// Only arrival times, and no interval was given.
     #[error(
         "the only times are those of arrival, in `{column}`; say how far apart heartbeats were \
-         sent, such as --interval 100ms"
+         sent with --interval"
     )]
     IntervalNeeded {
         /// The name of the column in the file.
@@ -269,7 +269,8 @@ pub enum Fault {
     /// Round trips without timestamps, and no interval was given.
     #[error(
         "`{found}` has a round trip, but no timestamp that shows the interval; say how far apart \
-         the probes were sent, such as --interval 1s, which is the default of ping"
+         the probes were sent, such as --interval 1s, which is the default of ping, or record with \
+         `ping -D` (on macOS, `ping --apple-time`)"
     )]
     NoSendTimes {
         /// The first reply, shortened.
@@ -289,7 +290,7 @@ pub enum Fault {
     /// Times beside round trips that could be in any unit.
     #[error(
         "{column} is `{found}`, a time in no stated unit; say about how far apart the round trips \
-         were measured, such as --interval 1s, or put the unit into the name, as in time_s"
+         were measured with --interval, or put the unit into the name, as in time_s"
     )]
     TimeUnitNeeded {
         /// The name of the column in the file.
@@ -307,6 +308,44 @@ pub enum Fault {
         number: usize,
         /// The row, shortened.
         row: String,
+    },
+    /// A column without a known meaning that seems to tell several hosts apart.
+    #[error(
+        "`{column}` is not used, but seems to name several hosts ({found}); name it `host` in the \
+         header row, or delete it if all rows are about one link"
+    )]
+    UnusedHosts {
+        /// The name of the column in the file.
+        column: String,
+        /// Some of the names, quoted.
+        found: String,
+    },
+    /// A column without a known meaning that names a failure beside a reply.
+    #[error(
+        "`{column}` is not used, but says `{found}` in a row that would count as a reply; name it \
+         `status` in the header row if it marks failures, or else delete it"
+    )]
+    UnusedFailure {
+        /// The name of the column in the file.
+        column: String,
+        /// The cell, shortened.
+        found: String,
+    },
+    /// A file that is read if options are added.
+    #[error("{cause}. The file is read with `{options}`, if that is right")]
+    OptionsNeeded {
+        /// What the file does not say.
+        cause: Box<Fault>,
+        /// Options that have been tried.
+        options: String,
+    },
+    /// Too short a recording to judge.
+    #[error("only {found} heartbeats arrive, and {needed} are needed; record for longer")]
+    TooFew {
+        /// The most arrivals of any host.
+        found: usize,
+        /// The least that are enough.
+        needed: usize,
     },
     /// Timestamps that go back.
     #[error(

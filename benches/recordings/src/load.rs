@@ -9,7 +9,7 @@ use crate::hints::Hints;
 use crate::records::Contents;
 use crate::text::{FILE_MIB_MAX, check_size};
 use crate::trace::{Recording, Trace};
-use crate::{formats, series};
+use crate::{formats, options, series};
 
 /// Reads one recording for each host of a file that replied. There is at least one. If the file has
 /// several hosts, the name of each trace ends with its host.
@@ -18,9 +18,11 @@ use crate::{formats, series};
 ///
 /// [`TraceError`] names the file, the line and what to do.
 pub fn recordings(path: &Path, hints: &Hints) -> Result<Vec<Recording>, TraceError> {
-    contents(path, hints)
-        .and_then(|contents| series::recordings(contents, &name_of(path), hints))
-        .map_err(|error| in_file(error, path))
+    let read = |hints: &Hints| series::recordings(contents(path, hints)?, &name_of(path), hints);
+    read(hints).map_err(|refusal| {
+        // A pipe cannot be read again.
+        in_file(if path.is_file() { options::checked(refusal, hints, read) } else { refusal }, path)
+    })
 }
 
 /// Reads a file that is about one host.

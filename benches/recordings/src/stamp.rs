@@ -138,15 +138,16 @@ fn take_time(word: &mut &str, follows_date: bool) -> Option<i64> {
     Some(whole.as_secs() * SECOND_NS + Style::of(fraction).scaled(fraction, SECOND_NS).unwrap_or(0))
 }
 
-/// Takes `AM`, `PM` and a zone that follow a time of day. Returns the time, and whether it is UTC.
+/// Takes `AM`, `p.m.` and a zone that follow a time of day. Returns the time, and whether it is UTC.
 fn take_suffixes(mut ns: i64, words: &mut [&str]) -> (i64, bool) {
     let noon_ns = DAY_NS / 2;
     let mut is_utc = false;
     for word in words.iter_mut().take(3) {
         let (suffix, rest) = word.split_once(',').unwrap_or((word, ""));
-        if suffix.eq_ignore_ascii_case("am") {
+        let letters = || suffix.bytes().filter(|c| *c != b'.').map(|c| c.to_ascii_lowercase());
+        if letters().eq(*b"am") {
             ns %= noon_ns;
-        } else if suffix.eq_ignore_ascii_case("pm") {
+        } else if letters().eq(*b"pm") {
             ns = ns % noon_ns + noon_ns;
         } else if let Some(offset_s) = offset_s(suffix) {
             ns -= offset_s * SECOND_NS;

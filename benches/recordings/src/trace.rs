@@ -3,6 +3,9 @@
 use crate::calendar::Calendar;
 use crate::readable::{grouped, seconds};
 
+/// The least number of arrivals from which a recording can be judged.
+pub const ARRIVALS_MIN: usize = 50;
+
 /// Where the timing of a trace comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Nature {

@@ -1,9 +1,10 @@
 //! Reads a log whose lines have a timestamp, and say "up" or "down" or stand for a heartbeat.
 
 use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
 
 use super::reader::{Reader, check_outcomes};
-use super::words::{is_among, is_up, names_failure};
+use super::words::{BEFORE_HOST, is_among, is_up, names_failure};
 use crate::error::ParseError;
 use crate::number::{is_number, leading};
 use crate::readable::quoted;
@@ -47,7 +48,7 @@ impl<'a> Event<'a> {
                 event.is_up = Some(is_up && event.is_up != Some(false));
             } else if is_among(word, &NEGATIONS) {
                 is_negated = true;
-            } else if is_among(key, &["from", "host", "peer", "node"])
+            } else if is_among(key, &BEFORE_HOST)
                 && !is_among(word, &["is", "host", "peer", "node"])
             {
                 // A sender's port may change.
@@ -58,8 +59,7 @@ impl<'a> Event<'a> {
             } else if is_among(key, &["seq", "sequence", "seqno"]) {
                 event.number = leading(word);
             } else {
-                let is_value = is_number(word.trim_end_matches(char::is_alphabetic));
-                event.message.push(if is_value { "#" } else { word });
+                event.message.push(if is_value(word) { "#" } else { word });
             }
             key = word;
         }
@@ -81,6 +81,13 @@ impl<'a> Event<'a> {
             && !has_failed
             && !self.has(&["send", "sent", "sending"])
     }
+}
+
+/// Whether a word is like `20ms` or `0.3/1.2/2.5`. An address can look like a number with thousands
+/// separators.
+fn is_value(word: &str) -> bool {
+    word.trim_end_matches(char::is_alphabetic).split('/').all(is_number)
+        && word.parse::<Ipv4Addr>().is_err()
 }
 
 /// How the lines of a log are read.
@@ -109,10 +116,12 @@ impl Events {
         for event in &events {
             *counts.entry(&event.message).or_insert(0) += 1;
         }
+        // In a log of outcomes, each host may have a message of its own.
+        let recurring: usize = counts.values().filter(|count| has_outcomes && **count > 1).sum();
         let (message, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
         let mut usual = events.iter().filter(|event| event.message == *message);
         // In any log, a few lines have one of the words.
-        (count * 20 >= sample.len()).then(|| Self {
+        (count * 20 >= sample.len() || recurring * 2 > sample.len()).then(|| Self {
             has_outcomes,
             message: message.join(" "),
             names_hosts: has_outcomes && count * 4 < events.len() * 3,

@@ -21,11 +21,13 @@ pub(crate) trait Reader {
 /// Rejects outcomes that always alternate: they list the changes of a link, and not its checks.
 pub(crate) fn check_outcomes(contents: &Contents) -> Result<(), ParseError> {
     let differ = |pair: &[Record]| pair[0].delay_ns != pair[1].delay_ns;
-    for host in &contents.hosts {
-        if host.records.len() > 3 && host.records.windows(2).all(differ) {
-            let what = "a list of the changes between up and down";
-            return Err(Fault::Unsupported { what }.at(host.records[0].line));
-        }
+    // The few checks of a short host may alternate by chance.
+    if let Some(host) = contents.hosts.iter().max_by_key(|host| host.records.len())
+        && host.records.len() > 3
+        && host.records.windows(2).all(differ)
+    {
+        let what = "a list of the changes between up and down";
+        return Err(Fault::Unsupported { what }.at(host.records[0].line));
     }
     Ok(())
 }

@@ -35,6 +35,9 @@ const DOWN: [&str; 14] = [
     "false",
 ];
 
+/// In a log, the word after one of these is a host.
+pub(crate) const BEFORE_HOST: [&str; 4] = ["from", "host", "peer", "node"];
+
 /// Whether `text` is one of `words`, in either case.
 pub(crate) fn is_among(text: &str, words: &[&str]) -> bool {
     words.iter().any(|word| text.eq_ignore_ascii_case(word))

@@ -16,7 +16,7 @@ use crate::notes::Notes;
 use crate::number::is_unix_time;
 use crate::readable::quoted;
 use crate::records::{Contents, HEARTBEATS_MAX, Host, Numbers, Timing};
-use crate::trace::{Nature, Recording, Trace};
+use crate::trace::{ARRIVALS_MIN, Nature, Recording, Trace};
 
 /// A recording for each host that replied. There is at least one.
 pub(crate) fn recordings(
@@ -38,6 +38,15 @@ pub(crate) fn recordings(
     }
     let what = format!("hosts left out, as they never replied ({})", quoted(&silent.join(", ")));
     contents.notes.count(&what, silent.len());
+    let is_short = |host: &Host| {
+        host.records.iter().filter(|record| record.delay_ns.is_some()).count() < ARRIVALS_MIN
+    };
+    if !hosts.iter().all(is_short) {
+        let short = Vec::from_iter(hosts.extract_if(.., |it| is_short(it)).map(|host| host.name));
+        let names = quoted(&short.join(", "));
+        let what = format!("hosts left out, with fewer than {ARRIVALS_MIN} replies ({names})");
+        contents.notes.count(&what, short.len());
+    }
     let mut recordings: Vec<Recording> = Vec::new();
     for host in hosts {
         let mut name = name.to_owned();

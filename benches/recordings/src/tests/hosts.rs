@@ -65,3 +65,72 @@ fn a_loss_without_a_host_is_not_guessed() {
     let text = "time_s,host,rtt_ms\n0,db,5\n0,web,5\n1,,\n";
     assert_refused(text, &hints(0, None), 4, "does not say which of the hosts");
 }
+
+/// A file with this header, and a row for each of 120 seconds and each host.
+fn file(header: &str, hosts: usize, row: impl Fn(&str, usize, usize) -> String) -> String {
+    let rows = (0..120 * hosts).map(|at| {
+        let second = at / hosts;
+        row(&format!("2026-03-01 12:{:02}:{:02}", second / 60, second % 60), at % hosts, second)
+            + "\n"
+    });
+    header.to_owned() + &rows.collect::<String>()
+}
+
+fn lengths(text: &str) -> Vec<usize> {
+    let all = read_all(text.as_bytes(), &hints(1_000, None)).expect(&text[..100]);
+    all.iter().map(|one| one.trace.rows.len()).collect()
+}
+
+#[test]
+fn a_host_may_be_a_number() {
+    for (header, row) in [
+        ("timestamp,peer,rtt_ms\n", ",@,5"),
+        ("timestamp,node_id,rtt_ms\n", ",@,5"),
+        ("timestamp,host,status\n", ",@,up"),
+        ("", " heartbeat from @"),
+        ("", " heartbeat from @ seq #"),
+        ("", " node @ up"),
+        ("", " peer=@ is up"),
+        ("", " PING 192.168.100.10@ OK - 0.#/1.#/2.5"),
+    ] {
+        let text = file(header, 3, |time, host, second| {
+            time.to_owned() + &row.replace('@', &host.to_string()).replace('#', &second.to_string())
+        });
+        assert_eq!(lengths(&text), [120; 3], "{row}");
+    }
+}
+
+#[test]
+fn a_log_of_outcomes_may_have_many_hosts() {
+    let text = file("", 200, |time, host, _| format!("{time} - PING 192.0.2.{host} OK"));
+    assert_eq!(lengths(&text), [120; 200]);
+}
+
+#[test]
+fn a_short_host_is_left_out() {
+    let text = file("timestamp,host,rtt_ms\n", 2, |time, host, _| format!("{time},n{host},5"));
+    assert_eq!(lengths(&(text + "2026-03-01 12:02:00,late,5\n")), [120; 2]);
+}
+
+#[test]
+fn an_unused_column_refuses_a_table_only_if_it_names_hosts_or_failures() {
+    // The column has its second value in one row of `period`.
+    for (values, period, refusal) in [
+        (["a.example", "b.example"], 30, Some("hosts (`a.example`, `b.example`)")),
+        (["db", "web"], 2, Some("hosts (`db`, `web`)")),
+        (["True", "False"], 30, Some("says `False`")),
+        (["", "request timed out"], 30, Some("says `request timed out`")),
+        (["LTE", "NR"], 30, None),
+        (["False", "True"], 30, None),
+        (["upload", "download"], 30, None),
+        (["a.csv", "b.csv"], 30, None),
+    ] {
+        let text = file("timestamp,other,rtt_ms\n", 1, |time, _, second| {
+            format!("{time},{},5", values[usize::from(second % period == 1)])
+        });
+        match refusal {
+            Some(refusal) => assert_refused(&text, &hints(0, None), 3, refusal),
+            None => assert_eq!(lengths(&text), [120]),
+        }
+    }
+}

@@ -6,6 +6,7 @@ mod fuzz;
 mod gaps;
 mod hosts;
 mod logs;
+mod options;
 mod round_trips;
 mod tcpdump;
 
@@ -335,7 +336,7 @@ fn arrivals_alone_need_an_interval() {
     let numbered = format!("Nr;Time (µs)\n{}", arrivals.collect::<String>());
     assert_eq!(read(numbered.as_bytes(), &hints).unwrap().0.len(), rows().len());
     let refused = |hints: Hints| read(lines("arrival\n").as_bytes(), &hints).unwrap_err();
-    assert!(refused(Hints { interval: None, ..hints }).1.contains("such as --interval 100ms"));
+    assert!(refused(Hints { interval: None, ..hints }).1.contains("sent with --interval"));
     assert!(refused(Hints { unit: None, ..hints }).1.contains("give --unit ns, us, ms or s"));
     let wrong = Hints { interval: Some(Duration::from_secs(1)), ..hints };
     assert!(
@@ -515,7 +516,7 @@ fn totals_are_skipped_only_below_a_table() {
 fn unused_columns_and_unknown_outcomes_are_reported() {
     for (text, remark) in [
         ("seq,send_ms,recv_ms,crc\n0,0,5,a\n1,10,15,b\n", "columns not used: crc"),
-        ("seq rtt_ms note\n0 5 a\n1 6 failed\n", "names a failure: 1, first line 3"),
+        ("seq rtt_ms note\n0 5 a\n1 6 deferred\n", "names a failure: 1, first line 3"),
         ("1772366400,5ms,a\n1772366401,6ms,b\n", "columns not used: column 3"),
         ("seq,rtt_ms,status\n0,5,503\n1,6,503\n", "outcome `503`, read as replies: 2"),
         ("seq,rtt_ms\n0,5\n1,deferred\n", "read as a loss: 1, first line 3"),

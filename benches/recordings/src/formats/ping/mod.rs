@@ -249,7 +249,8 @@ impl Reader for Ping {
             && replies == 0
         {
             let advice = "is no reply with a round-trip time, nor is any other line; record with \
-                          `LC_ALL=C ping -D`, to a host that answers";
+                          `LC_ALL=C ping -D` (on macOS, `ping --apple-time`), \
+                          to a host that answers";
             return Err(Fault::PingReply { found, advice }.at(line));
         }
         contents.notes.count("damaged lines, whose probes may count as lost", self.unusable);

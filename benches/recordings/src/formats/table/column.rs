@@ -1,7 +1,9 @@
 //! What the name and the first values of a column show.
 
+use std::collections::BTreeSet;
+
 use super::cell::Cell;
-use super::names::{RECEIVED, RTT, RTT_CLEAR, SENT, is_filler, unit, words};
+use super::names::{HOST, RECEIVED, RTT, RTT_CLEAR, SENT, is_filler, unit, words};
 use crate::error::Fault;
 use crate::number::{Style, Unit, is_number};
 use crate::readable::quoted;
@@ -71,6 +73,17 @@ impl Candidate<'_> {
 
     pub(crate) fn is_numeric(&self) -> bool {
         self.most(|cell| Cell::parse(cell).number().is_some_and(is_number))
+    }
+
+    /// Whether it has a name such as `peer` or `node_id`, and recurring numbers. `dst_port` and
+    /// `server_time` hold other numbers.
+    pub(crate) fn numbers_hosts(&self) -> bool {
+        let fits =
+            |word: &str| HOST.contains(&word) || ["id", "no", "nr", "number"].contains(&word);
+        self.rank(&HOST).is_some()
+            && self.words.iter().all(|word| fits(word))
+            && self.is_numeric()
+            && 2 * BTreeSet::from_iter(&self.cells).len() <= self.cells.len()
     }
 
     /// Whether it holds times of day or Unix timestamps.

@@ -8,7 +8,7 @@ use super::names::{
 };
 use super::separator::Separator;
 use crate::formats::reader::HEADER_LINES_MAX;
-use crate::formats::words::is_up;
+use crate::formats::words::{BEFORE_HOST, is_among, is_up};
 use crate::number::is_number;
 use crate::records::Stamped;
 use crate::stamp::Stamp;
@@ -113,11 +113,22 @@ impl Layout {
         // A decimal comma is more likely than a semicolon within a cell.
         let has_semicolons = rows.iter().take(5).all(|text| text.contains(';'));
         // The day and the year of `Mar 1 12:00:00 2026` are no columns.
-        let has_values =
-            |text: &&str| Stamp::split(text).is_none_or(|(_, rest)| rest.into_iter().any(is_value));
+        // Nor is `192.168.100.100` a number with grouped digits.
+        let is_measured = |word: &str| is_value(word) && word.parse::<std::net::IpAddr>().is_err();
+        let has_values = |text: &&str| {
+            Stamp::split(text).is_none_or(|(_, rest)| rest.into_iter().any(is_measured))
+        };
+        // The number in `heartbeat from 2` is a host, and no round trip.
+        let numbers_host = |text: &&str| {
+            let words = Vec::from_iter(text.split_whitespace());
+            words.windows(2).any(|it| is_among(it[0], &BEFORE_HOST) && it[1].parse::<u64>().is_ok())
+        };
         let may_separate = |separator: &Separator| match separator {
             Separator::Mark(',') => !has_semicolons,
-            Separator::Space => header.is_some() || rows.iter().take(20).any(has_values),
+            Separator::Space => {
+                header.is_some()
+                    || rows.iter().take(20).any(|text| has_values(text) && !numbers_host(text))
+            }
             Separator::None => {
                 !header.is_some_and(|(_, text)| has_marks(text.trim_end_matches(',')))
             }
@@ -153,9 +164,13 @@ impl Layout {
         let others = || all.iter().filter(|one| is_other(one));
         let seq = match kind {
             Kind::Arrivals => only_named(all, &SEQ).filter(|one| is_other(one)),
-            _ => by_name(all, &SEQ, |one| is_other(one) && one.is_counter()).or_else(|| {
-                others().find(|one| one.words.is_empty() && one.is_counter() && !one.is_clock())
-            }),
+            _ => {
+                by_name(all, &SEQ, |one| is_other(one) && one.is_counter() && !one.numbers_hosts())
+                    .or_else(|| {
+                        others()
+                            .find(|one| one.words.is_empty() && one.is_counter() && !one.is_clock())
+                    })
+            }
         };
         let is_free = |one: &&Candidate<'_>| seq.is_none_or(|seq| seq.column != one.column);
         let is_time = |one: &&Candidate<'_>| {
@@ -188,6 +203,7 @@ impl Layout {
                     && !cell.contains([' ', '=']))
         };
         let host = by_name(all, &HOST, is_host)
+            .or_else(|| by_name(all, &HOST, |one| is_other(one) && one.numbers_hosts()))
             .or_else(|| others().find(|one| header.is_none() && is_host(one) && one.most(is_name)));
         let used = [time, date, seq, host, outcome.map(|(one, _)| one)];
         let is_used =

@@ -8,6 +8,7 @@ mod layout;
 mod names;
 mod notation;
 mod separator;
+mod unused;
 
 use std::collections::BTreeMap;
 
@@ -17,6 +18,7 @@ use self::layout::Kind;
 pub(crate) use self::layout::Layout;
 use self::notation::{Notation, Notations, RTT_WANTED};
 use self::separator::Separator;
+use self::unused::Unused;
 use super::reader::{Reader, check_outcomes};
 use super::words::{is_among, is_lost, is_up, names_failure};
 use crate::error::{Fault, ParseError};
@@ -42,6 +44,7 @@ pub(crate) struct Table {
     totals: Option<(u64, Fault)>,
     /// How many replies have each of the first few outcomes that are not understood.
     unknown_outcomes: BTreeMap<String, usize>,
+    unused: Vec<Unused>,
 }
 
 impl Table {
@@ -68,7 +71,15 @@ impl Table {
             doubts::check_other_columns(&layout, &rows)?;
         }
         let notations = Notations::detect(&layout, &rows, hints)?;
-        Ok(Self { layout, notations, header_end, totals: None, unknown_outcomes: BTreeMap::new() })
+        let unused = layout.unused.iter().cloned().map(Unused::new).collect();
+        Ok(Self {
+            layout,
+            notations,
+            header_end,
+            totals: None,
+            unknown_outcomes: BTreeMap::new(),
+            unused,
+        })
     }
 
     /// The record of a row, with the number that the file gives it.
@@ -193,6 +204,9 @@ impl Table {
             }
             return;
         }
+        for column in &mut self.unused {
+            column.read_reply(line, cells);
+        }
         if unused.iter().any(|column| names_failure(column.cell(cells))) {
             notes.line(
                 "rows read as arrivals, though an unused column names a failure",
@@ -277,6 +291,12 @@ impl Reader for Table {
         let layout = &self.layout;
         if layout.kind == Kind::Outcomes {
             check_outcomes(contents)?;
+        }
+        for column in &self.unused {
+            column.check_failures(layout)?;
+            if contents.hosts.len() == 1 {
+                column.check_hosts(layout)?;
+            }
         }
         let Contents { hosts, notes, last_line, .. } = contents;
         for host in hosts.iter_mut() {

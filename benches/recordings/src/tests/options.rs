@@ -1,0 +1,46 @@
+//! The options that a refusal names.
+
+use std::io::Cursor;
+
+use super::{read_all, refusal};
+use crate::{Hints, formats, options, series};
+
+fn refused(header: &str, count: u64, row: impl Fn(u64) -> String) -> String {
+    let text = format!("{header}\n") + &String::from_iter((0..count).map(|at| row(at) + "\n"));
+    let read = |hints: &Hints| {
+        series::recordings(formats::read(Cursor::new(text.clone()), hints)?, "link", hints)
+    };
+    let none = Hints::default();
+    refusal(options::checked(read(&none).unwrap_err(), &none, read)).1
+}
+
+#[test]
+fn all_options_are_named_at_once_with_values_that_work() {
+    let said = refused("rtt", 100, |at| (20 + at * 7 % 5).to_string());
+    assert!(said.contains("read with `--unit ms --interval 1s`"), "{said}");
+    let said = refused("recv_ms", 100, |at| (at * 250 + at % 3).to_string());
+    assert!(said.contains("read with `--interval 250ms`"), "{said}");
+}
+
+#[test]
+fn none_is_named_if_the_file_is_refused_anyway() {
+    let rtt = |at| if at == 70 { "2x0".into() } else { format!("{}", 20 + at * 7 % 5) };
+    let bursts = |at: u64| format!("{}", at / 5 * 3_000 + (at % 5).min(2) * 999 + at % 5);
+    for (said, cause) in [
+        (refused("rtt", 100, rtt), "`2x0`"),
+        (refused("rtt", 20, rtt), "record for longer"),
+        (refused("recv_ms", 100, bursts), "no steady interval"),
+    ] {
+        assert!(said.contains(cause) && !said.contains("--"), "{said}");
+    }
+}
+
+#[test]
+fn noon_with_dots_needs_none() {
+    for separator in [",", " "] {
+        let times = ["11:59:59 a.m.", "12:00:00 p.m.", "12:59:59 p.m.", "1:00:00 P.M."];
+        let text = String::from_iter(times.map(|time| format!("2026-03-01 {time}{separator}up\n")));
+        let rows = |text: &str| read_all(text.as_bytes(), &Hints::default()).unwrap().remove(0);
+        assert_eq!(rows(&text).trace.rows, rows(&text.replace('.', "")).trace.rows);
+    }
+}
