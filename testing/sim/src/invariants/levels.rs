@@ -10,6 +10,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use gossip::member::{BootId, LevelSource};
+use gossip::wire::InstanceId;
 use gossip::{Event, Member, Opinion, SuspicionLevel, Verdict};
 
 use super::check::Check;
@@ -47,10 +48,14 @@ pub struct Levels(BTreeMap<usize, Reader>);
 #[derive(Debug, Clone, Default)]
 struct Reader {
     process: Option<BootId>,
+    /// Its instance, and how often its host had started a node by then.
+    start: Option<(InstanceId, u64)>,
     revision: u64,
     read_at: Nanos,
     /// The levels that were at the threshold, by host.
     high: BTreeMap<usize, SuspicionLevel>,
+    /// The instance of each host that it has last listed.
+    instances: BTreeMap<usize, InstanceId>,
     /// The hosts that were running when their level last reached the threshold.
     mistaken: BTreeSet<usize>,
     /// Whether it has read any. The node of an earlier release has no levels.
@@ -67,9 +72,12 @@ impl Check for Levels {
             return Ok(());
         };
         let (reader, process) = (self.0.entry(host).or_default(), Some(node.identity().boot));
-        if reader.process != process {
+        let (instance, starts) = (node.identity().instance_id(), world.hosts[host].starts);
+        let has_taken_over = reader.start.is_some_and(|it| it.0 == instance && it.1 != starts);
+        if reader.process != process || has_taken_over {
             *reader = Reader { process, ..Reader::default() };
         }
+        reader.start = Some((instance, starts));
         if let Some(id) = world.hosts[host].suspicions.false_trust().filter(|_| reader.has_levels) {
             return Err(format!("trust: n{host} has reported trust in {id}, which is unreachable"));
         }
@@ -81,7 +89,12 @@ impl Check for Levels {
             let (member, verdict) = (node.member(id), node.verdict(id));
             let level = level(world, host, target);
             reader.has_levels |= level.is_some();
-            let reading = Reading { world, host, target, member, verdict, level };
+            if let Some(member) = &member {
+                reader.instances.insert(target, member.record.identity.instance_id());
+            }
+            let last_sign =
+                reader.instances.get(&target).map_or(0, |&of| world.last_sign(host, of));
+            let reading = Reading { world, host, target, member, verdict, level, last_sign };
             reading.check(reader).map_err(|rule| {
                 let (before, member) = (reader.high.get(&target), &reading.member);
                 format!("{rule}: n{host} reads {level:?} for {id}, after {before:?}; {member:?}")
@@ -110,6 +123,7 @@ struct Reading<'a> {
     member: Option<Member>,
     verdict: Verdict,
     level: Option<SuspicionLevel>,
+    last_sign: Nanos,
 }
 
 impl Reading<'_> {
@@ -148,12 +162,7 @@ impl Reading<'_> {
 
     /// Whether the target has crashed, and this node has had no sign of it since then.
     fn is_gone_since(&self, time: Nanos) -> bool {
-        self.world.hosts[self.target].node.is_none() && self.last_sign() < time
-    }
-
-    fn last_sign(&self) -> Nanos {
-        let instance = self.member.as_ref().map(|member| member.record.identity.instance_id());
-        instance.map_or(0, |instance| self.world.last_sign(self.host, instance))
+        self.world.hosts[self.target].node.is_none() && self.last_sign < time
     }
 
     fn has_failed(&self) -> bool {
@@ -170,7 +179,7 @@ impl Reading<'_> {
             || matches!(self.verdict, Verdict::Suspended { .. })
             || host.suspicions.is_unreachable(id);
         // A neighbour counts as heard while it is trusted, and probes take their time.
-        let since = self.last_sign().max(world.hosts[self.target].started);
+        let since = self.last_sign.max(world.hosts[self.target].started);
         let silence = world.awake_since(self.host, since);
         let is_unheard = silence > HEARD_INTERVALS * world.interval() + 5 * SECOND
             && member.opinion != Some(Opinion::Trust);
@@ -188,7 +197,9 @@ impl Reading<'_> {
 
     fn has_recovered(&self) -> bool {
         let world = self.world;
+        // Rule L2 sees to it that a suspension ends.
         self.runs()
+            && !matches!(self.verdict, Verdict::Suspended { .. })
             && world.now > world.faults.last_disturbance + RECOVERY_INTERVALS * world.interval()
             && world.faults.active == 0
             && world.network.rules.is_empty()

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use gossip::Config;
-use gossip::wire::{Head, InstanceId, decode};
+use gossip::wire::{Head, InstanceId, Item, More, decode};
 
 use super::World;
 use crate::Nanos;
@@ -52,10 +52,12 @@ impl Observers {
         }
     }
 
-    /// Records a datagram that a host has read.
+    /// Records a datagram that a host has read. An exit notice is no sign that a process runs.
     pub(super) fn record_sign(&mut self, config: &Config, host: usize, bytes: &[u8], now: Nanos) {
+        let mut items = Vec::new();
         if self.records_heartbeats
-            && let Ok(frame) = decode(config, bytes, &mut Vec::new())
+            && let Ok(frame) = decode(config, bytes, &mut items)
+            && !matches!(items[..], [Item::More(More::Exit(_))])
         {
             self.signs.insert((host, frame.from), now);
             if let Head::Alive { life: replier, .. } = frame.head {
