@@ -15,13 +15,21 @@ pub const THRESHOLD: f64 = 5.0;
 /// Registry entry of `PhiDetector` with its default settings.
 pub const SPEC: Spec =
     spec("ours", "phi-detector (ours)", "this repository: docs/design/detector.md", |link, _| {
-        bounded(Duration::from_nanos(link.interval_ns as u64), None)
+        unbounded(Duration::from_nanos(link.interval_ns as u64))
     });
 
-/// A `PhiDetector` without a longest timeout or with one above the interval.
-pub(super) fn bounded(interval: Duration, timeout_max: Option<Duration>) -> Box<dyn Detector> {
-    let config = Config::new(interval.max(Duration::from_micros(1)));
-    calibrated(timeout_max.map_or(config, |max| config.timeout_max(max.min(TIMEOUT_LIMIT))))
+/// A `PhiDetector` without bounds on its timeout.
+pub(super) fn unbounded(interval: Duration) -> Box<dyn Detector> {
+    calibrated(config(interval))
+}
+
+/// One with a shortest timeout, and a longest that is above the interval.
+pub(super) fn bounded(interval: Duration, min: Duration, max: Duration) -> Box<dyn Detector> {
+    calibrated(config(interval).timeout_min(min).timeout_max(max.min(TIMEOUT_LIMIT)))
+}
+
+fn config(interval: Duration) -> Config {
+    Config::new(interval.max(Duration::from_micros(1)))
 }
 
 /// The greatest `timeout_max` that the detector accepts.

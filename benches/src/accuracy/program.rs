@@ -17,7 +17,7 @@ use super::bootstrap::Draws;
 use super::detector::Spec;
 use super::registry::{self, ABLATIONS, DETECTORS};
 use super::replay::Replay;
-use super::report;
+use super::report::{self, terminal};
 use super::study::{BUDGETS, Effort, Study};
 use super::synthetic;
 use super::trace::{self, Calendar, Hints, Nature, Trace, Unit};
@@ -44,9 +44,9 @@ pub struct Arguments {
     #[arg(long, value_name = "DIR")]
     traces: Vec<PathBuf>,
 
-    /// Use this recording; may be repeated. It is a log of ping (best from `LC_ALL=C ping -n -D`)
-    /// or fping, a ping as `tcpdump -tt` prints it, a table or one column of round trips, or a
-    /// table of send and arrival times. May be gzipped
+    /// Use this recording; may be repeated. It is a log of ping (best from `LC_ALL=C ping -n -D`,
+    /// or on macOS `ping -n --apple-time`) or fping, a ping as `tcpdump -tt` prints it, a table or
+    /// one column of round trips, or a table of send and arrival times. May be gzipped
     #[arg(long, value_name = "FILE")]
     trace: Vec<PathBuf>,
 
@@ -74,8 +74,8 @@ pub struct Arguments {
     #[arg(long, value_name = "RATE")]
     budget: Option<Budget>,
 
-    /// The longest timeout of the advised settings, such as 30s [default: 50 intervals, but at
-    /// least 5s]
+    /// The longest timeout of the advised settings, such as 30s [default: for the detector, twice
+    /// the longest silence, from 5 to 50 intervals and at least 5s; for a cluster, 5s]
     #[arg(long, value_name = "TIME", value_parser = timeout)]
     timeout_max: Option<Duration>,
 
@@ -147,40 +147,44 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
     let mut study = Study::new(replays, Effort { budget, grid_points, draws });
 
     // Each part is printed as soon as it is known, because all detectors together take long.
-    let title = report::title(&context);
+    if arguments.quick {
+        print(&format!(
+            "Quick run: only the first {QUICK_ROWS} heartbeats of each trace are used.\n"
+        ))?;
+    }
+    let question = arguments.question();
     let answers = if context.advice_first {
-        print(&title)?;
-        print_answers(&study, &arguments.question())?
+        print_answers(&study, &question)?
     } else {
+        let first = &study.replays[report::first_recording(&study, &context)];
+        print(&terminal::measurement(first, &Advice::new(first, &question, &study.effort.draws)))?;
         let known: Vec<Spec> = specs.iter().copied().filter(registry::is_known).collect();
         compare(&mut study, &known);
-        print(&(title + &report::known_detectors(&study)))?;
-        answers(&study, &arguments.question())
+        print(&terminal::known_detectors(&study))?;
+        let answers = answers(&study, &question);
+        if arguments.budget.is_some() || arguments.timeout_max.is_some() {
+            print(&terminal::recordings(&study.replays, &answers))?;
+        }
+        answers
     };
-    if context.advice_first || arguments.budget.is_some() || arguments.timeout_max.is_some() {
-        print(&report::recordings(&study.replays, &answers))?;
-    }
     compare(&mut study, &specs);
     report::write(&study, &answers, &context, &arguments.out)?;
     if arguments.ablations || !added.is_empty() || !arguments.detectors.is_empty() {
         print(&report::comparison(&study))?;
     }
     print(&format!(
-        "\nOpen {} to try other settings and detectors.\nBeside it are summary.md, the charts and \
-         every figure as CSV.\n",
+        "\nThe curves and all other detectors are in {}.\n",
         arguments.out.join("report.html").display()
     ))
 }
 
-/// Prints the answer for each trace, the advice first. With `--trace`, all traces are recorded.
+/// Prints the table and the advice for each trace. With `--trace`, all traces are recorded.
 fn print_answers(study: &Study, question: &Question) -> anyhow::Result<Vec<(usize, Answer)>> {
     let mut answers = Vec::new();
     for (trace, replay) in study.replays.iter().enumerate() {
         let advice = Advice::new(replay, question, &study.effort.draws);
-        print(&report::advised(replay, &advice))?;
-        let answer = Answer::new(replay, advice, &study.effort.draws);
-        print(&report::details(replay, &answer))?;
-        answers.push((trace, answer));
+        print(&(terminal::measurement(replay, &advice) + &terminal::settings(replay, &advice)))?;
+        answers.push((trace, Answer::new(replay, advice, &study.effort.draws)));
     }
     Ok(answers)
 }

@@ -20,9 +20,11 @@ pub const RECEIVED_MIN: usize = WARM_UP + 100;
 /// The warm-up takes at most one in this many arrivals of a user's recording, which is often short.
 const WARM_UP_ONE_IN: usize = 5;
 /// The least number of fresh arrivals in a user's recording.
-pub const RECORDING_MIN: usize = 50;
+pub const RECORDING_MIN: usize = recordings::ARRIVALS_MIN;
 /// The least number of heartbeats for the tables. Shorter traces are judged for calibration only.
 pub const ROWS_FOR_TABLE_MIN: usize = 5_000;
+/// A gap of more intervals is an outage. One lost heartbeat is none.
+pub const OUTAGE_INTERVALS: f64 = 2.5;
 /// Bootstrap blocks in each half of a trace.
 pub const BLOCKS_PER_HALF: usize = 32;
 
@@ -199,6 +201,11 @@ impl Replay {
         Duration::from_nanos(self.arrivals[gap + 1].received_ns - self.arrivals[gap].received_ns)
     }
 
+    /// The longest gap, those of the warm-up included.
+    pub fn longest_silence(&self) -> Duration {
+        (0..self.gaps().end).map(|gap| self.silence(gap)).max().unwrap_or_default()
+    }
+
     /// Converts a number of events in the judged time to a rate per hour.
     pub fn per_hour(&self, events: u64) -> f64 {
         events as f64 * 3_600.0 / self.judged_length()
@@ -268,6 +275,7 @@ fn blocks(arrivals: &[Heartbeat], first_gap: usize, middle_gap: usize) -> Vec<u8
 }
 
 /// Draws one crash at a random moment in each of `count` equal slices of the judged sending time.
+/// Of an outage only the first interval counts, as a later crash would seem to be detected at once.
 ///
 /// A heartbeat that was overtaken counts as not received, as in the replay itself, even if the one
 /// that overtook it was sent after the crash. Reordering is too rare in all traces for this to
@@ -280,17 +288,25 @@ fn draw_crashes(
     seed: u64,
 ) -> Vec<Crash> {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(seed);
-    let start = arrivals[first_gap].sent_ns as f64;
-    let span = arrivals[arrivals.len() - 1].sent_ns as f64 - start;
-    (0..count)
-        .map(|slice| {
-            let at_ns = start + span * (slice as f64 + rng.random::<f64>()) / count as f64;
-            let sent = trace.rows.partition_point(|row| (row.sent_ns as f64) < at_ns).max(1);
-            let last_seq = trace.rows[sent - 1].seq;
-            let arrived = arrivals.partition_point(|arrival| arrival.seq <= last_seq);
-            Crash { at_ns, last_arrival: arrived.saturating_sub(1).max(first_gap) }
-        })
-        .collect()
+    let interval_ns = trace.interval_ns() as f64;
+    let counted = |gap: usize| {
+        let length_ns = (arrivals[gap + 1].sent_ns - arrivals[gap].sent_ns) as f64;
+        if length_ns > OUTAGE_INTERVALS * interval_ns { interval_ns } else { length_ns }
+    };
+    let last_gap = arrivals.len() - 2;
+    let span_ns: f64 = (first_gap..=last_gap).map(counted).sum();
+    let (mut gap, mut before_ns) = (first_gap, 0.0);
+    let mut crashes = Vec::with_capacity(count);
+    for slice in 0..count {
+        let offset_ns = span_ns * (slice as f64 + rng.random::<f64>()) / count as f64;
+        while gap < last_gap && before_ns + counted(gap) < offset_ns {
+            before_ns += counted(gap);
+            gap += 1;
+        }
+        let at_ns = arrivals[gap].sent_ns as f64 + offset_ns - before_ns;
+        crashes.push(Crash { at_ns, last_arrival: gap });
+    }
+    crashes
 }
 
 #[cfg(test)]

@@ -7,6 +7,10 @@ pub(crate) fn accuracy(arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_accuracy")).args(arguments).output().unwrap()
 }
 
+fn summary(directory: &Path) -> String {
+    std::fs::read_to_string(directory.join("accuracy-report/summary.md")).unwrap()
+}
+
 fn scratch(name: &str) -> PathBuf {
     let directory =
         std::env::temp_dir().join(format!("accuracy-program-{}-{name}", std::process::id()));
@@ -48,9 +52,10 @@ fn a_users_trace_becomes_a_report() {
     let wanted = "mine.csv: table (commas): `seq`, `send_ns` in ns, `recv_ns` in ns; 6,000 \
                   heartbeats, one every 100 ms";
     assert!(said.contains(wanted) && said.lines().count() == 1, "how it was read: {said}");
-    assert!(told.contains(" --silence-max 5s --lease-length 1s`"), "gossip's own settings: {told}");
-    let answer = told.split("\n## mine\n\n").nth(1).unwrap();
-    assert!(answer.starts_with("**With threshold 2"), "the answer is first: {told}");
+    assert!(told.contains("For a cluster:\n    --threshold 2\n"), "{told}");
+    let table = told.split("\n\n").nth(2).unwrap();
+    assert!(table.starts_with("detector ") && table.contains("φ 2 (advised)"), "{told}");
+    assert!(told.lines().count() < 36, "{told}");
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words.contains("6,000 heartbeats in 10.0 min"), "{told}");
 
@@ -60,7 +65,8 @@ fn a_users_trace_becomes_a_report() {
     assert!(!summary.contains("synthetic links\n"), "a user's trace is judged alone");
     // One heartbeat in fifty is 80 ms late: a fixed timeout within 1e-2 must outlast it, about 1.85
     // intervals.
-    let fixed = summary.lines().find(|line| line.starts_with("| fixed timeout |")).unwrap();
+    let (_, comparison) = summary.split_once("## All detectors").unwrap();
+    let fixed = comparison.lines().find(|line| line.starts_with("| fixed timeout |")).unwrap();
     assert!(fixed.contains("1.8"), "{fixed}");
 
     for name in [
@@ -122,7 +128,7 @@ fn the_report_names_what_it_has_not_used_of_a_file() {
         .current_dir(&directory)
         .output()
         .unwrap();
-    let told = String::from_utf8_lossy(&output.stdout).replace('\n', " ");
+    let told = summary(directory.path()).replace('\n', " ");
     for wanted in [
         "## east/ping",
         "'200', read as replies: 196",
@@ -170,7 +176,10 @@ fn its_own_traces_are_built_in() {
         .unwrap();
     let told = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success() && told.contains("all 8 recorded links"), "{told}");
-    assert!(told.split("\n## ").nth(1).unwrap().starts_with("One setting for all links"), "{told}");
+    assert!(
+        told.split_once("One setting for all links").unwrap().0.contains("φ 5 (advised)"),
+        "{told}"
+    );
     std::fs::remove_dir_all(directory).unwrap();
 }
 
@@ -228,7 +237,7 @@ fn the_command_of_the_manual_advises_a_threshold_for_a_ping_log() {
         .output()
         .unwrap();
     let told = String::from_utf8_lossy(&output.stdout);
-    assert!(told.contains("`--interval 100ms --threshold 5 "), "{output:?}");
+    assert!(told.contains("For a cluster: keep the defaults."), "{output:?}");
     assert!(directory.join("accuracy-report/summary.md").exists());
     std::fs::remove_dir_all(directory).unwrap();
 }
@@ -249,7 +258,7 @@ fn report_on_dated_table(directory: &Path, name: &str, zone: &str, options: &[&s
         .output()
         .unwrap();
     assert!(output.status.success(), "{output:?}");
-    String::from_utf8(output.stdout).unwrap()
+    summary(directory)
 }
 
 #[test]
@@ -278,6 +287,9 @@ fn the_advice_follows_the_options() {
     let directory = tempfile::tempdir().unwrap();
     let options = ["--budget", "10/hour", "--timeout-max", "90s"];
     let told = report_on_dated_table(directory.path(), "link.csv", "Z", &options);
-    let wanted = "`--interval 1s --threshold 2.6 --silence-max 90s --lease-length 60s`";
-    assert!(told.contains(wanted), "{told}");
+    let wanted = "`--threshold 3.6 --silence-max 42s --lease-length 42s`";
+    assert!(
+        told.contains(wanted) && told.contains("from_secs(90));\nlet threshold = 2.6;"),
+        "{told}"
+    );
 }

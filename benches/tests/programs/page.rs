@@ -46,22 +46,34 @@ fn the_page_shows_what_a_setting_does() {
     assert_eq!(browser.run("return document.images.length"), 0);
     assert_eq!(browser.run("return performance.getEntriesByType('resource').length"), 0);
 
+    browser.resize(1300, 900);
+    for id in ["curves", "measurement"] {
+        browser.wait_until(&format!(
+            "document.getElementById('{id}').getBoundingClientRect().bottom < 900"
+        ));
+    }
+
     // Every fiftieth heartbeat is 80 ms late: 96 in the judged eight minutes.
-    let (text, marks) = move_timeout(&browser, "4");
+    let (text, marks) = move_timeout(&browser, "5");
     assert!(text.contains("150 ms") && text.contains("720 (96)"), "{text}");
     assert_eq!(marks, 96);
     let (text, marks) = move_timeout(&browser, "slider.max");
-    assert!(text.contains("200 ms") && text.contains("0 (0)"), "{text}");
+    assert!(text.contains("5 s") && text.contains("0 (0)"), "{text}");
     assert_eq!(marks, 0);
 
-    let settings =
-        || browser.run("return document.getElementById('settings').innerText").to_string();
+    let settings = || {
+        browser
+            .run("return document.getElementById('settings').innerText")
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
     let advised = settings();
-    assert!(advised.contains("--threshold 5 --silence-max 5s"), "{advised}");
+    assert!(advised.contains("(5));\nlet threshold = 5.0;"), "{advised}");
     for (slider, wanted) in [
-        ("#threshold", "--threshold 4.5 --silence-max 5s"),
-        ("#limit", "--threshold 4.5 --silence-max 2500ms"),
-        ("#detectors input", "--threshold 4 --silence-max 2500ms"),
+        ("#threshold", "(5));\nlet threshold = 4.5;"),
+        ("#limit", "(2500));\nlet threshold = 4.5;"),
+        ("#detectors input", "(2500));\nlet threshold = 4.0;"),
     ] {
         let _ = browser.run(&format!(
             "const slider = document.querySelector('{slider}')

@@ -177,8 +177,18 @@ pub(super) struct Replay {
     #[arg(required = true, value_name = "FILE")]
     pub(super) recordings: Vec<PathBuf>,
     /// Thresholds, separated by commas
-    #[arg(long, default_value = "5", value_delimiter = ',', value_parser = value_parser!(u8).range(1..=100))]
-    pub(super) thresholds: Vec<u8>,
+    #[arg(long, alias = "threshold", default_value = "5", value_delimiter = ',')]
+    pub(super) thresholds: Vec<f64>,
+    /// The longest timeout
+    #[arg(long, default_value = "5s", value_name = "TIME", value_parser = humantime::parse_duration)]
+    pub(super) silence_max: std::time::Duration,
+    /// The lease length
+    #[arg(long, default_value = "1s", value_name = "TIME", value_parser = humantime::parse_duration)]
+    pub(super) lease_length: std::time::Duration,
+    /// Compare the defaults with what `accuracy` advises for the first half of each recording, on
+    /// its second half
+    #[arg(long, conflicts_with_all = ["thresholds", "silence_max", "lease_length"])]
+    pub(super) advised: bool,
     /// How much of each recording to play. Mistakes count from the second minute on
     #[arg(long, default_value_t = 60, value_parser = value_parser!(u64).range(2..=100_000))]
     pub(super) minutes: u64,

@@ -1,20 +1,22 @@
-//! The settings to copy for a recording. They usually take a single replay, so they are printed
-//! first.
+//! The settings to copy for a recording, and the table that shows them among others. They take few
+//! replays, so they are printed first.
 
 use std::time::Duration;
 
 use super::budget::Budget;
+use super::cluster::ClusterAdvice;
+use super::measurement::{self, Row};
 use super::settings::{GOSSIP_INTERVALS, Settings, round_up};
 use super::silences;
 use super::trial::Replayed;
 use crate::accuracy::bootstrap::Draws;
 use crate::accuracy::replay::Replay;
-use crate::accuracy::{ours, sweep};
+use crate::accuracy::sweep;
 
 /// The highest threshold that `gossip` accepts.
 const THRESHOLD_MAX: f64 = 100.0;
 
-/// What the user asks for. The defaults of `gossip` apply where there is `None`.
+/// What the user asks for.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Question {
     /// The accepted rate of false suspicions.
@@ -68,8 +70,12 @@ pub struct Advice {
     pub outages: u64,
     /// If they exceed the budget, slower settings that make fewer false suspicions.
     pub ways_out: Vec<Replayed>,
-    /// The longest silence that ended, or the longest delay of a heartbeat beyond the least.
-    pub disruption: Duration,
+    /// The longest timeout that a user would have set without the recording.
+    pub unfitted_max: Duration,
+    /// The advised settings among other detectors.
+    pub rows: Vec<Row>,
+    /// The settings for a cluster.
+    pub cluster: ClusterAdvice,
 }
 
 impl Advice {
@@ -80,10 +86,14 @@ impl Advice {
         let interval = question.interval_for(replay);
         let mut settings = Settings::new(interval, budget.threshold(interval));
         settings.timeout_max = question.timeout_max.unwrap_or(settings.timeout_max);
+        let unfitted_max = settings.timeout_max;
+        if question.timeout_max.is_none() {
+            settings = settings.fitted_to(replay.longest_silence());
+        }
 
         let outages = silences::longer_than(replay, settings.timeout_max);
         let mut advised = Replayed::new(settings, replay, draws);
-        let mut ways_out = ways_out(&advised, outages, allowed as u64, replay, draws);
+        let mut ways_out = ways_out(&advised, outages, allowed.round() as u64, replay, draws);
         let mut basis = if question.budget.is_some() { Basis::Calculated } else { Basis::Default };
         // Whether an outage counts as a failure is for the user to decide, so only the threshold is
         // ever raised for a budget.
@@ -94,7 +104,14 @@ impl Advice {
             (advised, basis) = (raised, Basis::Raised);
             ways_out.clear();
         }
-        Self { budget, allowed, advised, basis, outages, ways_out, disruption: disruption(replay) }
+        let rows = measurement::rows(replay, &advised, draws);
+        let cluster = ClusterAdvice::new(replay, question.budget, question.timeout_max);
+        Self { budget, allowed, advised, basis, outages, ways_out, unfitted_max, rows, cluster }
+    }
+
+    /// Whether so many false suspicions keep the budget, to the nearest whole one.
+    pub fn allows(&self, mistakes: u64) -> bool {
+        mistakes as f64 <= self.allowed.round()
     }
 }
 
@@ -129,14 +146,7 @@ fn threshold_for(settings: &Settings, allowed: usize, replay: &Replay) -> f64 {
     // A heartbeat that arrives exactly at the longest timeout is in time.
     let timeout_max = settings.timeout_max + Duration::from_nanos(1);
     let mut levels =
-        sweep::scores_of(&mut *ours::bounded(settings.interval, Some(timeout_max)), replay);
+        sweep::scores_of(&mut *Settings { timeout_max, ..*settings }.detector(), replay);
     let level = *levels.select_nth_unstable_by(allowed, |a, b| b.total_cmp(a)).1;
     (((10.0 * level).floor() + 1.0) / 10.0).clamp(settings.threshold, THRESHOLD_MAX)
-}
-
-fn disruption(replay: &Replay) -> Duration {
-    let silence = (0..replay.gaps().end).map(|gap| replay.silence(gap)).max().unwrap_or_default();
-    let delays = replay.arrivals.iter().map(|beat| beat.received_ns.saturating_sub(beat.sent_ns));
-    let spread_ns = delays.clone().max().unwrap_or(0) - delays.min().unwrap_or(0);
-    silence.max(Duration::from_nanos(spread_ns))
 }

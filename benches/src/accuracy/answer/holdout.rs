@@ -8,6 +8,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use super::advice::Advice;
+use super::settings::Settings;
 use super::{confidence, silences};
 use crate::accuracy::ours;
 use crate::accuracy::replay::Replay;
@@ -62,6 +63,10 @@ pub enum Finding {
     Tie,
     /// Both make too many false suspicions.
     Neither,
+    /// The fixed timeout makes too many false suspicions, and φ is not proven to be on target.
+    FixedFails,
+    /// The reverse.
+    PhiFails,
     /// The events do not suffice.
     TooFewEvents,
     /// The splits have different results.
@@ -85,6 +90,8 @@ impl Split {
     fn finding(&self) -> Finding {
         use Standing::{OnTarget, TooMany, Unknown};
         match (self.phi.standing, self.fixed.standing) {
+            (Unknown, TooMany) => Finding::FixedFails,
+            (TooMany, Unknown) => Finding::PhiFails,
             (Unknown, _) | (_, Unknown) => Finding::TooFewEvents,
             (TooMany, TooMany) => Finding::Neither,
             (OnTarget, TooMany) => Finding::Phi,
@@ -109,9 +116,10 @@ pub struct Holdout {
 
 impl Holdout {
     pub(super) fn new(replay: &Replay, advice: &Advice) -> Self {
-        let (budget, settings) = (advice.budget, advice.advised.settings);
+        let budget = advice.budget;
+        let settings = Settings { timeout_max: advice.unfitted_max, ..advice.advised.settings };
         let threshold = budget.threshold(settings.interval);
-        let mut detector = ours::bounded(settings.interval, Some(settings.timeout_max));
+        let mut detector = ours::bounded(settings.interval, Duration::ZERO, settings.timeout_max);
         let mut timeouts = Vec::with_capacity(replay.arrivals.len());
         for arrival in &replay.arrivals {
             detector.arrive(arrival);
@@ -121,7 +129,7 @@ impl Holdout {
         let end = replay.gaps().end;
         let splits = SPLITS.map(|percent| {
             let split = (end * percent / 100).max(1);
-            let fixed = match budget.allowed(replay, 0..split) as usize {
+            let fixed = match budget.allowed(replay, 0..split).round() as usize {
                 0 => MARGIN * silences::timeout_for(replay, 0..split, 0),
                 allowed => silences::timeout_for(replay, 0..split, allowed),
             };
@@ -141,10 +149,12 @@ impl Holdout {
     /// The result, which must hold at every split.
     pub fn finding(&self) -> Finding {
         let findings = self.splits.map(|split| split.finding());
-        if findings.contains(&Finding::TooFewEvents) {
-            Finding::TooFewEvents
-        } else if findings.iter().all(|finding| *finding == findings[0]) {
+        if findings.iter().all(|finding| *finding == findings[0]) {
             findings[0]
+        } else if self.splits.iter().all(|split| split.fixed.standing == Standing::TooMany) {
+            Finding::FixedFails
+        } else if self.splits.iter().all(|split| split.phi.standing == Standing::TooMany) {
+            Finding::PhiFails
         } else {
             Finding::DependsOnSplit
         }

@@ -5,21 +5,18 @@
 
 pub mod advice;
 pub mod budget;
+pub mod cluster;
 mod confidence;
 pub mod holdout;
+pub mod measurement;
 pub mod settings;
 pub mod silences;
 #[cfg(test)]
 pub(crate) mod tests;
 mod trial;
 
-use std::time::Duration;
-
-use crate::accuracy::baselines::fixed;
 use crate::accuracy::bootstrap::Draws;
-use crate::accuracy::qos::Segment;
 use crate::accuracy::replay::Replay;
-use crate::accuracy::sweep;
 pub use advice::{Advice, Basis, Question};
 use holdout::Holdout;
 use silences::Silence;
@@ -41,7 +38,7 @@ pub struct Answer {
     pub bounded: Vec<Vec<Replayed>>,
     /// The row and the column of the advised settings in `bounded`.
     pub advised_at: (usize, usize),
-    /// The same thresholds without a longest timeout.
+    /// The same thresholds without bounds.
     pub unbounded: Vec<Trial>,
     /// A sweep of a fixed timeout.
     pub fixed: Vec<Trial>,
@@ -53,15 +50,13 @@ impl Answer {
         let advised = advice.advised.settings;
         let mut thresholds: Vec<f64> = (2..=20).map(|halves| f64::from(halves) / 2.0).collect();
         let max = advised.timeout_max;
-        let mut timeouts_max = vec![max / 5, max / 2, 2 * max, 6 * max, Duration::MAX];
+        let mut timeouts_max = vec![max / 5, max / 2, 2 * max, 6 * max];
         timeouts_max.retain(|max| *max > advised.interval);
         for Replayed { settings, .. } in advice.ways_out.iter().chain([&advice.advised]) {
             insert_sorted(&mut thresholds, settings.threshold);
             insert_sorted(&mut timeouts_max, settings.timeout_max);
         }
-        let mut bounded =
-            Replayed::grid(advised.interval, &thresholds, &timeouts_max, replay, draws);
-        let unbounded = bounded.pop().unwrap_or_default();
+        let bounded = Replayed::grid(advised.interval, &thresholds, &timeouts_max, replay, draws);
         Self {
             holdout: Holdout::new(replay, &advice),
             advice,
@@ -71,7 +66,7 @@ impl Answer {
                 timeouts_max.partition_point(|other| *other < max),
                 thresholds.partition_point(|other| *other < advised.threshold),
             ),
-            unbounded: unbounded.iter().map(|replayed| replayed.trial).collect(),
+            unbounded: Trial::of_thresholds(advised.interval, &thresholds, replay, draws),
             fixed: fixed_trials(replay, draws),
         }
     }
@@ -83,23 +78,16 @@ fn insert_sorted<T: PartialOrd>(sorted: &mut Vec<T>, value: T) {
     }
 }
 
-/// Tries round timeouts, from the interval to the first that makes no false suspicion.
+/// Tries round timeouts, from below the interval until there is no false suspicion, and at least to
+/// about 50 intervals.
 fn fixed_trials(replay: &Replay, draws: &Draws) -> Vec<Trial> {
-    const STEPS: [f64; 14] = [1.0, 1.1, 1.2, 1.3, 1.5, 1.7, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0];
-    let longest = silences::timeout_for(replay, replay.gaps(), 0).as_secs_f64();
-    let round = (-6..8).flat_map(|exponent| STEPS.map(|step| step * 10f64.powi(exponent)));
+    let longest = replay.longest_silence().as_secs_f64().max(49.0 * replay.interval());
     let mut timeouts = Vec::new();
-    for timeout in round.filter(|timeout| *timeout >= replay.interval()) {
+    for timeout in trial::round_timeouts().filter(|timeout| *timeout >= 0.75 * replay.interval()) {
         timeouts.push(timeout);
         if timeout >= longest {
             break;
         }
     }
-    let knobs: Vec<f64> = timeouts.iter().map(|timeout| timeout / replay.interval()).collect();
-    let results = timeouts.into_iter().zip(sweep::run(&fixed::SPEC, replay, &knobs));
-    results
-        .map(|(timeout, tally)| {
-            Trial::new(timeout, &tally.qos(replay, Segment::All, draws), replay)
-        })
-        .collect()
+    Trial::of_timeouts(&timeouts, replay, draws)
 }

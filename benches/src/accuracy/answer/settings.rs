@@ -1,15 +1,16 @@
-//! Settings of the detector and of `gossip`.
-//!
-//! This package does not depend on `gossip`. A test in `lab` checks these rules against it.
+//! Settings of the detector.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::accuracy::detector::Detector;
+use crate::accuracy::ours;
+
 /// The intervals that `gossip` accepts.
 pub const GOSSIP_INTERVALS: RangeInclusive<Duration> =
     Duration::from_millis(10)..=Duration::from_secs(60);
-const GOSSIP_TIMEOUT_MAX: Duration = Duration::from_secs(24 * 3_600);
-const GOSSIP_LEASE_MAX: Duration = Duration::from_secs(600);
+/// No shorter longest timeout is advised, as a short recording does not show the rare silences.
+const TIMEOUT_MAX_LEAST: Duration = Duration::from_secs(5);
 
 /// What a user sets.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -25,21 +26,23 @@ pub struct Settings {
 impl Settings {
     /// Settings with the longest timeout that `gossip` has by default.
     pub fn new(interval: Duration, threshold: f64) -> Self {
-        Self { interval, threshold, timeout_max: (50 * interval).max(Duration::from_secs(5)) }
+        Self { interval, threshold, timeout_max: (50 * interval).max(TIMEOUT_MAX_LEAST) }
     }
 
-    /// Whether `gossip` accepts the interval and the longest timeout.
-    pub fn suit_gossip(&self) -> bool {
-        GOSSIP_INTERVALS.contains(&self.interval)
-            && self.interval.subsec_nanos().is_multiple_of(1_000_000)
-            && (5 * self.interval..=GOSSIP_TIMEOUT_MAX).contains(&self.timeout_max)
+    /// Shortens the longest timeout to what a link with this longest silence needs. Otherwise a
+    /// detector that is still learning would wait for dozens of intervals.
+    pub(super) fn fitted_to(self, silence: Duration) -> Self {
+        let needed = round_up(2 * silence).max(5 * self.interval).max(TIMEOUT_MAX_LEAST);
+        Self { timeout_max: self.timeout_max.min(needed), ..self }
     }
 
-    /// The lease length with which a node survives a silence or delay of this length: twice that,
-    /// and at least the default. What outlasts the longest timeout counts as a failure.
-    pub fn lease(&self, disruption: Duration) -> Duration {
-        round_up((2 * disruption.min(self.timeout_max)).max(10 * self.interval))
-            .min(GOSSIP_LEASE_MAX)
+    /// The shortest timeout, which tolerates one lost heartbeat.
+    pub fn timeout_min(&self) -> Duration {
+        (5 * self.interval / 2).min(self.timeout_max)
+    }
+
+    pub(super) fn detector(&self) -> Box<dyn Detector> {
+        ours::bounded(self.interval, self.timeout_min(), self.timeout_max)
     }
 }
 

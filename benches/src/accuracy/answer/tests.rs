@@ -1,4 +1,7 @@
+use std::time::Duration;
+
 use super::budget::Budget;
+use super::cluster::{ClusterAdvice, ClusterSettings};
 use super::holdout::Finding;
 use super::*;
 use crate::accuracy::timeline::Marks;
@@ -6,9 +9,13 @@ use crate::accuracy::trace::{Nature, Row, Trace};
 
 const MS: u64 = 1_000_000;
 
-fn replay(heartbeats: u64, delay_ns: impl Fn(u64) -> Option<u64>) -> Replay {
+pub(crate) fn replay(
+    heartbeats: u64,
+    interval_ms: u64,
+    delay_ns: impl Fn(u64) -> Option<u64>,
+) -> Replay {
     let row = |seq| {
-        let sent_ns = seq * 100 * MS;
+        let sent_ns = seq * interval_ms * MS;
         Row { seq, sent_ns, received_ns: delay_ns(seq).map(|delay| sent_ns + delay) }
     };
     let rows = (0..heartbeats).map(row).collect();
@@ -18,7 +25,7 @@ fn replay(heartbeats: u64, delay_ns: impl Fn(u64) -> Option<u64>) -> Replay {
 
 /// Heartbeats every 100 ms, with up to 5 ms of jitter.
 pub(crate) fn replay_losing(heartbeats: u64, lost: impl Fn(u64) -> bool) -> Replay {
-    replay(heartbeats, |seq| (!lost(seq)).then_some(MS + seq * 7_919_000 % (5 * MS)))
+    replay(heartbeats, 100, |seq| (!lost(seq)).then_some(MS + seq * 7_919_000 % (5 * MS)))
 }
 
 pub(crate) fn answer(replay: &Replay, budget: f64) -> Answer {
@@ -95,7 +102,7 @@ fn outages_leave_the_longest_timeout_to_the_user() {
     assert_eq!((advice.advised.settings.timeout_max.as_secs(), advice.outages), (5, 4));
     let way = advice.ways_out.last().unwrap();
     assert_eq!(way.settings.timeout_max.as_secs(), 41);
-    assert!(way.trial.mistakes as f64 <= advice.allowed, "{advice:?}");
+    assert!(advice.allows(way.trial.mistakes), "{advice:?}");
 }
 
 #[test]
@@ -133,4 +140,50 @@ fn the_advised_interval_is_the_intended_one_or_whole_milliseconds() {
             Question { interval: given.map(Duration::from_millis), ..Question::default() };
         assert_eq!(question.interval_for(&replay), Duration::from_millis(advised));
     }
+}
+
+pub(crate) fn advice(replay: &Replay) -> Advice {
+    Advice::new(replay, &Question::default(), &Draws::new(1))
+}
+
+#[test]
+fn five_minutes_of_ping_give_quick_detection_and_the_default_cluster() {
+    let advice = advice(&replay(300, 1_000, |seq| (seq != 200).then_some(MS)));
+    assert!(advice.advised.trial.detection < 5.0, "{advice:?}");
+    assert!(advice.cluster.settings == ClusterSettings::DEFAULT && advice.cluster.is_coarse);
+}
+
+#[test]
+fn a_cluster_survives_outages_and_delays_up_to_the_limit() {
+    // An outage of 2 s, and a queue that holds heartbeats for up to 20 s.
+    let replay = replay(3_000, 100, |seq| match seq {
+        100..=120 => None,
+        1_000..1_200 => Some((1_200 - seq) * 100 * MS),
+        _ => Some(0),
+    });
+    for (limit, wanted) in [(None, (5, 3, 1)), (Some(60), (30, 30, 0))] {
+        let ClusterAdvice { settings, failures, .. } =
+            ClusterAdvice::new(&replay, None, limit.map(Duration::from_secs));
+        assert_eq!((settings.silence_max.as_secs(), settings.lease.as_secs(), failures), wanted);
+    }
+}
+
+#[test]
+fn an_outage_does_not_shorten_the_detection_time() {
+    let replay = replay_losing(20_000, |seq| (1_000..19_000).contains(&seq));
+    let trial = Trial::of_timeouts(&[1.0], &replay, &Draws::new(1))[0];
+    assert!((0.94..0.97).contains(&trial.detection), "{trial:?}");
+}
+
+#[test]
+fn a_budget_of_almost_one_allows_one() {
+    let replay = replay_losing(20_000, |seq| (19_000..19_040).contains(&seq));
+    let advice = answer(&replay, 0.94 / 18_000.0).advice;
+    assert_eq!((advice.basis, advice.advised.trial.mistakes), (Basis::Calculated, 1));
+}
+
+#[test]
+fn hundreds_of_mistakes_are_enough_events() {
+    let replay = replay_losing(30_000, |seq| seq > 16_000 && seq % 50 < 4);
+    assert_eq!(answer(&replay, 1e-5).holdout.finding(), Finding::FixedFails);
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::confidence;
 use super::settings::Settings;
+use crate::accuracy::baselines::fixed;
 use crate::accuracy::bootstrap::{Draws, Interval};
 use crate::accuracy::qos::{Qos, Segment, Tally};
 use crate::accuracy::replay::Replay;
@@ -40,6 +41,43 @@ impl Trial {
             marks: qos.marks,
         }
     }
+
+    /// Replays the recording to fixed timeouts.
+    pub(super) fn of_timeouts(timeouts: &[f64], replay: &Replay, draws: &Draws) -> Vec<Self> {
+        let knobs = Vec::from_iter(timeouts.iter().map(|timeout| timeout / replay.interval()));
+        Self::of_tallies(timeouts, &sweep::run(&fixed::SPEC, replay, &knobs), replay, draws)
+    }
+
+    /// Replays it to φ without bounds.
+    pub(super) fn of_thresholds(
+        interval: Duration,
+        thresholds: &[f64],
+        replay: &Replay,
+        draws: &Draws,
+    ) -> Vec<Self> {
+        let tallies = sweep::at_levels(&mut *ours::unbounded(interval), replay, thresholds);
+        Self::of_tallies(thresholds, &tallies, replay, draws)
+    }
+
+    fn of_tallies(
+        settings: &[f64],
+        tallies: &[Tally],
+        replay: &Replay,
+        draws: &Draws,
+    ) -> Vec<Self> {
+        let results = tallies.iter().map(|tally| tally.qos(replay, Segment::All, draws));
+        settings
+            .iter()
+            .zip(results)
+            .map(|(&setting, qos)| Self::new(setting, &qos, replay))
+            .collect()
+    }
+}
+
+/// Round numbers of seconds, rising from a microsecond to years.
+pub(super) fn round_timeouts() -> impl Iterator<Item = f64> {
+    const STEPS: [f64; 14] = [1.0, 1.1, 1.2, 1.3, 1.5, 1.7, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0];
+    (-6..9).flat_map(|exponent| STEPS.map(|step| step * 10f64.powi(exponent)))
 }
 
 /// Settings of φ, and what they did.
@@ -56,12 +94,12 @@ pub struct Replayed {
 impl Replayed {
     /// Replays the recording to a detector with exactly these settings.
     pub fn new(settings: Settings, replay: &Replay, draws: &Draws) -> Self {
-        let mut detector = ours::bounded(settings.interval, Some(settings.timeout_max));
+        let mut detector = settings.detector();
         let tallies = sweep::at_levels(&mut *detector, replay, &[settings.threshold]);
         Self::of_tally(settings, &tallies[0], replay, draws)
     }
 
-    /// For each longest timeout, the result of each threshold. A longest timeout does not change
+    /// For each longest timeout, the result of each threshold. The bounds do not change
     /// what the detector learns, so one replay serves all.
     pub(super) fn grid(
         interval: Duration,
@@ -71,12 +109,13 @@ impl Replayed {
         draws: &Draws,
     ) -> Vec<Vec<Self>> {
         let limits_ns: Vec<f64> = timeouts_max.iter().map(|max| max.as_nanos() as f64).collect();
-        let (mut detector, width) = (ours::bounded(interval, None), thresholds.len());
+        let (mut detector, width) = (ours::unbounded(interval), thresholds.len());
+        let min_ns = Settings::new(interval, ours::THRESHOLD).timeout_min().as_nanos() as f64;
         let count = width * limits_ns.len();
         let tallies =
             sweep::with_deadlines(&mut *detector, replay, count, |detector, now_ns, deadlines| {
                 for (column, threshold) in thresholds.iter().enumerate() {
-                    let deadline = detector.deadline(*threshold);
+                    let deadline = detector.deadline(*threshold).max(now_ns + min_ns);
                     for (row, limit_ns) in limits_ns.iter().enumerate() {
                         deadlines[row * width + column] = deadline.min(now_ns + limit_ns);
                     }

@@ -25,7 +25,8 @@ pub(super) fn section(holdout: &Holdout) -> Vec<Block> {
             "Each cell has the mean timeout and, in brackets, the false suspicions on the rest of \
              the recording. The fixed timeout is the shortest that kept the budget on the first \
              part. If that part is too short to tell, it is {MARGIN} times its longest silence. \
-             The longest timeout limits both. \"On target\" is at most twice the budget, and \"too \
+             The same longest timeout, which is not fitted, limits both. \
+             \"On target\" is at most twice the budget, and \"too \
              many\" is more, each with 95 % confidence."
         )),
     ]
@@ -49,6 +50,14 @@ fn conclusion(holdout: &Holdout) -> String {
         }
         Finding::Tie => "Yes, as well as φ: both were on target, with timeouts within 10 %.".into(),
         Finding::Neither => "Both it and φ made too many false suspicions for the budget.".into(),
+        Finding::FixedFails => "No: it made too many false suspicions at every split. Whether φ \
+                                keeps the budget is not certain."
+            .into(),
+        Finding::PhiFails => {
+            "Perhaps: φ made too many false suspicions at every split. Whether the \
+                              fixed timeout keeps the budget is not certain."
+                .into()
+        }
         Finding::TooFewEvents => cannot_tell("it has too few independent events"),
         Finding::DependsOnSplit => cannot_tell("the result depends on where it is split"),
     }

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use super::text::{escaped, markdown, paragraph};
-use super::{Context, advice, aggregate, holdout, overview, recording};
+use super::text::{Block, escaped, markdown, paragraph};
+use super::{Context, advice, aggregate, holdout, measurement, overview, recording, settings};
 use crate::accuracy::answer::{Advice, Answer};
 use crate::accuracy::calibration::Level;
 use crate::accuracy::replay::{ROWS_FOR_TABLE_MIN, Replay, WARM_UP};
@@ -25,8 +25,13 @@ pub fn title(context: &Context) -> String {
 
 /// The start of the section on a recording.
 pub fn advised(replay: &Replay, advice: &Advice) -> String {
-    let mut blocks = advice::settings(replay, advice, &advice.advised);
+    let mut blocks = vec![Block::Paragraph(measurement::recorded(replay))];
+    blocks.extend(measurement::table(replay, advice));
+    blocks.push(Block::Heading("Settings to copy".into()));
+    blocks.extend(advice::settings(replay, &advice.advised));
     blocks.extend(advice::budget(replay, advice));
+    blocks.extend(settings::for_cluster(&advice.cluster));
+    blocks.extend(settings::for_builder(&advice.cluster));
     format!("\n## {}\n{}", escaped(&replay.name), markdown(&blocks, 3))
 }
 

@@ -8,12 +8,14 @@ mod aggregate;
 mod csv;
 mod holdout;
 mod markdown;
+mod measurement;
 mod overview;
 mod page;
 mod phrases;
 mod plot;
 mod recording;
 mod settings;
+pub mod terminal;
 mod text;
 
 use std::path::{Path, PathBuf};
@@ -32,7 +34,7 @@ pub struct Context {
     pub seed: u64,
     /// How many heartbeats of each trace were used, if not all.
     pub quick_rows: Option<usize>,
-    /// Whether the report begins with the advice for each recording, or with all links together.
+    /// Whether the report begins with each recording, or with all links together.
     pub advice_first: bool,
     /// The names of the detectors that the caller has added. Charts and page always show them.
     pub added: Vec<&'static str>,
@@ -58,6 +60,13 @@ pub enum ReportError {
         /// The plotting library's error.
         reason: String,
     },
+}
+
+/// The recording that is shown first. Of the built-in ones it is an hour of a phone's link, which has
+/// jitter, loss and outages.
+pub fn first_recording(study: &Study, context: &Context) -> usize {
+    let is_example = |name: &str| !context.advice_first && name == "pam2025_tmobile_trip2";
+    study.replays.iter().position(|replay| is_example(&replay.name)).unwrap_or_default()
 }
 
 /// Writes all files into `out`, and returns their names. Each answer comes with the index of its

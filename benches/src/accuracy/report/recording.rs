@@ -26,14 +26,18 @@ pub(super) fn outline(replay: &Replay) -> Vec<Block> {
     let terms = "A peer is suspected when its suspicion level φ reaches the threshold, or after \
                  the longest timeout. The suspicion is false if another heartbeat arrives. The \
                  timeout runs from the last heartbeat, and the detection time from a crash at a \
-                 random moment; p99 is its 99th percentile.";
+                 random moment outside outages; p99 is its 99th percentile.";
+    let caution = "All times are measured on this recording, and are no forecast: the timeout of φ \
+                   follows the link. A confidence of 95 % assumes that the link stays as recorded, \
+                   and that false suspicions are independent. If they come in a few bursts, it is \
+                   much lower.";
     let cluster = "A cluster also probes, so its figures differ. On recorded links with outages or \
                    pauses, it made three to four times the false suspicions that threshold 5 \
                    stands for. Adding 2 about halved them under pauses, and changed little under \
                    outages: see `docs/measured.md#a-cluster-on-recorded-links`.";
     vec![
         Block::Heading("About these figures".into()),
-        Block::List(vec![recorded, terms.into(), cluster.into()]),
+        Block::List(vec![recorded, terms.into(), caution.into(), cluster.into()]),
     ]
 }
 
@@ -50,7 +54,7 @@ pub(super) fn other_settings(replay: &Replay, answer: &Answer) -> Vec<Block> {
     let limits = answer.bounded[..=row]
         .iter()
         .map(|sweep| cells(time(sweep[column].settings.timeout_max), &sweep[column].trial))
-        .chain([cells("none".into(), &answer.unbounded[column])]);
+        .chain([cells("no bounds".into(), &answer.unbounded[column])]);
     vec![
         Block::Heading("With one setting changed".into()),
         Block::table(["threshold", "mean timeout", DETECTION, PER_HOUR], thresholds),

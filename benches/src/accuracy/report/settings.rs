@@ -2,40 +2,80 @@
 
 use std::time::Duration;
 
+use super::phrases::{counted, time};
 use super::text::Block;
-use crate::accuracy::answer::settings::{GOSSIP_INTERVALS, Settings};
+use crate::accuracy::answer::cluster::{ClusterAdvice, ClusterSettings};
+use crate::accuracy::answer::settings::Settings;
 
-pub(super) fn to_copy(settings: &Settings, lease: Duration) -> Vec<Block> {
-    let threshold = settings.threshold;
-    let times = [settings.interval, settings.timeout_max, lease];
-    let [interval, timeout_max, lease] = times.map(in_rust);
-    let mut code = vec![
-        "// For the detector alone:".to_owned(),
-        format!("let config = phi_detector::Config::new({interval})"),
-        format!("    .timeout_max({timeout_max});"),
-        format!("let threshold = {threshold:?};"),
+pub(super) fn for_detector(settings: &Settings) -> [Block; 2] {
+    let code = [
+        format!("let config = phi_detector::Config::new({})", in_rust(settings.interval)),
+        format!("    .timeout_min({})", in_rust(settings.timeout_min())),
+        format!("    .timeout_max({});", in_rust(settings.timeout_max)),
+        format!("let threshold = {:?};", settings.threshold),
     ];
-    if !settings.suit_gossip() {
-        let (least, most) = GOSSIP_INTERVALS.into_inner();
-        let refusal = format!(
-            "`gossip` and `gossipd` cannot use these settings. They need an interval of {least:?} \
-             to {most:?} in whole milliseconds, and a longest timeout of five intervals to 24 h."
-        );
-        return vec![Block::Rust(code.join("\n")), Block::Paragraph(refusal)];
+    [Block::Paragraph("For the detector:".into()), Block::Rust(code.join("\n"))]
+}
+
+pub(super) fn for_cluster(advice: &ClusterAdvice) -> Vec<Block> {
+    let (options, _) = changes(&advice.settings);
+    let mut blocks = Vec::new();
+    let mut text = match advice.survived {
+        _ if options.is_empty() => "For a cluster: keep the defaults. ".to_owned(),
+        Some(length) => format!("That outlasts the recorded outage or delay of {}. ", time(length)),
+        None => String::new(),
+    };
+    if !options.is_empty() {
+        blocks.push(Block::Options("For a cluster:", options.join(" ")));
     }
-    code.extend([
-        "// For the builder of a gossip::Node:".to_owned(),
-        format!(
-            "let builder = builder.configure(|c| c.interval({interval}).threshold({threshold:?})"
-        ),
-        format!("    .silence_max({timeout_max}).lease({lease}));"),
-    ]);
-    let [interval, timeout_max, lease] = times.map(as_option);
-    let options = format!(
-        "--interval {interval} --threshold {threshold} --silence-max {timeout_max} \
-         --lease-length {lease}"
-    );
-    vec![Block::Rust(code.join("\n")), Block::Options("For `gossipd run`:", options)]
+    let [usual, longest] = advice.settings.failover();
+    text += &format!("A failover takes about {}", time(usual));
+    if longest > usual && (advice.survived.is_some() || advice.failures > 0) {
+        text += &format!(", and up to {} while outages recur", time(longest));
+    }
+    text += ".";
+    if advice.failures > 0 {
+        text += &format!(
+            " The recording has {} of over {}. Each counts as a failure, unless `--timeout-max` \
+             allows it.",
+            counted(advice.failures, "outage"),
+            time(advice.limit)
+        );
+    }
+    blocks.push(Block::Paragraph(text));
+    if advice.is_coarse {
+        let warning = "This recording is too coarse to show the short outages that matter to a \
+                       cluster. For a finer one, run this (on macOS, with `--apple-time` for `-D`):";
+        blocks.push(Block::Options(warning, "LC_ALL=C ping -n -D -i 0.2 -c 18000 HOST".into()));
+    }
+    blocks
+}
+
+/// The settings of the cluster for the library, unless they are the defaults.
+pub(super) fn for_builder(advice: &ClusterAdvice) -> Option<Block> {
+    let (_, calls) = changes(&advice.settings);
+    let code =
+        format!("// The same for a gossip::Node:\nlet builder = builder.configure(|c| c{calls});");
+    (!calls.is_empty()).then_some(Block::Rust(code))
+}
+
+/// What differs from the defaults, as options and as calls.
+fn changes(settings: &ClusterSettings) -> (Vec<String>, String) {
+    let ClusterSettings { threshold, silence_max, lease } = *settings;
+    let (mut options, mut calls) = (Vec::new(), String::new());
+    if threshold != ClusterSettings::DEFAULT.threshold {
+        options.push(format!("--threshold {threshold}"));
+        calls += &format!(".threshold({threshold:?})");
+    }
+    if silence_max != ClusterSettings::DEFAULT.silence_max {
+        options.push(format!("--silence-max {}", as_option(silence_max)));
+        calls += &format!(".silence_max({})", in_rust(silence_max));
+    }
+    if lease != ClusterSettings::DEFAULT.lease {
+        options.push(format!("--lease-length {}", as_option(lease)));
+        calls += &format!(".lease({})", in_rust(lease));
+    }
+    (options, calls)
 }
 
 /// A time in the largest unit that makes it a whole number, with the unit's name and its symbol.
@@ -65,23 +105,19 @@ mod tests {
 
     #[test]
     fn all_three_forms_are_complete() {
-        let settings = Settings::new(Duration::from_millis(17), 4.6);
-        let text = markdown(&to_copy(&settings, Duration::from_millis(1_500)), 3);
+        let text = markdown(&for_detector(&Settings::new(Duration::from_millis(17), 4.6)), 3);
         for wanted in [
-            "Config::new(Duration::from_millis(17))\n    .timeout_max(Duration::from_secs(5));",
-            "let threshold = 4.6;",
-            "c.interval(Duration::from_millis(17)).threshold(4.6)",
-            ".silence_max(Duration::from_secs(5)).lease(Duration::from_millis(1500)));",
-            "`--interval 17ms --threshold 4.6 --silence-max 5s --lease-length 1500ms`",
+            "Config::new(Duration::from_millis(17))\n    .timeout_min(Duration::from_micros(42500))",
+            ".timeout_max(Duration::from_secs(5));\nlet threshold = 4.6;",
         ] {
             assert!(text.contains(wanted), "{wanted}: {text}");
         }
-    }
-
-    #[test]
-    fn what_gossip_would_refuse_is_not_printed() {
-        let settings = Settings::new(Duration::from_micros(16_700), 5.0);
-        let text = markdown(&to_copy(&settings, Duration::from_secs(1)), 3);
-        assert!(text.contains("cannot use") && !text.contains("--interval"), "{text}");
+        let (silence_max, lease) = (Duration::from_secs(6), Duration::from_millis(1_500));
+        let (options, calls) = changes(&ClusterSettings { threshold: 4.6, silence_max, lease });
+        assert_eq!(options, ["--threshold 4.6", "--silence-max 6s", "--lease-length 1500ms"]);
+        assert_eq!(
+            calls,
+            ".threshold(4.6).silence_max(Duration::from_secs(6)).lease(Duration::from_millis(1500))"
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! The blocks of a report's text, and their form in Markdown that reads well in a terminal too.
+//! The blocks of a report's text, and their form in Markdown and in a terminal.
 
 /// The width to which paragraphs are wrapped.
 const WIDTH: usize = 100;
@@ -43,6 +43,21 @@ pub(super) fn markdown(blocks: &[Block], level: usize) -> String {
     blocks.iter().map(write).collect()
 }
 
+/// Writes blocks without markup.
+pub(super) fn plain(blocks: &[Block]) -> String {
+    let write = |block: &Block| match block {
+        Block::Heading(words) | Block::Lead(words) | Block::Paragraph(words) => paragraph(words),
+        Block::List(items) => format!("\n{}", String::from_iter(items.iter().map(|it| item(it)))),
+        Block::Rust(code) => textwrap::indent(code, "    ") + "\n",
+        Block::Options(words, options) => format!("{}    {options}\n", paragraph(words)),
+        Block::Table(rows) => {
+            let lines = padded(rows, str::to_owned).into_iter().map(|cells| cells.join("   "));
+            format!("\n{}", String::from_iter(lines.map(|line| line.trim_end().to_owned() + "\n")))
+        }
+    };
+    blocks.iter().map(write).collect()
+}
+
 /// Makes a name from outside, such as that of a file, plain text in Markdown.
 pub(super) fn escaped(name: &str) -> String {
     let mut text = String::new();
@@ -73,21 +88,21 @@ fn wrapped(words: &str, first: &str, later: &str) -> String {
 
 /// A table with aligned columns, with an empty line before it. The first row has the names.
 fn table(rows: &[Vec<String>]) -> String {
+    let mut rows = padded(rows, escaped);
+    rows.insert(1, rows[0].iter().map(|name| "-".repeat(name.chars().count())).collect());
+    format!("\n{}", String::from_iter(rows.iter().map(|row| format!("| {} |\n", row.join(" | ")))))
+}
+
+/// The cells as `write` gives them, each as wide as its column.
+fn padded(rows: &[Vec<String>], write: fn(&str) -> String) -> Vec<Vec<String>> {
     let mut widths = vec!["---".len(); rows[0].len()];
     for row in rows {
         for (width, cell) in widths.iter_mut().zip(row) {
-            *width = escaped(cell).chars().count().max(*width);
+            *width = write(cell).chars().count().max(*width);
         }
     }
-    let rules: Vec<String> = widths.iter().map(|width| "-".repeat(*width)).collect();
-    let mut text = String::from("\n");
-    for row in [&rows[0], &rules].into_iter().chain(&rows[1..]) {
-        for (cell, width) in row.iter().zip(&widths) {
-            text += &format!("| {:width$} ", escaped(cell));
-        }
-        text += "|\n";
-    }
-    text
+    let pad = |(cell, &width): (&String, &usize)| format!("{:width$}", write(cell));
+    rows.iter().map(|row| row.iter().zip(&widths).map(pad).collect()).collect()
 }
 
 #[cfg(test)]

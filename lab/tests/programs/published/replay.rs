@@ -7,3 +7,8 @@ use crate::published::raw::printed_table;
 fn replay() {
     publish("measured.md", "replay", &printed_table("simulations/replay.txt"));
 }
+
+#[test]
+fn replay_with_advice() {
+    publish("measured.md", "replay-advised", &printed_table("simulations/replay-advised.txt"));
+}

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use gossip::{Config, Event, Opinion, Verdict};
+use gossip::{ConfigBuilder, Event, Opinion, Verdict};
 
 use crate::network::Rule;
 use crate::recording::Recording;
@@ -36,9 +36,14 @@ pub struct Mistakes {
     pub deaths: usize,
 }
 
-/// Plays the whole recording, with three voters and the default settings but for the threshold.
-pub fn replay(recording: &Arc<Recording>, impairment: Impairment, threshold: f64) -> Mistakes {
-    let config = Config::builder("replay").voters(["n0", "n1", "n2"]).threshold(threshold);
+/// Plays the whole recording with three voters, and counts the mistakes `from` that time on.
+pub fn replay(
+    recording: &Arc<Recording>,
+    impairment: Impairment,
+    config: ConfigBuilder,
+    from: Nanos,
+) -> Mistakes {
+    let config = config.voters(["n0", "n1", "n2"]);
     let mut world = World::new(config.build().expect("valid"), IMPAIRED + 1, 1);
     if impairment == Impairment::Pauses {
         for (start, end) in recording.pauses() {
@@ -58,7 +63,7 @@ pub fn replay(recording: &Arc<Recording>, impairment: Impairment, threshold: f64
         match step {
             Step::Mark(host) if world.hosts[host].paused => _ = world.unpause(host),
             Step::Mark(host) => world.pause(host),
-            Step::Host(OBSERVER, events) if world.now >= WARM_UP => {
+            Step::Host(OBSERVER, events) if world.now >= from => {
                 events.iter().for_each(|event| mistakes.count(&world, event));
             }
             _ => {}

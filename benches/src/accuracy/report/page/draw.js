@@ -108,17 +108,18 @@ function drawCurves(svg, recording, lines) {
   // A logarithmic axis has no zero, so "none" has a row of its own below it.
   const [top, bottom, none] = [26, 300, 326]
   const width = clear(svg, none + 46)
-  const finite = trial => trial.detection > 0
+  const finite = trial => trial.timeout > 0
   // A line is drawn up to its first setting without a false suspicion, or else to the chosen one.
+  // That of the fixed timeout is whole, so that the chart covers the table.
   const drawn = ({ detector, trial }) => {
     const clean = detector.trials.findIndex(other => other.mistakes === 0)
-    const last = clean < 0 ? Infinity : Math.max(clean, detector.trials.indexOf(trial))
+    const last = clean < 0 || detector.unit === 's' ? Infinity : Math.max(clean, detector.trials.indexOf(trial))
     return detector.trials.slice(0, last + 1).filter(finite)
   }
   const trials = lines.flatMap(drawn)
   if (trials.length === 0) return
 
-  const times = trials.map(trial => trial.detection)
+  const times = trials.map(trial => trial.timeout)
   const x = logScale(Math.min(...times) / 1.3, Math.max(...times) * 1.3, MARGIN.left, width - MARGIN.right)
   const most = Math.max(10, ...trials.map(trial => trial.mistakes))
   const rateScale = logScale(perHour(recording, 1), perHour(recording, most), bottom, top)
@@ -134,19 +135,19 @@ function drawCurves(svg, recording, lines) {
       shape(svg, 'text', { x: x(tick), y: none + 20, 'text-anchor': 'middle' }, tickTime(tick))
     }
   })
-  shape(svg, 'text', { x: width / 2, y: none + 40, 'text-anchor': 'middle' }, 'mean detection time')
+  shape(svg, 'text', { x: width / 2, y: none + 40, 'text-anchor': 'middle' }, 'mean timeout')
 
   // The first line is drawn last, so that it is on top.
   for (const line of lines.toReversed()) {
     const group = shape(svg, 'g', {})
     group.style.setProperty('--colour', line.colour)
     shape(group, 'title', {}, line.detector.label)
-    const points = drawn(line).map(trial => `${x(trial.detection)},${y(trial)}`)
+    const points = drawn(line).map(trial => `${x(trial.timeout)},${y(trial)}`)
     // It is also the thinnest, so that lines which coincide can all be seen.
     const strokeWidth = 2 + 1.5 * Math.min(lines.indexOf(line), 1)
     shape(group, 'polyline', { class: 'curve', points: points.join(' '), 'stroke-width': strokeWidth })
     if (finite(line.trial)) {
-      shape(group, 'circle', { class: 'dot', cx: x(line.trial.detection), cy: y(line.trial), r: 6 })
+      shape(group, 'circle', { class: 'dot', cx: x(line.trial.timeout), cy: y(line.trial), r: 6 })
     }
   }
 }

@@ -6,8 +6,10 @@
 use serde_json::{Value, json};
 
 use super::text::Block;
-use super::{Context, advice, holdout, overview, recording};
-use crate::accuracy::answer::{Advice, Answer, Replayed, Trial, silences};
+use super::{
+    Context, advice, first_recording, holdout, measurement, overview, recording, settings,
+};
+use crate::accuracy::answer::{Answer, Replayed, Trial, silences};
 use crate::accuracy::replay::Replay;
 use crate::accuracy::study::{Origin, Outcome, Study};
 use crate::accuracy::timeline::{self, BINS};
@@ -20,6 +22,7 @@ pub(super) fn html(study: &Study, answers: &[(usize, Answer)], context: &Context
         "overview": blocks(&overview),
         "command": context.command,
         "quickRows": context.quick_rows,
+        "first": first_recording(study, context),
         "bins": BINS,
         "recordings": recordings,
     });
@@ -40,7 +43,7 @@ fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) ->
     let [.., half] = &answer.holdout.splits;
     let mut detectors = vec![
         detector(
-            "ours, without a longest timeout",
+            "ours, without bounds",
             "φ",
             advice.advised.settings.threshold,
             true,
@@ -56,10 +59,15 @@ fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) ->
             detectors.push(detector(spec.label, spec.knob.unit, spec.knob.default, shown, &trials));
         }
     }
+    let mut cluster = settings::for_cluster(&advice.cluster);
+    cluster.extend(settings::for_builder(&advice.cluster));
     let first_judged_ns = replay.arrivals[replay.first_gap].received_ns;
     json!({
         "name": replay.name,
-        "bounded": answer.bounded.iter().map(|row| bounded(replay, advice, row)).collect::<Value>(),
+        "recorded": measurement::recorded(replay),
+        "measurement": blocks(&measurement::table(replay, advice)),
+        "cluster": blocks(&cluster),
+        "bounded": answer.bounded.iter().map(|row| bounded(replay, row)).collect::<Value>(),
         "advisedAt": answer.advised_at,
         "budget": blocks(&advice::budget(replay, advice)),
         "holdout": blocks(&holdout::section(&answer.holdout)),
@@ -92,11 +100,11 @@ fn detector(label: &str, unit: &str, start: f64, shown: bool, trials: &[Trial]) 
 }
 
 /// Each threshold at one longest timeout, with its settings to copy.
-fn bounded(replay: &Replay, advice: &Advice, row: &[Replayed]) -> Value {
+fn bounded(replay: &Replay, row: &[Replayed]) -> Value {
     let position = |replayed: &Replayed| {
         let mut position = trial(&replayed.trial);
         position["timeoutMax"] = replayed.settings.timeout_max.as_secs_f64().into();
-        position["text"] = blocks(&advice::settings(replay, advice, replayed));
+        position["text"] = blocks(&advice::settings(replay, replayed));
         position
     };
     row.iter().map(position).collect()

@@ -84,11 +84,18 @@ function draw() {
   const visible = lines.filter((_, index) => shown[index])
   drawTimeline(byId('timeline'), recording, visible)
   drawCurves(byId('curves'), recording, visible)
+  byId('legend').replaceChildren()
+  for (const { detector, colour } of visible) {
+    element(byId('legend'), 'span', { textContent: detector.label }).style.setProperty('--colour', colour)
+  }
 }
 
 function showRecording() {
   recording = data.recordings[byId('recording').selectedIndex]
-  for (const id of ['budget', 'holdout', 'outline']) writeBlocks(byId(id), recording[id])
+  byId('recorded').textContent = recording.recorded
+  for (const id of ['measurement', 'cluster', 'budget', 'holdout', 'outline']) {
+    writeBlocks(byId(id), recording[id])
+  }
   writeSentence(byId('read-as'), recording.readAs ? `The file was read as a ${recording.readAs}.` : '')
   byId('detectors').replaceChildren()
   byId('choices').replaceChildren(byId('choices').querySelector('legend'))
@@ -101,6 +108,7 @@ function showRecording() {
 }
 
 for (const { name } of data.recordings) element(byId('recording'), 'option', { textContent: name })
+byId('recording').selectedIndex = data.first
 const quick = data.quickRows ? ` It used only the first ${short(data.quickRows)} heartbeats of each recording.` : ''
 byId('command').textContent = `Written by: ${data.command}.${quick}`
 byId('recording').addEventListener('change', showRecording)

@@ -1,0 +1,78 @@
+//! False suspicions against the length of the timeout: the table with which a report begins.
+
+use super::trial::{Replayed, Trial, round_timeouts};
+use crate::accuracy::bootstrap::Draws;
+use crate::accuracy::detector::Detector;
+use crate::accuracy::ours;
+use crate::accuracy::replay::Replay;
+
+/// About how many intervals the fixed timeouts last. Like the thresholds, they do not depend on
+/// what happens in the recording.
+const TIMEOUT_INTERVALS: [f64; 6] = [1.5, 2.5, 5.0, 10.0, 20.0, 50.0];
+const THRESHOLDS: [f64; 5] = [1.0, 2.0, 3.0, 4.0, 5.0];
+
+/// The detector of a row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// A fixed timeout.
+    Fixed,
+    /// φ without bounds on its timeout.
+    Phi,
+    /// φ with the advised settings, which are fitted to the recording.
+    Advised,
+}
+
+/// What one detector did.
+#[derive(Debug, Clone, Copy)]
+pub struct Row {
+    /// Which it is.
+    pub kind: Kind,
+    /// Its results after the warm-up.
+    pub trial: Trial,
+    /// Its false suspicions during the warm-up.
+    pub early_mistakes: u64,
+}
+
+impl Row {
+    /// Whether the threshold stands for a rarer silence than the recording can have shown.
+    pub fn is_unlearnt(&self, replay: &Replay) -> bool {
+        self.kind != Kind::Fixed && 10f64.powf(self.trial.setting) > replay.arrivals.len() as f64
+    }
+}
+
+/// The rows, sorted by their mean timeouts.
+pub fn rows(replay: &Replay, advised: &Replayed, draws: &Draws) -> Vec<Row> {
+    let interval = advised.settings.interval;
+    let timeouts = TIMEOUT_INTERVALS.map(|count| nearest_round(count * interval.as_secs_f64()));
+    let mut rows = Vec::new();
+    for trial in Trial::of_timeouts(&timeouts, replay, draws) {
+        let early = (0..replay.first_gap).map(|gap| replay.silence(gap).as_secs_f64());
+        let early_mistakes = early.filter(|silence| *silence > trial.setting).count() as u64;
+        rows.push(Row { kind: Kind::Fixed, trial, early_mistakes });
+    }
+    for trial in Trial::of_thresholds(interval, &THRESHOLDS, replay, draws) {
+        let early_mistakes = early_mistakes(&mut *ours::unbounded(interval), trial.setting, replay);
+        rows.push(Row { kind: Kind::Phi, trial, early_mistakes });
+    }
+    let Replayed { settings, trial, .. } = *advised;
+    let early_mistakes = early_mistakes(&mut *settings.detector(), settings.threshold, replay);
+    rows.push(Row { kind: Kind::Advised, trial, early_mistakes });
+    rows.sort_by(|a, b| a.trial.timeout.total_cmp(&b.trial.timeout));
+    rows
+}
+
+fn nearest_round(timeout: f64) -> f64 {
+    let distance = |round: &f64| (round - timeout).abs();
+    round_timeouts().min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(timeout)
+}
+
+fn early_mistakes(detector: &mut dyn Detector, threshold: f64, replay: &Replay) -> u64 {
+    let mut mistakes = 0;
+    for pair in replay.arrivals[..=replay.first_gap].windows(2) {
+        detector.arrive(&pair[0]);
+        if detector.deadline(threshold) < pair[1].received_ns as f64 {
+            mistakes += 1;
+        }
+    }
+    mistakes
+}
