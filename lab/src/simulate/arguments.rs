@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, value_parser};
 use gossip_sim::cpu::Costs;
+use gossip_sim::ordinary::OrdinaryNetwork;
 use gossip_sim::scenarios::detection::Setting;
 
 /// Runs scenarios of the simulator, and prints their figures
@@ -86,6 +87,8 @@ pub(super) enum Command {
     Zone(Zone),
     /// How soon a cluster behind a full link, a packet rate or a shared CPU recovers from a fault
     Overload(Overload),
+    /// Detection, drains, mistakes and traffic on sixteen ordinary networks, and then `overload`
+    Networks(Networks),
     /// How soon a lease passes on after the holder's region is lost
     Regions,
     /// Traffic and detection time after many short-lived nodes have crashed, without voters
@@ -135,6 +138,22 @@ impl Seeds {
 }
 
 #[derive(Debug, Args)]
+pub(super) struct Networks {
+    /// Sizes of the clusters, separated by commas
+    #[arg(long, default_value = "5,14,30", value_delimiter = ',', value_parser = value_parser!(u32).range(5..=1_000))]
+    pub(super) nodes: Vec<u32>,
+    /// Only these networks, separated by commas, and no storms
+    #[arg(long, value_name = "NETWORKS", value_delimiter = ',', value_parser = network)]
+    pub(super) only: Option<Vec<OrdinaryNetwork>>,
+    /// Crashes and drains in each run, which takes four seconds for each
+    #[arg(long, default_value_t = 30, value_parser = value_parser!(u32).range(1..=10_000))]
+    pub(super) crashes: u32,
+    /// Runs of each case
+    #[arg(long, default_value_t = 3, value_parser = value_parser!(u64).range(1..=10_000))]
+    pub(super) seeds: u64,
+}
+
+#[derive(Debug, Args)]
 pub(super) struct Overload {
     /// Sizes of the clusters, separated by commas
     #[arg(long, default_value = "5,20,50", value_delimiter = ',', value_parser = value_parser!(u32).range(5..=1_000))]
@@ -148,6 +167,9 @@ pub(super) struct Overload {
     /// Instead of playing faults, start all nodes at once
     #[arg(long)]
     pub(super) start: bool,
+    /// Also try a link with a shallow queue
+    #[arg(long)]
+    pub(super) shallow: bool,
     /// Runs of each case
     #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
     pub(super) seeds: u64,
@@ -237,6 +259,11 @@ fn setting(text: &str) -> Result<Setting, &'static str> {
         _ if text == "economy" => Ok(Setting::Economy),
         _ => Err("give an interval of 10 to 10000 milliseconds, or \"economy\""),
     }
+}
+
+fn network(name: &str) -> Result<OrdinaryNetwork, String> {
+    let names = OrdinaryNetwork::ALL.map(|network| network.name).join(", ");
+    OrdinaryNetwork::named(name).ok_or_else(|| format!("choose from {names}"))
 }
 
 fn count_or_all(text: &str) -> Result<u64, &'static str> {

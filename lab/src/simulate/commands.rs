@@ -1,7 +1,6 @@
 //! Runs each command's scenario, prints its figures, and checks its bounds.
 
 use std::fmt::Display;
-use std::io::{self, Write as _};
 use std::panic;
 
 use anyhow::{Error, Result, anyhow, ensure};
@@ -19,11 +18,11 @@ use gossip_sim::scenarios::clocks::CheckedBounds;
 use gossip_sim::scenarios::detection::{Setting, bad_links};
 use gossip_sim::scenarios::heartbeat_rate::VerdictTimes;
 use gossip_sim::scenarios::mass_failure::MassFailure;
-use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Shape, Trigger};
 use gossip_sim::scenarios::refusals::Kills;
 use gossip_sim::scenarios::{broadcasts, pools, regions, switch};
 
 use super::arguments::{self, Arguments, Command, Schedules, Seeds};
+use super::output::print;
 
 /// Runs the scenario that the arguments name.
 ///
@@ -57,7 +56,8 @@ fn run_command(command: &Command) -> Result<()> {
         }
         Command::MassFailure { nodes, economy } => mass_failure(*nodes as usize, *economy),
         Command::Zone(options) => zone(options),
-        Command::Overload(options) => overload(options),
+        Command::Overload(options) => super::load::overload(options),
+        Command::Networks(options) => super::load::networks(options),
         Command::Regions => lost_regions(),
         Command::CrashedNames { names } => [6, 24].into_iter().try_for_each(|nodes| {
             report(&CrashedNames::measure(nodes, *names as usize), CrashedNames::check)
@@ -73,46 +73,12 @@ fn run_command(command: &Command) -> Result<()> {
     }
 }
 
-fn print(line: impl Display) -> Result<()> {
-    Ok(writeln!(io::stdout(), "{line}")?)
-}
-
 fn report<T: Display>(figures: &T, check: fn(&T) -> Result<(), String>) -> Result<()> {
     print(figures)?;
     check(figures).map_err(Error::msg)
 }
 
 /// Prints each start, each fault after which something went wrong, and a summary for each size.
-fn overload(options: &arguments::Overload) -> Result<()> {
-    let (capacity, mut failures) = (f64::from(options.capacity) / 100.0, 0);
-    let triggers: &[Trigger] = if options.start { &[Trigger::Start] } else { &Trigger::FAULTS };
-    for &nodes in &options.nodes {
-        let mut runs = Vec::new();
-        for (seed, voters) in (1..=options.seeds).flat_map(|seed| [(seed, 0), (seed, 3)]) {
-            let shape = Shape { nodes: nodes as usize, voters, economy: options.economy, seed };
-            let cluster = IdleCluster::new(shape);
-            for bottleneck in Bottleneck::ALL {
-                runs.extend(triggers.iter().map(|&it| cluster.recovery(bottleneck, capacity, it)));
-            }
-        }
-        for run in
-            runs.iter().filter(|run| options.start || run.check().is_err() || run.wrongly_dead > 0)
-        {
-            print(format_args!("  {run}"))?;
-        }
-        failures += runs.iter().filter(|run| run.check().is_err()).count();
-        print(format_args!(
-            "{nodes} nodes: {} of {} runs recover in time, {} lose the lease, {} have wrong verdicts",
-            runs.iter().filter(|run| run.is_in_time()).count(),
-            runs.len(),
-            runs.iter().filter(|run| run.has_lost_lease).count(),
-            runs.iter().filter(|run| run.wrongly_dead > 0).count(),
-        ))?;
-    }
-    ensure!(failures == 0, "{failures} runs recover too late or lose the lease; see above");
-    Ok(())
-}
-
 fn schedules(options: &Schedules) -> Result<()> {
     let Seeds { first, seeds: count } = options.seeds;
     let outcome = run_seeds(Batch {

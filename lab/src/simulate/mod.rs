@@ -5,6 +5,8 @@
 
 mod arguments;
 mod commands;
+mod load;
+mod output;
 mod replay;
 
 pub use arguments::Arguments;

@@ -31,6 +31,7 @@ pub mod invariants;
 pub mod lasting;
 pub mod mutants;
 pub mod network;
+pub mod ordinary;
 pub mod pods;
 #[cfg(feature = "lasting")]
 pub mod pool_keeper;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::ordinary::OrdinaryNetwork;
 use crate::recording::Recording;
 use crate::rng::Rng;
 use crate::traffic::HEADERS;
@@ -11,6 +12,8 @@ use crate::{MS, Nanos, SECOND};
 /// A rule that holds while its fault is active. Hosts are given by index.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Rule {
+    /// Loss and delay as on such a network. The datagrams of a link keep their order.
+    Ordinary(OrdinaryNetwork),
     /// Each datagram is lost with this probability.
     Loss(f64),
     /// The same, but only for datagrams to this host.
@@ -67,6 +70,8 @@ pub struct Network {
     pub stats: Stats,
     /// The links that lose everything at the moment, by the number of the fault.
     losing: BTreeSet<(usize, usize, usize)>,
+    /// When the last datagram arrives on each link that keeps their order.
+    last_arrivals: BTreeMap<(usize, usize), Nanos>,
     /// Until when each bottleneck is busy, by the number of its fault and the host that owns it.
     busy_until: BTreeMap<(usize, Option<usize>), Nanos>,
 }
@@ -89,6 +94,7 @@ impl Default for Network {
             delay: (MS / 10, MS),
             stats: Stats::default(),
             losing: BTreeSet::new(),
+            last_arrivals: BTreeMap::new(),
             busy_until: BTreeMap::new(),
         }
     }
@@ -188,6 +194,14 @@ impl Network {
                     let Some(recorded) = recording.delay(now) else { return [None, None] };
                     delay += recorded;
                 }
+                Rule::Ordinary(network) => {
+                    let Some(arrival) = network.arrival(from, to, now + delay, rng) else {
+                        return [None, None];
+                    };
+                    let last = self.last_arrivals.entry((from, to)).or_default();
+                    *last = arrival.max(*last + 1);
+                    delay = *last - now;
+                }
                 Rule::Late(more) => delay += more,
                 Rule::Overtaken(more) if rng.chance(2.0 / 3.0) => delay += more,
                 Rule::Jitter(mean) => delay += (-(1.0 - rng.unit()).ln() * mean as f64) as Nanos,
@@ -242,6 +256,7 @@ impl Network {
             | Rule::Recorded { .. }
             | Rule::SharedLink { .. }
             | Rule::PacketRate { .. }
+            | Rule::Ordinary(_)
             | Rule::Late(_)
             | Rule::Overtaken(_)
             | Rule::Jitter(_)

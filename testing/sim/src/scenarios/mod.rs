@@ -11,6 +11,7 @@ pub mod clocks;
 pub mod detection;
 pub mod heartbeat_rate;
 pub mod mass_failure;
+pub mod ordinary;
 pub mod overload;
 pub mod pools;
 pub mod refusals;

@@ -31,6 +31,8 @@ const CALM_MAX: f64 = 1.5;
 pub enum Bottleneck {
     /// All nodes share one link, whose queue holds two intervals' worth.
     Link,
+    /// The same with a tenth of that queue. It looks like random loss, so the traffic need not settle.
+    ShallowLink,
     /// Each node has a packet rate, relative to that of the busiest idle node.
     Packets,
     /// All nodes share one CPU.
@@ -38,7 +40,7 @@ pub enum Bottleneck {
 }
 
 impl Bottleneck {
-    pub const ALL: [Self; 3] = [Self::Link, Self::Packets, Self::Cpu];
+    pub const USUAL: [Self; 3] = [Self::Link, Self::Packets, Self::Cpu];
 }
 
 /// What starts the overload. A fault hits a third of the nodes, but no voter or holder.
@@ -168,12 +170,14 @@ impl IdleCluster {
         for period in 1..=watched {
             let dead_before = harm.running_dead(&world);
             let usage = run(&mut world, 1, &mut |event| harm.note(event));
-            let load = match bottleneck {
-                Bottleneck::Link => usage.bytes / idle.bytes,
-                Bottleneck::Packets | Bottleneck::Cpu => usage.datagrams / idle.datagrams,
+            let is_calm = match bottleneck {
+                Bottleneck::Link => usage.bytes < CALM_MAX * idle.bytes,
+                Bottleneck::ShallowLink => true,
+                Bottleneck::Packets | Bottleneck::Cpu => {
+                    usage.datagrams < CALM_MAX * idle.datagrams
+                }
             };
-            if load >= CALM_MAX || harm.running_dead(&world) > dead_before || !all_take_work(&world)
-            {
+            if !is_calm || harm.running_dead(&world) > dead_before || !all_take_work(&world) {
                 last_bad = period;
             }
         }
@@ -223,6 +227,7 @@ fn limit(world: &mut World, bottleneck: Bottleneck, capacity: f64, idle: Usage) 
     let rate = |idle: f64| capacity * idle / Duration::from_nanos(period).as_secs_f64();
     let rule = match bottleneck {
         Bottleneck::Link => Rule::SharedLink { rate: rate(idle.bytes), queue: 2 * interval },
+        Bottleneck::ShallowLink => Rule::SharedLink { rate: rate(idle.bytes), queue: interval / 5 },
         Bottleneck::Packets => Rule::PacketRate { rate: rate(idle.busiest), burst: period / 4 },
         Bottleneck::Cpu => {
             let costs = Costs::MEASURED.times(period as f64 / (capacity * idle.cpu));

@@ -123,15 +123,15 @@ fn assert_recovers(nodes: usize, economy: bool, bottlenecks: &[Bottleneck], trig
 
 #[test]
 fn thirty_nodes_recover_with_three_times_their_idle_need() {
-    assert_recovers(30, false, &Bottleneck::ALL, &[Trigger::Partition, Trigger::Crash]);
+    assert_recovers(30, false, &Bottleneck::USUAL, &[Trigger::Partition, Trigger::Crash]);
 }
 
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn other_clusters_recover_with_three_times_their_idle_need() {
     for economy in [false, true] {
-        assert_recovers(5, economy, &Bottleneck::ALL, &Trigger::FAULTS);
-        assert_recovers(50, economy, &Bottleneck::ALL, &Trigger::FAULTS);
+        assert_recovers(5, economy, &Bottleneck::USUAL, &Trigger::FAULTS);
+        assert_recovers(50, economy, &Bottleneck::USUAL, &Trigger::FAULTS);
     }
     assert_recovers(200, false, &[Bottleneck::Link], &Trigger::FAULTS);
     assert_recovers(200, false, &[Bottleneck::Cpu], &[Trigger::Start]);

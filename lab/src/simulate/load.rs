@@ -1,0 +1,82 @@
+//! The two sides of the traffic budget: ordinary networks, and storms behind a bottleneck.
+
+use anyhow::{Result, ensure};
+use gossip_sim::ordinary::OrdinaryNetwork;
+use gossip_sim::scenarios::ordinary::{Case, Figures};
+use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Recovery, Shape, Trigger};
+use rayon::prelude::*;
+
+use super::arguments::{Networks, Overload};
+use super::output::print;
+
+const VOTERS: [usize; 2] = [0, 3];
+
+pub(super) fn networks(options: &Networks) -> Result<()> {
+    print(Figures::HEADER)?;
+    let mut failures = Vec::new();
+    for &network in options.only.as_deref().unwrap_or(&OrdinaryNetwork::ALL) {
+        let cases = Vec::from_iter(options.nodes.iter().flat_map(|&nodes| {
+            VOTERS.map(|voters| Case { network, nodes: nodes as usize, voters })
+        }));
+        let measure = |case: Case| case.measure(options.seeds, options.crashes as usize);
+        for figures in cases.into_par_iter().map(measure).collect::<Vec<_>>() {
+            print(&figures)?;
+            failures.extend(figures.check().err());
+        }
+    }
+    if options.only.is_none() {
+        print("\nStorms, with three times the capacity that the idle cluster needs:")?;
+        let storms = Overload {
+            nodes: options.nodes.clone(),
+            capacity: 300,
+            economy: false,
+            start: false,
+            shallow: true,
+            seeds: options.seeds,
+        };
+        failures.extend(overload(&storms).err().map(|error| error.to_string()));
+    }
+    ensure!(failures.is_empty(), "{}", failures.join("\n"));
+    Ok(())
+}
+
+pub(super) fn overload(options: &Overload) -> Result<()> {
+    let mut failures = 0;
+    for &nodes in &options.nodes {
+        let shapes = Vec::from_iter((1..=options.seeds).flat_map(|seed| {
+            VOTERS.map(|voters| Shape {
+                nodes: nodes as usize,
+                voters,
+                economy: options.economy,
+                seed,
+            })
+        }));
+        let runs: Vec<_> = shapes.into_par_iter().flat_map(|it| recoveries(it, options)).collect();
+        for run in
+            runs.iter().filter(|run| options.start || run.check().is_err() || run.wrongly_dead > 0)
+        {
+            print(format_args!("  {run}"))?;
+        }
+        failures += runs.iter().filter(|run| run.check().is_err()).count();
+        print(format_args!(
+            "{nodes} nodes: {} of {} runs recover in time, {} lose the lease, {} have wrong verdicts",
+            runs.iter().filter(|run| run.is_in_time()).count(),
+            runs.len(),
+            runs.iter().filter(|run| run.has_lost_lease).count(),
+            runs.iter().filter(|run| run.wrongly_dead > 0).count(),
+        ))?;
+    }
+    ensure!(failures == 0, "{failures} runs recover too late or lose the lease; see above");
+    Ok(())
+}
+
+fn recoveries(shape: Shape, options: &Overload) -> Vec<Recovery> {
+    let (cluster, capacity) = (IdleCluster::new(shape), f64::from(options.capacity) / 100.0);
+    let triggers: &[Trigger] = if options.start { &[Trigger::Start] } else { &Trigger::FAULTS };
+    let shallow = options.shallow.then_some(Bottleneck::ShallowLink);
+    let mut runs = Vec::new();
+    for bottleneck in Bottleneck::USUAL.into_iter().chain(shallow) {
+        runs.extend(triggers.iter().map(|&it| cluster.recovery(bottleneck, capacity, it)));
+    }
+    runs
+}
