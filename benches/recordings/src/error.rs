@@ -311,8 +311,8 @@ pub enum Fault {
     },
     /// A column without a known meaning that seems to tell several hosts apart.
     #[error(
-        "`{column}` is not used, but seems to name several hosts ({found}); name it `host` in the \
-         header row, or delete it if all rows are about one link"
+        "`{column}` is not used, but seems to name several hosts ({found}); rename it so that it \
+         alone is called `host`, or delete it if all rows are about one link"
     )]
     UnusedHosts {
         /// The name of the column in the file.
@@ -322,8 +322,8 @@ pub enum Fault {
     },
     /// A column without a known meaning that names a failure beside a reply.
     #[error(
-        "`{column}` is not used, but says `{found}` in a row that would count as a reply; name it \
-         `status` in the header row if it marks failures, or else delete it"
+        "`{column}` is not used, but says `{found}` in a row that would count as a reply; if it \
+         marks failures, rename it so that it alone is called `status`, or else delete it"
     )]
     UnusedFailure {
         /// The name of the column in the file.

@@ -12,8 +12,8 @@ use crate::accuracy::replay::{OUTAGE_INTERVALS, Replay};
 
 /// The default interval of `gossip`.
 pub const INTERVAL: Duration = Duration::from_millis(100);
-const SILENCE_MAX_LIMIT: Duration = Duration::from_secs(24 * 3_600);
-const LEASE_LIMIT: Duration = Duration::from_secs(600);
+/// The longest outage that the longest lease of `gossip`, ten minutes, outlasts.
+const LIMIT_MAX: Duration = Duration::from_secs(599);
 /// What a lease needs beyond an outage, for the heartbeats before and after it. A shorter outage or
 /// delay than this needs no setting.
 const SLACK: Duration = Duration::from_millis(500);
@@ -69,15 +69,14 @@ impl ClusterAdvice {
     /// Lengthens the defaults as far as the outages and delays up to `timeout_max` need.
     pub fn new(replay: &Replay, budget: Option<Budget>, timeout_max: Option<Duration>) -> Self {
         let default = ClusterSettings::DEFAULT;
-        let limit =
-            timeout_max.unwrap_or(default.silence_max).clamp(5 * INTERVAL, SILENCE_MAX_LIMIT);
+        let limit = timeout_max.unwrap_or(default.silence_max).clamp(5 * INTERVAL, LIMIT_MAX);
         let outages = outages(replay);
         let survived = outages.iter().copied().filter(|length| *length <= limit).max();
         let needed = survived.unwrap_or_default().mul_f64(MARGIN);
         let settings = ClusterSettings {
             threshold: budget.map_or(default.threshold, |budget| budget.threshold(INTERVAL)),
             silence_max: round_up(needed).max(default.silence_max).min(limit),
-            lease: round_up(needed.min(limit + SLACK)).clamp(default.lease, LEASE_LIMIT),
+            lease: round_up(needed.min(limit + SLACK)).max(default.lease),
         };
         let failures = outages.iter().filter(|length| **length > limit).count() as u64;
         Self {
@@ -96,7 +95,6 @@ fn outages(replay: &Replay) -> Vec<Duration> {
         let heartbeat = &replay.arrivals[at];
         Duration::from_nanos(heartbeat.received_ns.saturating_sub(heartbeat.sent_ns))
     };
-    // The least delay may be the offset between two clocks.
     let least = (0..replay.arrivals.len()).map(delay).min().unwrap_or_default();
     let interval = Duration::from_secs_f64(replay.interval());
     let (mut outages, mut spell) = (Vec::new(), None);
@@ -113,5 +111,9 @@ fn outages(replay: &Replay) -> Vec<Duration> {
         }
     }
     outages.extend(spell);
+    // A steady delay that the slack does not cover adds to each of them, and counts by itself.
+    if least > SLACK {
+        return outages.iter().map(|length| *length + least).chain([least]).collect();
+    }
     outages
 }

@@ -154,6 +154,12 @@ fn five_minutes_of_ping_give_quick_detection_and_the_default_cluster() {
 }
 
 #[test]
+fn a_steady_delay_needs_a_longer_lease() {
+    let advice = ClusterAdvice::new(&replay(300, 200, |_| Some(2_000 * MS)), None, None);
+    assert_eq!(advice.settings.lease, Duration::from_secs(3));
+}
+
+#[test]
 fn a_cluster_survives_outages_and_delays_up_to_the_limit() {
     // An outage of 2 s, and a queue that holds heartbeats for up to 20 s.
     let replay = replay(3_000, 100, |seq| match seq {

@@ -6,6 +6,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use super::column::{Column, is_stamp};
 use super::layout::{Kind, Layout};
+use super::names::words;
 use crate::error::{Fault, ParseError};
 use crate::formats::words::{is_among, is_up, names_failure};
 use crate::readable::quoted;
@@ -43,12 +44,12 @@ impl Unused {
     pub(super) fn read_reply(&mut self, line: u64, cells: &[&str]) {
         let cell = self.column.cell(cells);
         self.replies += 1;
-        if !cell.starts_with(char::is_alphabetic) && !is_address(cell) && !is_domain(cell) {
-            return;
-        }
         if is_failure(cell) {
             self.failures += 1;
             self.first_failure.get_or_insert_with(|| (line, quoted(cell)));
+        }
+        if !cell.starts_with(char::is_alphabetic) && !is_address(cell) && !is_domain(cell) {
+            return;
         }
         if cell != self.last_name {
             self.changes += 1;
@@ -65,11 +66,14 @@ impl Unused {
     pub(super) fn check_hosts(&self, layout: &Layout) -> Result<(), ParseError> {
         // Plain words, such as `LTE` and `5G`, are hosts only if the rows keep taking turns.
         let takes_turns = layout.host.is_none() && 10 * self.changes > 9 * self.replies;
+        // Numbered names, such as `web1`, may do so in any order. `run1` and `run2` take no turns.
+        let is_mixed = layout.host.is_none() && 4 * self.changes > self.replies;
+        let is_numbered = |name: &str| name.ends_with(|c: char| c.is_ascii_digit());
         // One host that is named in another column may have several addresses.
         let is_host = |name: &str| {
             is_domain(name)
                 || (is_address(name) && layout.host.is_none())
-                || (takes_turns && !is_stamp(name))
+                || ((takes_turns || (is_mixed && is_numbered(name))) && !is_stamp(name))
         };
         let mut hosts = Vec::new();
         for (name, &(count, line)) in &self.names {
@@ -99,11 +103,14 @@ impl Unused {
     }
 }
 
-/// Whether a cell has a whole word for a failure. `download` has none.
+/// Whether a cell has a whole word for a failure. `download` has none, and `0% loss` is none.
 fn is_failure(cell: &str) -> bool {
-    let is_known = |word: &str| is_up(word) == Some(false) || is_among(word, &["no", "loss"]);
-    is_up(cell) == Some(false)
-        || (names_failure(cell) && cell.split(|c: char| !c.is_alphabetic()).any(is_known))
+    let number = cell.split([' ', '%']).next().and_then(|first| first.parse::<f64>().ok());
+    if !cell.contains(char::is_alphabetic) || number == Some(0.0) {
+        return false;
+    }
+    let is_known = |word: &String| is_up(word) == Some(false) || is_among(word, &["no", "loss"]);
+    is_up(cell) == Some(false) || (names_failure(cell) && words(cell).iter().any(is_known))
 }
 
 fn is_address(cell: &str) -> bool {
