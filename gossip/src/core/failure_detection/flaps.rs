@@ -11,7 +11,7 @@ use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::UNACKNOWLEDGED_INTERVALS;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::{OUTAGE_NONCE, Prober};
+use crate::core::failure_detection::probing::{OUTAGE_NONCE, Permit, Prober};
 use crate::core::types::exclusion::Flapping;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Status;
@@ -116,7 +116,7 @@ impl Flaps {
             && !known.detection.is_starved(cx)
         {
             for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
-                Prober::probe(cx, route, OUTAGE_NONCE);
+                Prober::probe(cx, Permit::ESSENTIAL, route, OUTAGE_NONCE);
             }
         }
     }

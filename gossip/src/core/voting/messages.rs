@@ -8,7 +8,7 @@ use super::{Surroundings, Voting};
 use crate::core::context::budget::Work;
 use crate::core::context::{Route, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
-use crate::core::failure_detection::probing::{Prober, Reply};
+use crate::core::failure_detection::probing::{Permit, Prober, Reply};
 use crate::core::quorum::{Envelope, Epoch, Message, Recipient, View};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::wire::{Frame, Head, Minor, Tag};
@@ -118,7 +118,7 @@ impl Voting {
             env.mass_failure.batch(env.cx, env.detection.peers(), (addr, tag), envelope.message);
         if let Some(message) = unbatched {
             if matches!(message, Message::Inquire { .. }) {
-                env.cx.budget.charge(Work::Polls, 1);
+                env.cx.budget.charge(Work::Polls);
             }
             env.cx.send(addr, tag, &Head::Quorum(Box::new(Envelope { message, ..envelope })), &[]);
         }
@@ -199,8 +199,7 @@ impl Voting {
     pub(super) fn probe_for_poll(&mut self, env: &mut Surroundings<'_>, key: Key, number: u32) {
         match env.membership.members.record(key) {
             Some(record) => {
-                Prober::probe(env.cx, route_to(record), Prober::poll_nonce(number));
-                env.cx.budget.charge(Work::Polls, 1);
+                Prober::probe(env.cx, Permit::POLL, route_to(record), Prober::poll_nonce(number));
             }
             None => self.quorum.handle_address_unknown(number),
         }

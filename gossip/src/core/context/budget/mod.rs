@@ -170,9 +170,9 @@ impl Budget {
         self.charge_since(Work::Updates, before);
     }
 
-    /// Charges work for so many short datagrams that it sends.
-    pub(crate) fn charge(&mut self, work: Work, datagrams: usize) {
-        self.transfer(work, datagrams as f64);
+    /// Charges work for a short datagram that it sends.
+    pub(crate) fn charge(&mut self, work: Work) {
+        self.transfer(work, 1.0);
     }
 
     /// Charges work for all that was sent since a [reading](Self::spent) in this interval.

@@ -19,7 +19,7 @@ fn run<const N: usize>(
         for (work, sent) in works.into_iter().zip(&mut sent) {
             while budget.allows(work) {
                 budget.meter_datagram(40);
-                budget.charge(work, 1);
+                budget.charge(work);
                 *sent += 1.0;
             }
         }

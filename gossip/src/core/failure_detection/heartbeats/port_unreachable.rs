@@ -14,7 +14,7 @@ use super::peer::Peer;
 use super::silence_probes::relay_timeout;
 use crate::core::context::budget::Work;
 use crate::core::context::{Context, is_same_addr};
-use crate::core::failure_detection::probing::Prober;
+use crate::core::failure_detection::probing::{Permit, Prober};
 use crate::core::types::identity::InstanceId;
 use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::wire::{Minor, Tag};
@@ -60,11 +60,9 @@ impl Detection {
         if !peer.is_heard() && !self.trusted().any(can_report) {
             return;
         }
-        if !cx.budget.allows(Work::Probes) {
-            return;
-        }
+        let Some(permit) = Permit::for_round(cx, Work::Probes) else { return };
         let nonce = Prober::random_nonce(cx);
-        Prober::probe(cx, peer.route(), nonce);
+        Prober::probe(cx, permit, peer.route(), nonce);
 
         // The relays of the observer that reported the peer have been refused already.
         let relays = if peer.is_reported() {
@@ -75,10 +73,9 @@ impl Detection {
         let needs_relay = !relays.is_empty();
         let mut pending = Vec::new();
         for relay in relays {
-            Prober::probe_port_through(cx, (relay.route(), relay.reads), peer.key, nonce);
+            Prober::probe_port_through(cx, permit, (relay.route(), relay.reads), peer.key, nonce);
             pending.push(relay.instance);
         }
-        cx.budget.charge(Work::Probes, 1 + pending.len());
         let deadline = now + relay_timeout(peer, cx.config.interval);
         self.peers[at].refusals.start(nonce, now, needs_relay, pending, deadline);
         self.set_timer(cx);

@@ -8,7 +8,7 @@ use super::peer::Peer;
 use super::peer::probe_rounds::ProbeRounds;
 use crate::core::context::Context;
 use crate::core::context::budget::Work;
-use crate::core::failure_detection::probing::{Prober, Reply};
+use crate::core::failure_detection::probing::{Permit, Prober, Reply};
 use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 
 /// The time between two probe rounds for a neighbour that is already doubted. Its heartbeats show
@@ -105,24 +105,20 @@ impl Detection {
         } else {
             Work::Probes
         };
-        if !cx.budget.allows(work) {
-            return None;
-        }
-        cx.budget.charge(work, 1);
+        let permit = Permit::for_round(cx, work)?;
         let nonce = probes.start_round(now, fresh);
         let mut relays_due = probes.relays_due(relay_wait);
         peer.silence.detector.on_probe_sent(now);
-        Prober::probe(cx, route, nonce);
+        Prober::probe(cx, permit, route, nonce);
 
         // New relays are asked only after the previous ones have timed out.
         if uses_relays && relays_due == Duration::MAX {
             let (relays, candidates) = self.pick_relays(cx, instance, |_| true);
             let mut asked = 0;
             for relay in relays {
-                Prober::probe_through(cx, relay.route(), target, nonce);
+                Prober::probe_through(cx, permit, relay.route(), target, nonce);
                 asked += 1;
             }
-            cx.budget.charge(work, asked as usize);
             let probes = self.peers[at].probes.get_or_insert_default();
             probes.on_indirect_probes(now, asked, candidates);
             relays_due = probes.relays_due(relay_wait);

@@ -20,7 +20,7 @@ use crate::core::context::{Context, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::heartbeats::silence_probes::shortest_silence;
-use crate::core::failure_detection::probing::{NO_NONCE, Prober};
+use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober};
 use crate::core::membership::Membership;
 use crate::core::membership::members::Members;
 use crate::core::membership::reports::Entry;
@@ -209,9 +209,10 @@ impl Sweep {
     /// being probed, nor the reverse. So repetitions get half of the room first, and then whatever
     /// first probes leave over.
     fn send_probes(&mut self, cx: &mut Context, members: &Members, detection: &Detection) {
-        let half = PROBES_PER_STEP.min(cx.budget.room(Work::Sweep)) / 2;
+        let (permit, room) = Permit::for_many(cx, Work::Sweep);
+        let half = PROBES_PER_STEP.min(room) / 2;
         let room = 2 * half;
-        let mut sent = self.probe_again(cx, members, half);
+        let mut sent = self.probe_again(cx, permit, members, half);
 
         let now = cx.now.boot;
         if now < self.all_until && self.pass.is_none() && now >= self.next_pass {
@@ -230,12 +231,11 @@ impl Sweep {
             // The voter has its own opinion of a neighbour that it has heard.
             let is_observed = detection.neighbour(key).is_some_and(Peer::is_heard);
             if key != cx.key && !is_observed && !self.probed.contains_key(&key) {
-                self.probe_first(cx, members, key);
+                self.probe_first(cx, permit, members, key);
                 sent += 1;
             }
         }
-        sent += self.probe_again(cx, members, room - sent);
-        cx.budget.charge(Work::Sweep, sent);
+        self.probe_again(cx, permit, members, room - sent);
     }
 
     fn is_repetition_due(&self, cx: &Context) -> bool {
@@ -258,10 +258,10 @@ impl Sweep {
         Some(key)
     }
 
-    fn probe_first(&mut self, cx: &mut Context, members: &Members, key: Key) {
+    fn probe_first(&mut self, cx: &mut Context, permit: Permit, members: &Members, key: Key) {
         let Some(slot) = members.of(key) else { return };
         let now = cx.now.boot;
-        Prober::probe(cx, route_to(&slot.record), NO_NONCE);
+        Prober::probe(cx, permit, route_to(&slot.record), NO_NONCE);
         let instance = slot.record.identity.instance_id();
         self.probed.insert(
             key,
@@ -281,7 +281,13 @@ impl Sweep {
     }
 
     /// Repeats at most `max` of the probes that are due, and returns how many.
-    fn probe_again(&mut self, cx: &mut Context, members: &Members, max: usize) -> usize {
+    fn probe_again(
+        &mut self,
+        cx: &mut Context,
+        permit: Permit,
+        members: &Members,
+        max: usize,
+    ) -> usize {
         let now = cx.now.boot;
         let mut sent = 0;
         while let Some(&(last, key)) = self.by_last_probe.front()
@@ -293,7 +299,7 @@ impl Sweep {
                 && probed.last == last
                 && let Some(slot) = members.of(key)
             {
-                Prober::probe(cx, route_to(&slot.record), NO_NONCE);
+                Prober::probe(cx, permit, route_to(&slot.record), NO_NONCE);
                 probed.last = now;
                 probed.is_pending = true;
                 self.by_last_probe.push_back((now, key));

@@ -10,15 +10,14 @@
 //!
 //! The prober has no timer, and never decides that a member is down. Its callers choose when to
 //! probe and through which relays, and compare the nonces of the replies.
-//!
-//! The callers also charge their probes to the [budget](crate::core::context::budget), since a
-//! probe that is postponed must not count as unanswered.
 
+mod permit;
 mod relay;
 
 use std::net::SocketAddr;
 use std::time::Duration;
 
+pub(crate) use self::permit::Permit;
 pub(crate) use self::relay::PeerTable;
 use self::relay::RelayedProbes;
 use crate::core::context::budget::Work;
@@ -67,13 +66,21 @@ impl Prober {
     }
 
     /// Sends a direct probe, and counts it.
-    pub(crate) fn probe(cx: &mut Context, (addr, tag): Route, nonce: Tag) {
+    pub(crate) fn probe(cx: &mut Context, permit: Permit, (addr, tag): Route, nonce: Tag) {
+        permit.charge(cx);
         cx.counters.probes += 1;
         cx.send(addr, tag, &Head::Ping { nonce, origin: cx.key }, &[]);
     }
 
     /// Asks a relay to probe `target`.
-    pub(crate) fn probe_through(cx: &mut Context, (addr, tag): Route, target: Key, nonce: Tag) {
+    pub(crate) fn probe_through(
+        cx: &mut Context,
+        permit: Permit,
+        (addr, tag): Route,
+        target: Key,
+        nonce: Tag,
+    ) {
+        permit.charge(cx);
         cx.send(addr, tag, &Head::Probe { nonce, target }, &[]);
     }
 
@@ -81,10 +88,12 @@ impl Prober {
     /// has that request.
     pub(crate) fn probe_port_through(
         cx: &mut Context,
+        permit: Permit,
         ((addr, tag), reads): (Route, Minor),
         target: Key,
         nonce: Tag,
     ) {
+        permit.charge(cx);
         let request = Item::More(More::ReportRefusal);
         cx.write(addr, tag, reads, &Head::Probe { nonce, target }, |to| to.push(&request));
     }

@@ -18,7 +18,7 @@ use crate::core::context::budget::Work;
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::{NO_NONCE, Prober};
+use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober};
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::Opinion;
@@ -146,14 +146,11 @@ impl ReachabilityTracker {
     fn send_round(&mut self, env: &mut Surroundings<'_>, key: Key) {
         let Some(check) = self.checks.get_mut(&key) else { return };
         // A round that is postponed does not count.
-        if !env.cx.budget.allows(Work::Checks) {
-            return;
-        }
-        env.cx.budget.charge(Work::Checks, 1);
+        let Some(permit) = Permit::for_round(env.cx, Work::Checks) else { return };
         check.rounds += 1;
         check.sent = env.cx.now.boot;
         let Check { target, nonce, rounds, .. } = *check;
-        Prober::probe(env.cx, (target.addr, target.instance.tag()), nonce);
+        Prober::probe(env.cx, permit, (target.addr, target.instance.tag()), nonce);
 
         let detection = env.known.detection;
         let neighbour = detection.neighbour(key);
@@ -183,8 +180,7 @@ impl ReachabilityTracker {
         let first = (nonce.0 as usize).wrapping_add(rounds as usize * count) % others.len().max(1);
         others.rotate_left(first);
         for relay in promising.into_iter().chain(others).take(count) {
-            Prober::probe_through(env.cx, relay, key, nonce);
-            env.cx.budget.charge(Work::Checks, 1);
+            Prober::probe_through(env.cx, permit, relay, key, nonce);
         }
     }
 
@@ -214,13 +210,13 @@ impl ReachabilityTracker {
             due.retain(|(_, entry)| !entry.is_reached() || self.partition.is_found);
             due.truncate(1);
         }
+        let (permit, room) = Permit::for_many(cx, Work::LinkTests);
         // The test always makes some progress, as this node may need its result to return.
-        due.truncate(cx.budget.room(Work::LinkTests).max(1));
+        due.truncate(room.max(1));
         for (&key, entry) in due {
             if let Some(route) = known.route_to(key) {
                 entry.note_probe(self.tick);
-                Prober::probe(cx, route, self.partition.notice.nonce());
-                cx.budget.charge(Work::LinkTests, 1);
+                Prober::probe(cx, permit, route, self.partition.notice.nonce());
             }
         }
     }
@@ -259,10 +255,10 @@ impl ReachabilityTracker {
                     None => cx.rng.below(targets.len()),
                 };
                 let target = targets[next % targets.len()];
-                cx.within_budget(Work::LinkTests, |cx| {
+                if let Some(permit) = Permit::for_round(cx, Work::LinkTests) {
                     relay.requested = Some((round.unwrap_or(self.tick), target));
-                    Prober::probe_through(cx, route, target, NO_NONCE);
-                });
+                    Prober::probe_through(cx, permit, route, target, NO_NONCE);
+                }
             }
         }
     }
@@ -282,9 +278,9 @@ impl ReachabilityTracker {
         if !relays.is_empty() && !cx.budget.is_overloaded() {
             let (target, _) = targets[self.tick as usize % targets.len()];
             let relay = relays[cx.rng.below(relays.len())];
-            cx.within_budget(Work::LinkTests, |cx| {
-                Prober::probe_through(cx, relay, target, NO_NONCE);
-            });
+            if let Some(permit) = Permit::for_round(cx, Work::LinkTests) {
+                Prober::probe_through(cx, permit, relay, target, NO_NONCE);
+            }
         }
     }
 }
