@@ -16,10 +16,8 @@ use crate::wire::{Encoder, Item, More, Reach, Reachability};
 /// suspicions would lose their retransmissions. With a higher one, a backlog would keep all links
 /// at the full rate.
 const FLOOD_OPINIONS: usize = 32;
-/// An overloaded node with more updates than this sends each only so often. If all nodes tell half
-/// of their ten neighbours, one in a thousand is left to anti-entropy.
+/// With more updates than this, the budget may limit how often each is sent.
 const BACKLOG_UPDATES: usize = 8;
-const BACKLOG_TRANSMITS: usize = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Topic {
@@ -132,8 +130,8 @@ impl UpdateQueue {
     ) {
         let rounds = (members.len() + 1).next_power_of_two().trailing_zeros().max(1);
         let mut limit = (cx.config.retransmit * rounds) as usize;
-        if cx.budget.is_overloaded() && self.len > BACKLOG_UPDATES {
-            limit = limit.min(BACKLOG_TRANSMITS);
+        if self.len > BACKLOG_UPDATES {
+            limit = limit.min(cx.budget.limits().backlog_transmits);
         }
         let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
         let mut waiting = self.by_transmits.first().map_or(0, VecDeque::len);

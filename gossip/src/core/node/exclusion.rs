@@ -134,7 +134,7 @@ impl Node {
     /// neighbours.
     fn send_own_record_to_members(&mut self) {
         // On an overloaded machine, these bursts would cause the next outages of all its nodes.
-        if self.detection.is_starved(&self.cx) {
+        if self.detection.lacks_capacity(&self.cx) {
             return;
         }
         let items = [Item::Record(self.record().clone())];

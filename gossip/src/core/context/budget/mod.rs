@@ -8,12 +8,14 @@
 //! healthy cluster.
 
 mod congestion;
+mod limits;
 #[cfg(test)]
 mod tests;
 mod work;
 
 use self::congestion::Congestion;
 pub(crate) use self::congestion::Signs;
+use self::limits::Limits;
 pub(crate) use self::work::Work;
 use crate::core::types::identity::Key;
 
@@ -113,6 +115,10 @@ impl Budget {
     /// Whether the node has just swept, which makes it the likeliest cause of any loss.
     pub(crate) fn is_sweeping(&self) -> bool {
         self.sweeps_for > 0
+    }
+
+    pub(crate) fn limits(&self) -> Limits {
+        if self.is_overloaded() { Limits::OVERLOADED } else { Limits::NORMAL }
     }
 
     /// The factor for timeouts that wait for traffic which a budget may postpone.

@@ -177,7 +177,7 @@ impl Detection {
     }
 
     /// Whether this node lacks CPU time or bandwidth, so that all its links may look bad.
-    pub(crate) fn is_starved(&self, cx: &Context) -> bool {
+    pub(crate) fn lacks_capacity(&self, cx: &Context) -> bool {
         self.local_health.is_starved() || cx.budget.is_overloaded()
     }
 

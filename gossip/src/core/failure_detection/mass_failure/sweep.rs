@@ -46,11 +46,6 @@ const MISSES_IF_REPORTED: u32 = 2;
 /// Any member that has missed this many is silent. Reports of refusals come sooner than those of
 /// silence, so they need this many too.
 const MISSES_IF_SILENT: u32 = 3;
-/// For how long after the first probe a voter waits for reports, before it polls the observers
-/// instead. It is the time that those misses take.
-const UNSURE_INTERVALS: u32 = 6;
-/// In an overload they take seconds, and polls would cost ten times as much.
-const UNSURE_IN_OVERLOAD_INTERVALS: u32 = 150;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sweep {
@@ -151,8 +146,7 @@ impl MassFailure {
     /// `None` if its observers have to be polled.
     pub(crate) fn sweep_opinion(&self, cx: &Context, key: Key) -> Option<(Opinion, Duration)> {
         let (now, probed) = (cx.now.boot, self.sweep.probed.get(&key)?);
-        let unsure_intervals =
-            if cx.budget.is_overloaded() { UNSURE_IN_OVERLOAD_INTERVALS } else { UNSURE_INTERVALS };
+        let unsure_intervals = cx.budget.limits().unsure_intervals;
         if probed.is_suspected {
             // The member may have come back since the last probe that it missed, so that time is no
             // silence (D7).
@@ -339,7 +333,7 @@ impl Sweep {
             let misses_needed =
                 if entry.rests_on_silence() { MISSES_IF_REPORTED } else { MISSES_IF_SILENT };
             if entry.is_reported_twice()
-                && probed.misses >= misses_needed + further_misses(cx)
+                && probed.misses >= misses_needed + cx.budget.limits().further_misses
                 && !probed.is_suspected
             {
                 probed.is_suspected = true;
@@ -364,7 +358,7 @@ impl Sweep {
         let members = &membership.members;
         let mut candidates = Vec::new();
         for (&key, probed) in &self.probed {
-            if probed.misses >= MISSES_IF_SILENT + further_misses(cx)
+            if probed.misses >= MISSES_IF_SILENT + cx.budget.limits().further_misses
                 && !probed.is_suspected
                 && !members.reports().is_refuted(key)
             {
@@ -392,12 +386,6 @@ impl Sweep {
         detection.neighbour(observer).map(Peer::opinion) == Some(Opinion::Suspect)
             || self.probed.get(&observer).is_some_and(Probed::is_silent)
     }
-}
-
-/// An overloaded voter suspects a member only when its silence is nearly long enough for an eviction.
-/// Its own link may have lost the probes, and each restoration would take a view.
-fn further_misses(cx: &Context) -> u32 {
-    if cx.budget.is_overloaded() { 2 } else { 0 }
 }
 
 impl Probed {

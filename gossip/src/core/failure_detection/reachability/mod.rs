@@ -47,12 +47,6 @@ use crate::core::failure_detection::probing::Reply;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
-/// Without a majority, a member that two observers have reported is unreachable if no node refutes
-/// that for this long. It is the time that a check would take.
-const UNREFUTED_INTERVALS: u32 = 6;
-/// In an overload, refutations wait for the budget at each hop.
-const UNREFUTED_IN_OVERLOAD_INTERVALS: u32 = 50;
-
 /// Without a majority, a neighbour whose process has ended is unreachable after this long. A check
 /// takes eight intervals, and if those are long, nodes that join meanwhile keep passing the member
 /// on. With less, the suspicions would be void before they have reached all pools.
@@ -142,11 +136,7 @@ impl ReachabilityTracker {
     pub(crate) fn unrefuted(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         if !known.members().reports().is_empty() && !known.has_majority() {
-            let intervals = if cx.budget.is_overloaded() {
-                UNREFUTED_IN_OVERLOAD_INTERVALS
-            } else {
-                UNREFUTED_INTERVALS
-            };
+            let intervals = cx.budget.limits().unrefuted_intervals;
             for (key, entry) in
                 known.members().reported_for(intervals * cx.config.interval, cx.now.boot)
             {

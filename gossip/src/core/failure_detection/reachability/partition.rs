@@ -78,8 +78,8 @@ impl ReachabilityTracker {
             || now < self.partition.has_cause_until;
         // A lack of CPU time looks like bad links, and probes would add to it. So a starved node
         // only continues a settled test, slowly, unless it needs one to return.
-        let is_starved = known.detection.is_starved(cx) && !is_out;
-        if !has_cause || (is_starved && !self.is_settled()) {
+        let lacks_capacity = known.detection.lacks_capacity(cx) && !is_out;
+        if !has_cause || (lacks_capacity && !self.is_settled()) {
             self.set_tested(&BTreeSet::new());
             self.partition.is_found = false;
             return self.set_decides_pools(cx, false);
@@ -99,13 +99,13 @@ impl ReachabilityTracker {
         let is_reportable = !is_out && !self.is_partially_connected();
         let notice = match is_complete {
             true if self.partition.is_found && is_reportable => Notice::Found,
-            true if !is_starved => self.partition.notices.to_pass_on(now),
+            true if !lacks_capacity => self.partition.notices.to_pass_on(now),
             _ => Notice::None,
         };
         if notice > std::mem::replace(&mut self.partition.notice, notice) {
             self.probe_soon(|_| true);
         }
-        self.probe_directly(cx, known, is_starved);
+        self.probe_directly(cx, known, lacks_capacity);
         self.probe_indirectly(cx, known, is_evicted);
     }
 

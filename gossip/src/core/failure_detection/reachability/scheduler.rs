@@ -158,11 +158,9 @@ impl ReachabilityTracker {
             return;
         }
         // An observer's check is the first opinion, and asks every peer in the course of its
-        // rounds. Other nodes ask one in each, and so does an overloaded observer.
-        let mut count = env.cx.config.indirect_probes;
-        if neighbour.is_none() || env.cx.budget.is_overloaded() {
-            count = count.min(1);
-        }
+        // rounds. Other nodes ask one in each.
+        let count_max = if neighbour.is_some() { env.cx.budget.limits().check_relays } else { 1 };
+        let count = env.cx.config.indirect_probes.min(count_max);
         // The node that has heard the member, or the relay that reached it last time, is asked
         // first.
         let promising = match target.cause {
@@ -191,13 +189,13 @@ impl ReachabilityTracker {
         }
     }
 
-    /// Probes the tested links that are due. A node that `is_starved` probes only the one that has
-    /// waited longest, and working links only to tell of a partial partition.
+    /// Probes the tested links that are due. A node that `lacks_capacity` probes only the one that
+    /// has waited longest, and working links only to tell of a partial partition.
     pub(super) fn probe_directly(
         &mut self,
         cx: &mut Context,
         known: Knowledge<'_>,
-        is_starved: bool,
+        lacks_capacity: bool,
     ) {
         let is_due = |entry: &Entry| entry.is_tested && self.tick >= entry.next_probe;
         let mut due = Vec::from_iter(self.table.iter_mut().filter(|(_, entry)| is_due(entry)));
@@ -206,7 +204,7 @@ impl ReachabilityTracker {
         due.sort_by_key(|(key, entry)| {
             (!voters.contains(key) || entry.link_works.is_some(), entry.next_probe)
         });
-        if is_starved {
+        if lacks_capacity {
             due.retain(|(_, entry)| !entry.is_reached() || self.partition.is_found);
             due.truncate(1);
         }
@@ -238,7 +236,7 @@ impl ReachabilityTracker {
             return;
         }
         // A starved node asks only the relays that it knows to have a path.
-        let is_choosy = known.detection.is_starved(cx) && self.partition.is_found;
+        let is_choosy = known.detection.lacks_capacity(cx) && self.partition.is_found;
         for (&key, relay) in &mut self.table {
             // The requests are an interval apart, which tells their replies apart.
             let round =
