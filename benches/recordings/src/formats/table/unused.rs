@@ -106,11 +106,12 @@ impl Unused {
 /// Whether a cell has a whole word for a failure. `download` has none, and `0% loss` is none.
 fn is_failure(cell: &str) -> bool {
     let number = cell.split([' ', '%']).next().and_then(|first| first.parse::<f64>().ok());
-    if !cell.contains(char::is_alphabetic) || number == Some(0.0) {
+    let text = cell.trim_start_matches(|c: char| !c.is_alphabetic());
+    if text.is_empty() || number == Some(0.0) {
         return false;
     }
     let is_known = |word: &String| is_up(word) == Some(false) || is_among(word, &["no", "loss"]);
-    is_up(cell) == Some(false) || (names_failure(cell) && words(cell).iter().any(is_known))
+    is_up(text) == Some(false) || (names_failure(text) && words(text).iter().any(is_known))
 }
 
 fn is_address(cell: &str) -> bool {
