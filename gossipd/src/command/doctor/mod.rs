@@ -28,7 +28,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<ExitCode, Failure> {
     findings.extend(addresses::check(&state));
     findings.extend(host::check(&state));
     findings.push(sends::check(&state));
-    findings.push(load::check(&state));
+    findings.push(load::check(&mut agent, &state).await?);
     findings.extend(cluster::check(&state));
     findings.extend(state::check(&state));
     if let Some(store) = &state.store {
