@@ -87,8 +87,18 @@ pub(super) enum Command {
     Zone(Zone),
     /// How soon a cluster behind a full link, a packet rate or a shared CPU recovers from a fault
     Overload(Overload),
-    /// Detection, drains, mistakes and traffic on sixteen ordinary networks, and then `overload`
+    /// Detection, drains, mistakes and traffic on sixteen ordinary networks; then `lossy-pools`
+    /// and `overload`
     Networks(Networks),
+    /// Drains, flapping and partial partitions on links that also lose datagrams
+    LossyPools {
+        /// The loss in percent, separated by commas
+        #[arg(long, default_value = "10,20", value_delimiter = ',', value_parser = value_parser!(u8).range(0..=50))]
+        loss: Vec<u8>,
+        /// Runs of each case
+        #[arg(long, default_value_t = 10, value_parser = value_parser!(u64).range(1..=10_000))]
+        seeds: u64,
+    },
     /// How soon a lease passes on after the holder's region is lost
     Regions,
     /// Traffic and detection time after many short-lived nodes have crashed, without voters
@@ -142,7 +152,7 @@ pub(super) struct Networks {
     /// Sizes of the clusters, separated by commas
     #[arg(long, default_value = "5,14,30", value_delimiter = ',', value_parser = value_parser!(u32).range(5..=1_000))]
     pub(super) nodes: Vec<u32>,
-    /// Only these networks, separated by commas, and no storms
+    /// Only these networks, separated by commas, and nothing else
     #[arg(long, value_name = "NETWORKS", value_delimiter = ',', value_parser = network)]
     pub(super) only: Option<Vec<OrdinaryNetwork>>,
     /// Crashes and drains in each run, which takes four seconds for each

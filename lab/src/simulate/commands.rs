@@ -57,6 +57,7 @@ fn run_command(command: &Command) -> Result<()> {
         Command::MassFailure { nodes, economy } => mass_failure(*nodes as usize, *economy),
         Command::Zone(options) => zone(options),
         Command::Overload(options) => super::load::overload(options),
+        Command::LossyPools { loss, seeds } => super::load::lossy_pools(loss, *seeds),
         Command::Networks(options) => super::load::networks(options),
         Command::Regions => lost_regions(),
         Command::CrashedNames { names } => [6, 24].into_iter().try_for_each(|nodes| {

@@ -2,6 +2,9 @@
 
 use anyhow::{Result, ensure};
 use gossip_sim::ordinary::OrdinaryNetwork;
+use gossip_sim::scenarios::lossy_pools::{
+    changes_by_flapping, changes_in_partial_partition, drain_time,
+};
 use gossip_sim::scenarios::ordinary::{Case, Figures};
 use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Recovery, Shape, Trigger};
 use rayon::prelude::*;
@@ -25,6 +28,8 @@ pub(super) fn networks(options: &Networks) -> Result<()> {
         }
     }
     if options.only.is_none() {
+        print("")?;
+        lossy_pools(&[10, 20, 30], options.seeds)?;
         print("\nStorms, with three times the capacity that the idle cluster needs:")?;
         let storms = Overload {
             nodes: options.nodes.clone(),
@@ -37,6 +42,22 @@ pub(super) fn networks(options: &Networks) -> Result<()> {
         failures.extend(overload(&storms).err().map(|error| error.to_string()));
     }
     ensure!(failures.is_empty(), "{}", failures.join("\n"));
+    Ok(())
+}
+
+/// Prints the result of each seed.
+pub(super) fn lossy_pools(percentages: &[u8], seeds: u64) -> Result<()> {
+    for &percent in percentages {
+        let (loss, seeds) = (f64::from(percent) / 100.0, || (1..=seeds).into_par_iter());
+        print(format_args!("Pools at {percent} % loss:"))?;
+        let times: Vec<_> = seeds().map(|seed| drain_time(loss, seed).as_secs_f64()).collect();
+        print(format_args!("  seconds for a drain among other updates: {times:?}"))?;
+        let changes: Vec<_> = seeds().map(|seed| changes_by_flapping(loss, seed)).collect();
+        print(format_args!("  changes by a flapping member: {changes:?}"))?;
+        let changes: Vec<_> =
+            seeds().map(|seed| changes_in_partial_partition(loss, seed)).collect();
+        print(format_args!("  late changes in a partial partition: {changes:?}"))?;
+    }
     Ok(())
 }
 

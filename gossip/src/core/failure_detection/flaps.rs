@@ -113,7 +113,7 @@ impl Flaps {
         let repeats = known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into());
         if let Some(outage) = self.latest.as_ref().filter(|outage| outage.is_recent(cx))
             && outage.ended.is_some_and(|at| repeats || cx.now.boot <= at + cx.config.interval)
-            && !known.detection.lacks_capacity(cx)
+            && !known.detection.local_health.is_starved()
         {
             for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
                 Prober::probe(cx, Permit::ESSENTIAL, route, OUTAGE_NONCE);
@@ -167,7 +167,7 @@ impl Flaps {
         }
         let lost = lost().map(|(key, _)| Lost { key, is_back: false, has_failed: false }).collect();
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
-        let entry = self.entry_for(cx, began, known.detection.lacks_capacity(cx));
+        let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
         self.latest = Some(Outage { began, ended: None, majority, lost, entry });
     }
 

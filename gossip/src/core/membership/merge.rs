@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use super::members::Merged;
-use super::retransmit_queue::{Kind, Topic};
 use super::{Membership, Removal};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
@@ -76,8 +75,7 @@ impl Membership {
     pub(crate) fn disseminate(&mut self, cx: &mut Context, record: &Record, forward: bool) {
         self.changed(cx);
         if forward {
-            let key = record.identity.id.key();
-            self.updates.push(Topic { key, kind: Kind::Record, stamp: record.stamp() });
+            self.queue_record(record);
         }
     }
 

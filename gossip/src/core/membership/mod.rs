@@ -42,9 +42,11 @@ use self::void_opinions::VoidOpinions;
 use self::voter_addrs::VoterAddrs;
 use self::withdrawals::Withdrawals;
 use super::context::Context;
+use super::context::budget::{Budget, Work};
+use crate::config::Config;
 use crate::core::types::identity::{Identity, Key, StorageId};
 use crate::core::types::opinion::Opinions;
-use crate::core::types::record::Record;
+use crate::core::types::record::{Record, Status};
 use crate::core::types::view::{ClusterId, Subject, View};
 use crate::input_error::SetError;
 use crate::wire::Encoder;
@@ -73,6 +75,8 @@ pub(crate) struct Membership {
     pub(crate) members: Members,
     rings: Rings,
     pub(crate) updates: UpdateQueue,
+    /// The records of members that drain or have left, which must not wait behind other updates.
+    departures: UpdateQueue,
     pub(crate) anti_entropy: AntiEntropy,
     void: VoidOpinions,
     pub(crate) withdrawals: Withdrawals,
@@ -98,6 +102,7 @@ impl Membership {
             full_mesh_max: cx.config.full_mesh_max,
             members,
             rings: Rings::new(cx.config.cluster.hash, cx.config.rings, cx.key),
+            departures: UpdateQueue::new(2 * cx.config.members_max),
             updates: UpdateQueue::new(2 * cx.config.members_max),
             anti_entropy: AntiEntropy::default(),
             void: VoidOpinions::default(),
@@ -125,9 +130,8 @@ impl Membership {
         change(&mut record);
         debug_assert_eq!(record.identity, cx.identity, "an incarnation keeps its identity");
         record.version = record.version.next();
-        let stamp = record.stamp();
+        self.queue_record(&record);
         self.members.learn(Arc::new(record), cx.now.boot);
-        self.updates.push(Topic { key: self.own, kind: Kind::Record, stamp });
         self.changed(cx);
     }
 
@@ -186,16 +190,47 @@ impl Membership {
     }
 
     /// Piggybacks updates on a heartbeat.
-    pub(crate) fn piggyback(&mut self, cx: &Context, encoder: &mut Encoder<'_>, peers: usize) {
-        if self.updates.is_empty() {
-            return;
+    pub(crate) fn piggyback(
+        &mut self,
+        config: &Config,
+        budget: &mut Budget,
+        encoder: &mut Encoder<'_>,
+        peers: usize,
+    ) {
+        for (queue, work) in
+            [(&mut self.departures, Work::Departures), (&mut self.updates, Work::Updates)]
+        {
+            if queue.is_empty() || !budget.allows(work) {
+                continue;
+            }
+            if self.stale.is_active() {
+                // A leave record brings nobody back.
+                let (stale, members) = (&self.stale, &self.members);
+                queue.drop_records(|key| stale.contains(key) && members.listed(key).is_some());
+            }
+            let before = encoder.len();
+            queue.fill(config, budget, encoder, &self.members, peers);
+            budget.meter_updates(work, encoder.len() - before);
         }
-        if self.stale.is_active() {
-            // A leave record brings nobody back.
-            let (stale, members) = (&self.stale, &self.members);
-            self.updates.drop_records(|key| stale.contains(key) && members.listed(key).is_some());
-        }
-        self.updates.fill(cx, encoder, &self.members, peers);
+    }
+
+    fn queue_record(&mut self, record: &Record) {
+        let departs = record.status == Status::Left || record.metadata.is_draining();
+        let queue = if departs { &mut self.departures } else { &mut self.updates };
+        queue.push(Topic {
+            key: record.identity.id.key(),
+            kind: Kind::Record,
+            stamp: record.stamp(),
+        });
+    }
+
+    /// Whether some of `peers` peers still lack an update that justifies the full heartbeat rate.
+    pub(crate) fn has_urgent_updates(&self, peers: usize) -> bool {
+        self.departures.is_urgent(peers) || self.updates.is_urgent(peers)
+    }
+
+    pub(crate) fn updates_dropped(&self) -> u64 {
+        self.departures.dropped + self.updates.dropped
     }
 
     /// Notes that this process has not run for `length`.

@@ -8,7 +8,8 @@
 use std::collections::VecDeque;
 
 use super::members::Members;
-use crate::core::context::Context;
+use crate::config::Config;
+use crate::core::context::budget::Budget;
 use crate::core::types::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item, More, Reach, Reachability};
 
@@ -123,15 +124,16 @@ impl UpdateQueue {
     /// `peers` times.
     pub(crate) fn fill(
         &mut self,
-        cx: &Context,
+        config: &Config,
+        budget: &Budget,
         to: &mut Encoder<'_>,
         members: &Members,
         peers: usize,
     ) {
         let rounds = (members.len() + 1).next_power_of_two().trailing_zeros().max(1);
-        let mut limit = (cx.config.retransmit * rounds) as usize;
+        let mut limit = (config.retransmit * rounds) as usize;
         if self.len > BACKLOG_UPDATES {
-            limit = limit.min(cx.budget.limits().backlog_transmits);
+            limit = limit.min(budget.limits().backlog_transmits);
         }
         let of_opinions = if self.is_flood() { limit.min(peers) } else { limit };
         let mut waiting = self.by_transmits.first().map_or(0, VecDeque::len);

@@ -127,12 +127,6 @@ impl Node {
         let members = self.membership.members.table_for(frame.reads);
         let tables = (members, &self.membership.stale);
         let held = match &frame.head {
-            // The next step would be several requests of this node. The peer starts again later.
-            Head::Summary { .. }
-                if cx.budget.is_congested() && !cx.budget.allows(Work::AntiEntropy) =>
-            {
-                return;
-            }
             Head::Summary { bucket, sums } => {
                 return anti_entropy::on_summary(cx, members, to, *bucket, sums);
             }

@@ -134,7 +134,7 @@ impl Node {
     /// neighbours.
     fn send_own_record_to_members(&mut self) {
         // On an overloaded machine, these bursts would cause the next outages of all its nodes.
-        if self.detection.lacks_capacity(&self.cx) {
+        if self.detection.local_health.is_starved() {
             return;
         }
         let items = [Item::Record(self.record().clone())];

@@ -356,7 +356,7 @@ impl Node {
 
     fn send_heartbeats(&mut self) {
         let waiting = Waiting {
-            updates: self.membership.updates.is_urgent(self.detection.peers().len()),
+            updates: self.membership.has_urgent_updates(self.detection.peers().len()),
             broadcasts: self.broadcasts.has_queued(),
         };
         self.detection.send_heartbeats(&mut self.cx, waiting);

@@ -15,7 +15,7 @@ impl Node {
         self.cx.budget.tick(
             self.detection.idle_heartbeats(&self.cx),
             members.len() + members.unreachable().len(),
-            self.detection.local_health.is_starved(),
+            self.detection.trouble(&self.cx),
         );
         if self.is_overloaded() {
             self.cx.counters.overloaded_us += self.cx.config.interval.as_micros() as u64;

@@ -310,7 +310,7 @@ impl Node {
     pub fn counters(&self) -> Counters {
         let mut counters = self.cx.counters;
         counters.sends_dropped += self.cx.outbox.dropped;
-        counters.news_dropped += self.membership.updates.dropped;
+        counters.news_dropped += self.membership.updates_dropped();
         counters
     }
 

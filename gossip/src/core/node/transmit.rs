@@ -1,7 +1,6 @@
 //! Outgoing datagrams, and the encoding of heartbeats with what is piggybacked on them.
 
 use super::Node;
-use crate::core::context::budget::Work;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{
@@ -101,10 +100,13 @@ impl Node {
         }
         // Each update is sent a limited number of times, so none is spent on a peer that may be
         // dead.
-        if peer.is_trusted() && self.cx.budget.allows(Work::Updates) {
-            let before = encoder.len();
-            self.membership.piggyback(&self.cx, &mut encoder, self.detection.peers().len());
-            self.cx.budget.meter_updates(encoder.len() - before);
+        if peer.is_trusted() {
+            self.membership.piggyback(
+                &self.cx.config,
+                &mut self.cx.budget,
+                &mut encoder,
+                self.detection.peers().len(),
+            );
         }
         if surveys
             && !mesh

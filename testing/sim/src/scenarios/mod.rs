@@ -10,6 +10,7 @@ pub mod churn;
 pub mod clocks;
 pub mod detection;
 pub mod heartbeat_rate;
+pub mod lossy_pools;
 pub mod mass_failure;
 pub mod ordinary;
 pub mod overload;

@@ -39,6 +39,7 @@ mod mass;
 mod membership;
 mod minimum_silence;
 mod names;
+mod ordinary_networks;
 mod overload;
 mod partition_recovery;
 mod pools;

@@ -175,8 +175,9 @@ fn a_member_behind_a_bad_link_is_the_only_one_to_be_overloaded() {
     assert_eq!(ever_overloaded(&world), [10]);
 }
 
+/// Milder loss is no overload, and puts the links at the full heartbeat rate.
 #[test]
-fn lasting_loss_does_not_double_the_traffic() {
+fn heavy_loss_does_not_double_the_traffic() {
     let sent = |world: &mut World| {
         let before = world.network.stats.datagrams;
         world.run_for(Duration::from_secs(5));
@@ -184,7 +185,7 @@ fn lasting_loss_does_not_double_the_traffic() {
     };
     let mut world = settled();
     let idle = sent(&mut world);
-    world.network.rules.push((0, Rule::Loss(0.3)));
+    world.network.rules.push((0, Rule::Loss(0.4)));
     world.run_for(Duration::from_secs(5));
     assert!(sent(&mut world) < 2 * idle);
     assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));

@@ -19,6 +19,10 @@ const SECOND_LINK_INTERVALS: u64 = 10;
 /// For how long a new process ignores loss. At 50 % loss, a hundred nodes need their full traffic
 /// for that long to form a cluster.
 const JOINING_INTERVALS: u64 = 150;
+/// The usual loss is an average over about this time. At most the signs of 20 % loss in each
+/// direction count as usual.
+const USUAL_LOSS_INTERVALS: f64 = 100.0;
+const USUAL_LOSS_MAX: f64 = 0.4;
 
 /// What one heartbeat shows about its link.
 #[derive(Debug, Clone, Copy)]
@@ -34,6 +38,8 @@ pub(super) struct Congestion {
     heartbeats: f64,
     losses: f64,
     queued: f64,
+    /// The losses per heartbeat while all is well. They are no sign.
+    usual_loss: f64,
     /// The local pauses since the last tick, in intervals.
     lateness: f64,
     /// The peer and the tick of the last sign.
@@ -58,6 +64,12 @@ impl Congestion {
         self.lateness += intervals;
     }
 
+    /// Notes that the present loss causes no trouble.
+    pub(super) fn learn_usual_loss(&mut self) {
+        let loss = (self.losses / self.heartbeats.max(HEARTBEATS_MIN)).min(USUAL_LOSS_MAX);
+        self.usual_loss += (loss - self.usual_loss) / USUAL_LOSS_INTERVALS;
+    }
+
     /// Ends an interval, and returns its level: 0 without congestion, and 1 or more if it is severe.
     pub(super) fn tick(&mut self, is_starved: bool) -> f64 {
         let mut level: f64 = 0.0;
@@ -65,7 +77,7 @@ impl Congestion {
             let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
             level = QUEUE_WEIGHT * self.queued / heartbeats;
             if self.tick >= JOINING_INTERVALS {
-                level = level.max((self.losses / heartbeats).min(1.0));
+                level = level.max((self.losses / heartbeats - self.usual_loss).min(1.0));
             }
         }
         if is_starved {

@@ -1,18 +1,21 @@
 //! The traffic budget, which meters all that a node sends for failure detection and membership.
 //!
 //! It drops nothing: a component asks before it starts [`Work`] that can wait. The budget is
-//! generous until the node sends much more than usual and sees congestion. The node is then
-//! *overloaded*. `docs/design/overload.md` has the reasons.
+//! generous until the node sends much more than usual and sees congestion, during an [`alarm`]. The
+//! node is then *overloaded*. `docs/design/overload.md` has the reasons.
 //!
 //! Costs are in plain heartbeats, and rates are per interval. *Idle* is the rate of heartbeats in a
 //! healthy cluster.
 
+mod alarm;
 mod congestion;
 mod limits;
 #[cfg(test)]
 mod tests;
 mod work;
 
+use self::alarm::Alarm;
+pub(crate) use self::alarm::Trouble;
 use self::congestion::Congestion;
 pub(crate) use self::congestion::Signs;
 use self::limits::Limits;
@@ -44,9 +47,9 @@ const EXCESS_INTERVALS_MAX: f64 = 12.0;
 /// The longest gap between the probes of a sweep.
 const SWEEP_GAP_INTERVALS: u32 = 3;
 /// The sum of the squared levels of congestion, during an excess, at which an overload begins.
-/// Severe congestion reaches it at once, and 10 % loss only after a mass failure has its verdicts.
+/// Severe congestion reaches it at once, and 10 % loss stays below the leak.
 const EVIDENCE_NEEDED: f64 = 0.4;
-const EVIDENCE_LEAK: f64 = 0.005;
+const EVIDENCE_LEAK: f64 = 0.05;
 
 /// In an overload: the level that counts as congestion, and the rate for work per idle heartbeat
 /// while there is any. That leaves room for replies within twice the idle traffic.
@@ -57,7 +60,8 @@ const CONGESTED_INTERVALS: u32 = 10;
 /// Without congestion the rate grows while work waits. It doubles in 14 intervals, which is slow
 /// next to the time that signs take.
 const RATE_GROWTH: f64 = 1.05;
-/// An overload ends after this long without congestion or waiting work.
+/// An overload ends after this long without congestion or waiting work. With 10, clusters of 50
+/// relapse.
 const CALM_INTERVALS: u32 = 30;
 /// The burst of urgent work in an overload, in intervals of idle traffic: enough for one crash.
 const URGENT_BURST_INTERVALS: f64 = 8.0;
@@ -85,6 +89,7 @@ pub(crate) struct Budget {
     essential_debt: f64,
     excess: f64,
     congestion: Congestion,
+    alarm: Alarm,
     evidence: f64,
     overload: Option<Overload>,
     /// Counted down in intervals.
@@ -170,10 +175,10 @@ impl Budget {
     }
 
     /// Meters the bytes of the updates in a heartbeat.
-    pub(crate) fn meter_updates(&mut self, len: usize) {
+    pub(crate) fn meter_updates(&mut self, work: Work, len: usize) {
         let before = self.spent;
         self.meter(len as f64 / HEARTBEAT_BYTES);
-        self.charge_since(Work::Updates, before);
+        self.charge_since(work, before);
     }
 
     /// Charges work for a short datagram that it sends.
@@ -208,15 +213,19 @@ impl Budget {
     }
 
     /// Runs once per interval.
-    pub(crate) fn tick(&mut self, idle: f64, members: usize, is_starved: bool) {
+    pub(crate) fn tick(&mut self, idle: f64, members: usize, trouble: Trouble) {
         let idle_max = if self.is_overloaded() { IDLE_GROWTH_MAX * self.idle } else { f64::MAX };
         self.idle = idle.min(idle_max).max(IDLE_MIN);
         self.members = members as f64;
         self.excess += self.spent - EXCESS_FROM * self.idle;
+        self.alarm.tick(self.spent / self.idle, trouble, self.is_overloaded());
         self.spent = 0.0;
         self.excess = self.excess.clamp(0.0, EXCESS_INTERVALS_MAX * self.idle);
 
-        let level = self.congestion.tick(is_starved);
+        if !self.alarm.is_raised() && !self.is_overloaded() {
+            self.congestion.learn_usual_loss();
+        }
+        let level = self.congestion.tick(trouble.is_starved);
         match self.overload {
             Some(overload) => self.overload = self.continued(overload, level),
             None => self.look_for_overload(level),
@@ -234,7 +243,9 @@ impl Budget {
         if self.excess == 0.0 {
             self.evidence = 0.0;
         }
-        if self.evidence >= EVIDENCE_NEEDED {
+        self.alarm.note_excess(self.excess > 0.0);
+        if self.evidence >= EVIDENCE_NEEDED && self.alarm.allows_overload() {
+            self.alarm.on_overload();
             self.evidence = 0.0;
             self.overload = Some(self.congested());
             // No burst is left, and what was sent at the normal rate is not owed at this one.
@@ -247,7 +258,7 @@ impl Budget {
     }
 
     fn continued(&self, mut overload: Overload, level: f64) -> Option<Overload> {
-        if level >= CONGESTED_LEVEL {
+        if level >= CONGESTED_LEVEL && self.alarm.is_raised() {
             return Some(self.congested());
         }
         overload.uncongested_for += 1;

@@ -23,7 +23,7 @@ fn run<const N: usize>(
                 *sent += 1.0;
             }
         }
-        budget.tick(IDLE.into(), 20, false);
+        budget.tick(IDLE.into(), 20, Trouble { neighbours: 10, is_starved: false });
     }
     sent.map(|sent| sent / 200.0)
 }
@@ -69,4 +69,31 @@ fn an_overload_ends_after_its_congestion_even_if_work_keeps_waiting() {
     let mut budget = overloaded();
     run(&mut budget, [Work::Checks], 0, 0);
     assert!(!budget.is_overloaded());
+}
+
+/// In how many of 6,000 intervals a node is overloaded that sends four times its idle traffic over
+/// queued links. Its neighbours are in trouble for the first few.
+fn overloaded_intervals(troubled_for: u32) -> u32 {
+    let (mut budget, mut overloaded) = (Budget::default(), 0);
+    for interval in 0..6_000 {
+        for link in 0..10 {
+            budget.note_heartbeat(Key(link), Signs { losses: 0, was_queued: true });
+        }
+        budget.meter((4 * IDLE).into());
+        let neighbours = if interval < troubled_for { 3 } else { 2 };
+        budget.tick(IDLE.into(), 20, Trouble { neighbours, is_starved: false });
+        overloaded += u32::from(budget.is_overloaded());
+    }
+    overloaded
+}
+
+#[test]
+fn congestion_without_an_alarm_causes_only_rare_trials() {
+    assert!((1..250).contains(&overloaded_intervals(0)));
+}
+
+#[test]
+fn only_lasting_trouble_confirms_an_alarm() {
+    assert!(overloaded_intervals(5) < 300);
+    assert!((600..900).contains(&overloaded_intervals(20)));
 }

@@ -16,7 +16,9 @@ pub(crate) enum Work {
     Relaying,
     /// First suspicions, failure reports and their refutations.
     Suspicions,
-    /// Records and opinions that are piggybacked on heartbeats.
+    /// The records of members that drain or have left.
+    Departures,
+    /// The other records and opinions that are piggybacked on heartbeats.
     Updates,
     AntiEntropy,
     /// Periodic join requests.
@@ -24,7 +26,7 @@ pub(crate) enum Work {
 }
 
 impl Work {
-    pub(super) const ALL: [Self; 10] = [
+    pub(super) const ALL: [Self; 11] = [
         Self::Probes,
         Self::Checks,
         Self::LinkTests,
@@ -32,6 +34,7 @@ impl Work {
         Self::Polls,
         Self::Relaying,
         Self::Suspicions,
+        Self::Departures,
         Self::Updates,
         Self::AntiEntropy,
         Self::Joins,
@@ -42,7 +45,7 @@ impl Work {
     pub(super) fn weight(self) -> f64 {
         match self {
             Self::Probes | Self::Checks | Self::Sweep | Self::Relaying => 4.0,
-            Self::Suspicions | Self::Updates => 4.0,
+            Self::Suspicions | Self::Departures | Self::Updates => 4.0,
             Self::LinkTests | Self::Polls | Self::AntiEntropy | Self::Joins => 1.0,
         }
     }
@@ -53,8 +56,11 @@ impl Work {
         matches!(self, Self::Sweep | Self::LinkTests)
     }
 
-    /// Whether the detection of a single crash waits for it.
+    /// Whether the removal of a single member from the pools waits for it.
     pub(super) fn is_urgent(self) -> bool {
-        matches!(self, Self::Probes | Self::Relaying | Self::Suspicions | Self::Polls)
+        matches!(
+            self,
+            Self::Probes | Self::Relaying | Self::Suspicions | Self::Polls | Self::Departures
+        )
     }
 }

@@ -9,7 +9,7 @@ use super::Detection;
 use super::peer::Peer;
 use super::silence_probes::missed_at;
 use crate::core::context::Context;
-use crate::core::context::budget::Signs;
+use crate::core::context::budget::{Signs, Trouble};
 use crate::core::types::identity::InstanceId;
 use crate::wire::Heartbeat;
 
@@ -19,8 +19,17 @@ const WORKING_INTERVALS: u32 = 13;
 /// A peer that resumes after a pause reads a heartbeat late, and acknowledges it within this part of
 /// an interval. That round trip shows no queue.
 const RESUMED_DIVISOR: u32 = 20;
+/// A neighbour is in trouble after this long without a due heartbeat or a reply.
+const TROUBLED_INTERVALS: u32 = 3;
 
 impl Detection {
+    pub(crate) fn trouble(&self, cx: &Context) -> Trouble {
+        let length = TROUBLED_INTERVALS * cx.config.interval;
+        let is_troubled = |peer: &&Peer| !peer.is_trusted() || peer.is_silent(cx.now.boot, length);
+        let neighbours = self.peers.neighbours().filter(is_troubled).count();
+        Trouble { neighbours, is_starved: self.local_health.is_starved() }
+    }
+
     /// Judges a fresh heartbeat of the peer at position `at`, before which some were `lost`.
     pub(super) fn look_for_congestion(
         &mut self,

@@ -176,11 +176,6 @@ impl Detection {
             && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
     }
 
-    /// Whether this node lacks CPU time or bandwidth, so that all its links may look bad.
-    pub(crate) fn lacks_capacity(&self, cx: &Context) -> bool {
-        self.local_health.is_starved() || cx.budget.is_overloaded()
-    }
-
     /// Whether so many datagrams are lost that long exchanges seldom succeed.
     pub(crate) fn is_lossy(&self) -> bool {
         self.loss.is_lossy()

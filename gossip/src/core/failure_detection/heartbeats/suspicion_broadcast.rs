@@ -59,8 +59,7 @@ impl Detection {
     /// Sends the queued suspicions, or drops them if something else has `replaced` them.
     pub(crate) fn flush_suspicions(&mut self, cx: &mut Context, replaced: bool) {
         let waiting = std::mem::take(&mut self.suspicions.waiting);
-        // In an overload, stale opinions keep arriving as first suspicions. Heartbeats carry them.
-        if replaced || cx.budget.is_overloaded() {
+        if replaced {
             return;
         }
         // The other observers' suspicions arrive within this time, and then share a datagram.

@@ -2,6 +2,7 @@ use std::net::SocketAddr;
 
 use super::*;
 use crate::config::Config;
+use crate::core::context::budget::Trouble;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::context::timers::Timer;
@@ -67,7 +68,7 @@ impl Observer {
         self.cx.budget.tick(
             self.detection.idle_heartbeats(&self.cx),
             self.detection.peers.len(),
-            false,
+            Trouble::default(),
         );
         self.detection.tick(&self.cx);
     }

@@ -76,9 +76,10 @@ impl ReachabilityTracker {
             || is_told
             || self.partition.is_found
             || now < self.partition.has_cause_until;
-        // A lack of CPU time looks like bad links, and probes would add to it. So a starved node
-        // only continues a settled test, slowly, unless it needs one to return.
-        let lacks_capacity = known.detection.lacks_capacity(cx) && !is_out;
+        // A lack of CPU time or bandwidth looks like bad links, and probes would add to it. So such a
+        // node only continues a settled test, slowly, unless it needs one to return.
+        let lacks_capacity =
+            (known.detection.local_health.is_starved() || cx.budget.is_overloaded()) && !is_out;
         if !has_cause || (lacks_capacity && !self.is_settled()) {
             self.set_tested(&BTreeSet::new());
             self.partition.is_found = false;

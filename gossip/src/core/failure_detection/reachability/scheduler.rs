@@ -236,7 +236,7 @@ impl ReachabilityTracker {
             return;
         }
         // A starved node asks only the relays that it knows to have a path.
-        let is_choosy = known.detection.lacks_capacity(cx) && self.partition.is_found;
+        let is_choosy = known.detection.local_health.is_starved() && self.partition.is_found;
         for (&key, relay) in &mut self.table {
             // The requests are an interval apart, which tells their replies apart.
             let round =
