@@ -39,12 +39,16 @@ pub(crate) struct Flaps {
     previous: Option<Outage>,
     /// The end of the last outage or announced pause. Earlier silence belongs to that.
     ignores_before: Duration,
+    /// When this process last resumed after a pause that is long enough to lose its neighbours.
+    resumed_at: Option<Duration>,
 }
 
 #[derive(Debug, Clone)]
 struct Outage {
     began: Duration,
     ended: Option<Duration>,
+    /// Whether this process was paused, so that the network is not the cause.
+    is_pause: bool,
     /// How many neighbours stand for a majority of the members.
     majority: usize,
     lost: Vec<Lost>,
@@ -121,12 +125,20 @@ impl Flaps {
         }
     }
 
+    pub(crate) fn handle_local_pause(&mut self, cx: &Context, length: Duration) {
+        if length >= intervals(cx, LOST_INTERVALS) {
+            self.resumed_at = Some(cx.now.boot);
+        }
+    }
+
     /// Finds out whether an outage has begun. Runs once per interval, and after a local pause.
     pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
         let now = cx.now.boot;
+        let is_pause = self.resumed_at == Some(now);
         // Congestion is no fault of this node, and may be noticed only after it has caused outages.
-        if cx.budget.is_congested() && !known.detection.local_health.is_starved() {
-            (self.latest, self.previous) = (None, None);
+        if cx.budget.is_congested() && !known.detection.local_health.is_starved() && !is_pause {
+            self.latest.take_if(|outage| !outage.is_pause);
+            self.previous.take_if(|outage| !outage.is_pause);
             self.ignores_before = now;
         }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
@@ -168,7 +180,7 @@ impl Flaps {
         let lost = lost().map(|(key, _)| Lost { key, is_back: false, has_failed: false }).collect();
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
         let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
-        self.latest = Some(Outage { began, ended: None, majority, lost, entry });
+        self.latest = Some(Outage { began, ended: None, is_pause, majority, lost, entry });
     }
 
     pub(crate) fn is_in_outage(&self) -> bool {

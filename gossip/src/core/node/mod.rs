@@ -291,6 +291,7 @@ impl Node {
         self.membership.handle_local_pause(&self.cx, length);
         self.mass_failure.handle_local_pause(length);
         self.voting.handle_local_pause(length);
+        self.flaps.handle_local_pause(&self.cx, length);
         self.levels.handle_local_pause(length.min(self.cx.now.boot - last_input));
         if !self.is_leaving() {
             self.judge_outage();

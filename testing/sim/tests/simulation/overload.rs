@@ -83,6 +83,22 @@ fn a_node_that_hardly_runs_stays_excluded_without_changing_its_record() {
     assert_eq!(versions.first(), versions.last());
 }
 
+/// It answers a backlog of probes, and its peers are slow, as on a busy host.
+#[test]
+fn a_node_that_resumes_into_an_overload_is_still_flapping() {
+    let (paused, mut world) = (5, Zone { voters: 0, ..Zone::new(6, 0) }.cluster());
+    for delay in [0, 50 * gossip_sim::MS] {
+        world.pause(paused);
+        world.run_for(Duration::from_secs(2));
+        world.network.rules.push((0, Rule::Late(delay)));
+        world.unpause(paused);
+        world.run_for(Duration::from_secs(2));
+    }
+    assert!(ever_overloaded(&world).contains(&paused));
+    let node = world.hosts[paused].node.as_ref().expect("it runs");
+    assert!(node.record().metadata.value(Metadata::FLAPPING).is_some());
+}
+
 #[test]
 fn a_partially_connected_node_returns_after_the_repair_although_it_is_starved() {
     let (starved, lacked) = (7, Vec::from_iter(1..7));
