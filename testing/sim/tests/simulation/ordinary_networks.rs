@@ -9,7 +9,7 @@ use gossip_sim::scenarios::lossy_pools::{
 };
 use gossip_sim::scenarios::ordinary::Case;
 
-/// The bounds are about a fifth above the figures of `simulate networks`.
+/// An overloaded node would take about two seconds.
 #[test]
 fn a_silent_host_is_detected_in_time() {
     for (name, p90_max, kilobytes_max) in
