@@ -79,7 +79,6 @@ fn report<T: Display>(figures: &T, check: fn(&T) -> Result<(), String>) -> Resul
     check(figures).map_err(Error::msg)
 }
 
-/// Prints each start, each fault after which something went wrong, and a summary for each size.
 fn schedules(options: &Schedules) -> Result<()> {
     let Seeds { first, seeds: count } = options.seeds;
     let outcome = run_seeds(Batch {

@@ -61,6 +61,7 @@ pub(super) fn lossy_pools(percentages: &[u8], seeds: u64) -> Result<()> {
     Ok(())
 }
 
+/// Prints each start, each fault after which something went wrong, and a summary for each size.
 pub(super) fn overload(options: &Overload) -> Result<()> {
     let mut failures = 0;
     for &nodes in &options.nodes {

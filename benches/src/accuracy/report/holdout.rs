@@ -25,9 +25,8 @@ pub(super) fn section(holdout: &Holdout) -> Vec<Block> {
             "Each cell has the mean timeout and, in brackets, the false suspicions on the rest of \
              the recording. The fixed timeout is the shortest that kept the budget on the first \
              part. If that part is too short to tell, it is {MARGIN} times its longest silence. \
-             The same longest timeout, which is not fitted, limits both. \
-             \"On target\" is at most twice the budget, and \"too \
-             many\" is more, each with 95 % confidence."
+             The same longest timeout, which is not fitted, limits both. \"On target\" is at most \
+             twice the budget, and \"too many\" is more, each with 95 % confidence."
         )),
     ]
 }
@@ -53,11 +52,9 @@ fn conclusion(holdout: &Holdout) -> String {
         Finding::FixedFails => "No: it made too many false suspicions at every split. Whether φ \
                                 keeps the budget is not certain."
             .into(),
-        Finding::PhiFails => {
-            "Perhaps: φ made too many false suspicions at every split. Whether the \
-                              fixed timeout keeps the budget is not certain."
-                .into()
-        }
+        Finding::PhiFails => "Perhaps: φ made too many false suspicions at every split. Whether \
+                              the fixed timeout keeps the budget is not certain."
+            .into(),
         Finding::TooFewEvents => cannot_tell("it has too few independent events"),
         Finding::DependsOnSplit => cannot_tell("the result depends on where it is split"),
     }

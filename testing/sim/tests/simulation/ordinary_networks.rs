@@ -13,16 +13,23 @@ use gossip_sim::scenarios::ordinary::Case;
 #[test]
 fn a_silent_host_is_detected_in_time() {
     for (name, p90_max, kilobytes_max) in
-        [("loss10", 1.0, 13.0), ("wifi", 1.2, 9.0), ("route", 1.3, 9.0)]
+        [("loss10", 0.9, 13.0), ("wifi", 0.95, 8.0), ("route", 1.0, 8.0)]
     {
         let network = OrdinaryNetwork::named(name).expect("a network");
         let figures = Case { network, nodes: 14, voters: 3 }.measure(1, 14);
+        println!("{figures}");
         assert_eq!(figures.check(), Ok(()));
         assert!(figures.detection.quantile(0.9) < Some(p90_max), "{figures}");
         assert!(figures.drain.quantile(1.0) < Some(0.4), "{figures}");
         assert!(figures.kilobytes() < kilobytes_max, "{figures}");
         assert_eq!((figures.false_suspicions, figures.lost_leases), (0, 0), "{figures}");
     }
+}
+
+#[test]
+fn a_stall_of_the_link_causes_only_a_short_overload() {
+    let network = OrdinaryNetwork::named("stalls").expect("a network");
+    assert_eq!(Case { network, nodes: 14, voters: 0 }.measure(1, 14).check(), Ok(()));
 }
 
 #[test]

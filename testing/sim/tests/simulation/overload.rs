@@ -193,7 +193,7 @@ fn a_member_behind_a_bad_link_is_the_only_one_to_be_overloaded() {
 
 /// Milder loss is no overload, and puts the links at the full heartbeat rate.
 #[test]
-fn heavy_loss_does_not_double_the_traffic() {
+fn the_traffic_under_heavy_loss_is_bounded() {
     let sent = |world: &mut World| {
         let before = world.network.stats.datagrams;
         world.run_for(Duration::from_secs(5));
@@ -201,8 +201,12 @@ fn heavy_loss_does_not_double_the_traffic() {
     };
     let mut world = settled();
     let idle = sent(&mut world);
-    world.network.rules.push((0, Rule::Loss(0.4)));
-    world.run_for(Duration::from_secs(5));
-    assert!(sent(&mut world) < 2 * idle);
-    assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
+    for (loss, factor_max) in [(0.3, 2.8), (0.4, 2.0)] {
+        let mut world = world.clone();
+        world.network.rules.push((0, Rule::Loss(loss)));
+        world.run_for(Duration::from_secs(5));
+        let factor = sent(&mut world) as f64 / idle as f64;
+        assert!(factor < factor_max, "{factor} times the idle traffic at a loss of {loss}");
+        assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
+    }
 }

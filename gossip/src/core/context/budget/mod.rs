@@ -63,6 +63,8 @@ const RATE_GROWTH: f64 = 1.05;
 /// An overload ends after this long without congestion or waiting work. With 10, clusters of 50
 /// relapse.
 const CALM_INTERVALS: u32 = 30;
+/// The same for one that a single stall of the link explains.
+const CALM_AFTER_STALL_INTERVALS: u32 = 5;
 /// The burst of urgent work in an overload, in intervals of idle traffic: enough for one crash.
 const URGENT_BURST_INTERVALS: f64 = 8.0;
 /// What the sweep gets on top of its share. It grows with the cluster, and only voters sweep.
@@ -92,6 +94,8 @@ pub(crate) struct Budget {
     alarm: Alarm,
     evidence: f64,
     overload: Option<Overload>,
+    /// Whether that is neither a trial nor a relapse.
+    may_be_stall: bool,
     /// Counted down in intervals.
     sweeps_for: u32,
     slow_for: u32,
@@ -245,6 +249,7 @@ impl Budget {
         }
         self.alarm.note_excess(self.excess > 0.0);
         if self.evidence >= EVIDENCE_NEEDED && self.alarm.allows_overload() {
+            self.may_be_stall = self.alarm.is_raised() && self.slow_for == 0;
             self.alarm.on_overload();
             self.evidence = 0.0;
             self.overload = Some(self.congested());
@@ -268,7 +273,9 @@ impl Budget {
         } else {
             overload.calm_for += 1;
         }
-        (overload.calm_for < CALM_INTERVALS).then_some(overload)
+        let was_stall = self.may_be_stall && !self.alarm.is_raised();
+        let needed = if was_stall { CALM_AFTER_STALL_INTERVALS } else { CALM_INTERVALS };
+        (overload.calm_for < needed).then_some(overload)
     }
 
     fn repay(&mut self) {
