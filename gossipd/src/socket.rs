@@ -49,7 +49,12 @@ impl Socket {
     pub(crate) fn listen(given: Option<PathBuf>) -> Result<(Self, UnixListener), Failure> {
         let Some(path) = given else {
             return match (Self::at(Path::new(SYSTEM_SOCKET)), user_socket()) {
-                (Err(error), Some(own)) if error.kind() == ErrorKind::PermissionDenied => {
+                (Err(error), Some(own))
+                    if matches!(
+                        error.kind(),
+                        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem
+                    ) =>
+                {
                     Self::at(&own).map_err(|error| explain(&own, error))
                 }
                 (result, _) => result.map_err(|error| explain(Path::new(SYSTEM_SOCKET), error)),
@@ -109,7 +114,7 @@ fn explain(path: &Path, error: io::Error) -> Failure {
         ErrorKind::PermissionDenied => {
             format!("cannot listen at {path}: give a --socket in a directory of yours")
         }
-        _ => format!("cannot listen at {path}"),
+        _ => format!("cannot listen at {path}: give a short --socket in a writable directory"),
     };
     Failure::System { doing, source: error.into() }
 }
@@ -131,6 +136,12 @@ mod tests {
         assert!(path.exists(), "it is another's");
         drop(second);
         assert!(!path.exists());
+    }
+
+    #[test]
+    fn a_read_only_directory_names_the_option() {
+        let failure = explain(Path::new(SYSTEM_SOCKET), ErrorKind::ReadOnlyFilesystem.into());
+        assert!(failure.to_string().contains("--socket"), "{failure}");
     }
 
     #[test]

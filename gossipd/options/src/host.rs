@@ -1,12 +1,13 @@
 //! Options that name this host: by an address, or by a name that is resolved once.
 
-use std::net::{SocketAddr, ToSocketAddrs as _};
+use std::net::{IpAddr, SocketAddr, ToSocketAddrs as _};
 
 use crate::value;
 
-/// Parses `IP:PORT`, or resolves `NAME:PORT` to its first address.
+/// Parses `IP:PORT`, or resolves `NAME:PORT` to its first address that is not link-local, if any.
 pub fn first_addr(text: &str) -> Result<SocketAddr, String> {
-    HostAddrs::resolve(text).map(|found| found.first)
+    let HostAddrs { first, others } = HostAddrs::resolve(text)?;
+    Ok([first].into_iter().chain(others).find(|addr| !is_link_local(addr.ip())).unwrap_or(first))
 }
 
 /// The addresses of a host, in the resolver's order of preference.
@@ -35,12 +36,19 @@ impl HostAddrs {
     }
 
     /// All addresses, and so at least one. Debian and Ubuntu list 127.0.1.1 first for the host's
-    /// own name, which no other host can reach.
-    fn loopback_last(&self) -> Vec<SocketAddr> {
+    /// own name, which no other host can reach. With nss-myhostname, a link-local address is first.
+    fn widest_scope_first(&self) -> Vec<SocketAddr> {
         let mut addrs = vec![self.first];
         addrs.extend(&self.others);
-        addrs.sort_by_key(|addr| addr.ip().is_loopback());
+        addrs.sort_by_key(|addr| (addr.ip().is_loopback(), is_link_local(addr.ip())));
         addrs
+    }
+}
+
+fn is_link_local(ip: IpAddr) -> bool {
+    match ip {
+        IpAddr::V4(ip) => ip.is_link_local(),
+        IpAddr::V6(ip) => ip.is_unicast_link_local(),
     }
 }
 
@@ -52,15 +60,15 @@ fn name_and_port(text: &str) -> Option<(&str, u16)> {
     (is_name && !is_numeric).then_some((name, port.parse().ok()?))
 }
 
-/// The addresses to bind and to advertise: the first two of one IP family, with loopback last. If
-/// there are none, the node refuses to start and says why.
+/// The addresses to bind and to advertise: the first two of one IP family, with link-local and
+/// loopback ones last. If there are none, the node refuses to start and says why.
 pub(crate) fn choose(
     bind: &HostAddrs,
     advertise: Option<&HostAddrs>,
 ) -> (SocketAddr, Option<SocketAddr>) {
-    let to_bind = bind.loopback_last();
+    let to_bind = bind.widest_scope_first();
     let Some(advertise) = advertise else { return (to_bind[0], None) };
-    let to_advertise = advertise.loopback_last();
+    let to_advertise = advertise.widest_scope_first();
     for bound in to_bind {
         if let Some(&addr) = to_advertise.iter().find(|addr| addr.is_ipv4() == bound.is_ipv4()) {
             return (bound, Some(addr));
@@ -108,6 +116,15 @@ mod tests {
         assert_eq!(choose(&both, None), (real, None));
         assert_eq!(choose(&only(any), Some(&both)), (any, Some(real)));
         assert_eq!(choose(&only(local), None), (local, None));
+    }
+
+    #[test]
+    fn a_link_local_address_gives_way_to_another() {
+        let real = ([10, 0, 0, 1], 7001).into();
+        for first in ["[fe80::1%2]:7001", "169.254.0.1:7001"] {
+            let found = HostAddrs { first: first.parse().expect("valid"), others: vec![real] };
+            assert_eq!(choose(&found, None), (real, None));
+        }
     }
 
     #[test]

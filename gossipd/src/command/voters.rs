@@ -113,7 +113,7 @@ async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(),
                 let why = match reason {
                     DenialReason::Lapsed => {
                         "some of them were not there for a minute: start them with --data, and ask \
-                         again"
+                         again. If a voter had accepted the request before, it may still take effect"
                     }
                     DenialReason::Overtaken => {
                         "the voters have changed in another way since: ask again if you still want \

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::Subcommand;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use super::Shell;
 use crate::answer::{About, Own};
@@ -13,6 +13,9 @@ use crate::failure::Failure;
 
 /// How often to check without an event: some conditions change without one.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// After this long, `wait ready` says why it waits. A member usually joins much sooner.
+const EXPLAINED_AFTER: Duration = Duration::from_secs(3);
 
 /// The command also waits for the agent itself, so it can be started before that.
 #[derive(Debug, clap::Args)]
@@ -70,7 +73,8 @@ impl Until {
     fn missing(&self) -> String {
         match self {
             Self::Ready => {
-                "this member has not met the cluster yet: see `gossipd doctor`".to_owned()
+                "this member has not met the cluster yet, and may be cut off: see `gossipd doctor`. \
+                 In a new cluster, start the second member before you wait for the first".to_owned()
             }
             Self::Quorum => {
                 "there are no voters, or no majority is in reach: see `gossipd voters`".to_owned()
@@ -88,10 +92,15 @@ impl Until {
         let agent = async || Ok::<_, Failure>(shell.agent().await?.until(deadline));
         // The condition is checked even if the agent has no room for another stream.
         let mut events = agent().await?.lines("/v1/events", "application/x-ndjson").await;
+        let mut explain_at = matches!(self, Self::Ready).then(|| Instant::now() + EXPLAINED_AFTER);
         loop {
             let answer = self.check(agent().await?).await?;
             if answer.is_some() || deadline.has_passed() {
                 return Ok(answer);
+            }
+            if explain_at.is_some_and(|at| Instant::now() >= at) {
+                eprintln!("waiting: {}", self.missing());
+                explain_at = None;
             }
             let Ok(events) = &mut events else { return events.map(|_| None) };
             if let Ok(event) = timeout(deadline.cap(POLL_INTERVAL), events.next()).await

@@ -23,13 +23,23 @@ impl Watch {
             format!("/v1/events?all={}&past={}&opinions={}", self.all, self.past, self.opinions);
         let accept = if shell.json { "application/x-ndjson" } else { "text/plain" };
         let mut lines = shell.agent().await?.lines(&path, accept).await?;
+        // The agent waits for a slow reader only in a stream. The past events take a few megabytes.
+        let mut past = Vec::new();
         while let Some(line) = lines.next().await? {
-            if shell.json {
-                print::line(line)?;
+            if self.past {
+                past.push(line);
             } else {
-                print::line(print::plain(&String::from_utf8_lossy(&line)))?;
+                print_event(shell, &line)?;
             }
         }
-        Ok(())
+        past.iter().try_for_each(|line| print_event(shell, line))
+    }
+}
+
+fn print_event(shell: &Shell, line: &[u8]) -> Result<(), Failure> {
+    if shell.json {
+        print::line(line)
+    } else {
+        print::line(print::plain(&String::from_utf8_lossy(line)))
     }
 }

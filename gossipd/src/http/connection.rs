@@ -20,13 +20,21 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the agent goes on with a request whose client may have gone.
 const HALF_CLOSE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Whether a connection's request is being answered.
+/// The state of a connection's request.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Answering(Arc<AtomicBool>);
+pub(super) struct Answering {
+    is_active: Arc<AtomicBool>,
+    waits_for_reader: Arc<AtomicBool>,
+}
 
 impl Answering {
     pub(super) fn set(&self, answering: bool) {
-        self.0.store(answering, Ordering::Relaxed);
+        self.is_active.store(answering, Ordering::Relaxed);
+    }
+
+    /// Sets whether the answer is exempt from the write timeout.
+    pub(super) fn set_waits_for_reader(&self, waits: bool) {
+        self.waits_for_reader.store(waits, Ordering::Relaxed);
     }
 }
 
@@ -50,7 +58,7 @@ impl<S> Connection<S> {
         cx: &mut Context<'_>,
         outcome: Poll<io::Result<T>>,
     ) -> Poll<io::Result<T>> {
-        if outcome.is_ready() {
+        if outcome.is_ready() || self.answering.waits_for_reader.load(Ordering::Relaxed) {
             self.write_timer = None;
             return outcome;
         }
@@ -67,7 +75,8 @@ impl<S: AsyncRead + Unpin> AsyncRead for Connection<S> {
     ) -> Poll<io::Result<()>> {
         let before = to.filled().len();
         ready!(Pin::new(&mut self.stream).poll_read(cx, to))?;
-        let is_busy = self.answering.0.load(Ordering::Relaxed) || self.write_timer.is_some();
+        let is_busy =
+            self.answering.is_active.load(Ordering::Relaxed) || self.write_timer.is_some();
         if to.filled().len() > before || !is_busy {
             return Poll::Ready(Ok(()));
         }

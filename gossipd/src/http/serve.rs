@@ -20,6 +20,7 @@ use tower_service::Service as _;
 use super::connection::{Answering, Connection};
 use super::limits::{self, Quota, Wait};
 use super::request::REQUEST_MAX;
+use super::watch::WaitsForReader;
 use crate::access::Caller;
 use crate::answer::Problem;
 use crate::task::spawn;
@@ -134,6 +135,8 @@ impl Acceptor {
                     Err(problem) => refuse(problem),
                 };
                 answering.set(false);
+                answering
+                    .set_waits_for_reader(response.extensions().get::<WaitsForReader>().is_some());
                 Ok::<_, Infallible>(response)
             }
         });
@@ -155,4 +158,33 @@ impl Acceptor {
 
 fn refuse(problem: Problem) -> Response {
     ([(header::CONNECTION, "close")], problem).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::routing::get;
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+
+    use super::*;
+    use crate::http::watch::Watcher;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_stream_on_the_socket_waits_for_its_reader_and_another_answer_does_not() {
+        const BODY: &[u8] = &[b'x'; 10_000];
+        let stream =
+            async |watcher: Watcher| watcher.stream(false, async |out| _ = out.send(BODY).await);
+        let router =
+            Router::new().route("/stream", get(stream)).route("/other", get(async || BODY));
+        let (ending, served) = (watch::Sender::new(false), watch::Sender::new(()));
+        let acceptor = Acceptor { router, ending: ending.subscribe(), _served: served.subscribe() };
+        for (path, is_whole) in [("/stream", true), ("/other", false)] {
+            let (ours, mut theirs) = tokio::io::duplex(100);
+            spawn(acceptor.clone().serve(Box::new(ours), Quota::new(Caller::Owner), None));
+            let request = format!("GET {path} HTTP/1.1\r\nConnection: close\r\n\r\n");
+            theirs.write_all(request.as_bytes()).await.expect("the agent reads");
+            tokio::time::sleep(Duration::from_secs(3600)).await;
+            let len = theirs.read_to_end(&mut Vec::new()).await.expect("no error");
+            assert_eq!(len > BODY.len(), is_whole, "{path}");
+        }
+    }
 }

@@ -9,6 +9,7 @@ use axum::http::{StatusCode, header};
 use axum::response::Response;
 
 use super::limits::Quota;
+use crate::access::Caller;
 use crate::answer::Problem;
 use crate::streamed_response::{self, Out};
 
@@ -21,6 +22,11 @@ pub(super) struct Watcher {
     urgent: bool,
     quota: Arc<Quota>,
 }
+
+/// Marks a stream whose reader may be as slow as it likes. On the Unix socket, a client cannot
+/// vanish unnoticed, and a stream that waits collects no items.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct WaitsForReader;
 
 impl<S: Sync> FromRequestParts<S> for Watcher {
     type Rejection = Problem;
@@ -59,16 +65,21 @@ impl Watcher {
         } else {
             keepalive.then_some("\n")
         };
-        Ok(streamed_response::open_with_keepalive(self.format.content_type(), keepalive, |out| {
-            let (client, writing) = (out.clone(), write(out));
-            async move {
-                tokio::select! {
-                    () = writing => {}
-                    () = client.closed() => {}
+        let mut response =
+            streamed_response::open_with_keepalive(self.format.content_type(), keepalive, |out| {
+                let (client, writing) = (out.clone(), write(out));
+                async move {
+                    tokio::select! {
+                        () = writing => {}
+                        () = client.closed() => {}
+                    }
+                    drop(permit);
                 }
-                drop(permit);
-            }
-        }))
+            });
+        if matches!(self.quota.caller, Caller::Owner | Caller::Group) {
+            response.extensions_mut().insert(WaitsForReader);
+        }
+        Ok(response)
     }
 }
 

@@ -1,4 +1,4 @@
-//! The seeds of a running agent can be replaced.
+//! An agent waits for its seeds, which can be replaced while it runs.
 
 use crate::agents::Agent;
 
@@ -21,4 +21,13 @@ fn agents_that_started_apart_meet_through_a_new_seed() {
     assert_eq!(line.split_whitespace().collect::<Vec<_>>(), ["seeds", &seed, "request"]);
     let doctor = String::from_utf8(n2.run(&["doctor"]).stdout).unwrap();
     assert!(doctor.contains(&format!("✓ seeds: {seed}")), "{doctor}");
+}
+
+#[test]
+fn the_first_member_says_why_it_is_not_ready() {
+    let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
+    let n1 = Agent::launch("n1", None, &["--seeds", &silent.local_addr().unwrap().to_string()]);
+    n1.until(&["watch", "--past"], "start the next one");
+    let waited = n1.run(&["wait", "ready", "--timeout", "0"]);
+    assert!(String::from_utf8_lossy(&waited.stderr).contains("start the second"), "{waited:?}");
 }

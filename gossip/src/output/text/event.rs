@@ -71,7 +71,12 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             f.write_str("no seed has answered 1 round of join requests")
         }
         Event::SeedsSilent { rounds } => {
-            write!(f, "no seed has answered {rounds} rounds of join requests")
+            write!(
+                f,
+                "no seed has answered {rounds} rounds of join requests; this node may be cut off, \
+                 so it is not ready until it meets another: in a new cluster, start the next one \
+                 without waiting"
+            )
         }
         Event::SeedOfOtherCluster { addr } => {
             write!(f, "the seed at {addr} belongs to a cluster with another name")
