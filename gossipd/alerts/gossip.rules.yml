@@ -76,12 +76,16 @@ groups:
     annotations:
       summary: Members of {{ $labels.job }} suspect each other again and again.
       description: "`gossipd why NAME` says who suspects whom: mend that link, or raise the threshold."
+  # Without voters, only the older members list one that has crashed, so it must not count. In a
+  # rollout the counts change between scrapes, so only a lasting difference counts.
   - alert: GossipMembersDiffer
-    expr: max by (job) (gossip_members) - min by (job) (gossip_members) > 0
+    expr: >-
+      max by (job) (min_over_time(gossip_members_usable[2m]))
+      > min by (job) (max_over_time(gossip_members_usable[2m]))
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: Members of {{ $labels.job }} do not know the same members.
+      summary: Members of {{ $labels.job }} do not agree on how many can take work.
       description: Compare `gossipd members` on several hosts, then seeds and firewalls.
   - alert: GossipTwoHistories
     expr: count by (job) (count by (job, genesis) (gossip_view_info)) > 1

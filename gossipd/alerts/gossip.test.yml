@@ -54,7 +54,9 @@ tests:
   - {series: 'gossip_standing{job="g",instance="a",standing="in_quorum"}', values: '1x20 0x0 1x78'}
   - {series: 'gossip_standing{job="g",instance="a",standing="isolated"}', values: '0x20 1x0 0x78'}
   - {series: 'gossip_members{job="g",instance="a"}', values: '9x20 8x10 9x68'}
+  - {series: 'gossip_members_usable{job="g",instance="a"}', values: '9x20 8x10 9x68'}
   - {series: 'gossip_members{job="g",instance="b"}', values: '9x100'}
+  - {series: 'gossip_members_usable{job="g",instance="b"}', values: '9x100'}
   - {series: 'gossip_suspicions_total{job="g",instance="a"}', values: '0x20 9x79'}
   - {series: 'gossip_paused_seconds_total{job="g",instance="a"}', values: '0x20 2x79'}
   - {series: 'gossip_datagrams_rejected_total{job="g",instance="a",reason="cluster"}', values: '0x20 3x79'}
@@ -111,7 +113,9 @@ tests:
   - {series: 'gossip_paused_seconds_total{job="g",instance="a"}', values: '0+0.3x100'}
   - {series: 'gossip_suspicions_total{job="g",instance="a"}', values: '0+1x100'}
   - {series: 'gossip_members{job="g",instance="a"}', values: '5x100'}
+  - {series: 'gossip_members_usable{job="g",instance="a"}', values: '5x100'}
   - {series: 'gossip_members{job="g",instance="b"}', values: '4x100'}
+  - {series: 'gossip_members_usable{job="g",instance="b"}', values: '4x100'}
   - {series: 'gossip_view_info{job="g",instance="a",genesis="00"}', values: '1x100'}
   - {series: 'gossip_view_info{job="g",instance="b",genesis="ff"}', values: '1x100'}
   - {series: 'gossip_datagrams_rejected_total{job="g",instance="a",reason="key"}', values: '0+1x100'}
