@@ -12,6 +12,7 @@ const ROWS: &str = "Create the rows";
 const BEGIN: &str = "Begin each transaction";
 const CLAIM: &str = "Claim the row";
 const CHECK: &str = "Check the token";
+const TERMINATE: &str = "End a former owner's connection";
 const MIGRATE: &str = "Migrate earlier tables";
 
 /// For transactions that must stay open however busy the machine is.
@@ -37,6 +38,8 @@ fn the_statements_of_the_manual_fence() -> Result<()> {
     }
     let cases = cases! {
         a_paused_owner_does_not_block_its_successor: [Leader, Shards],
+        an_owner_that_is_paused_in_copy_is_ended: [Leader, Shards],
+        only_a_former_owner_of_the_same_row_is_ended: [Leader, Shards],
         waiting_connections_give_up_before_the_idle_timeout: [Leader, Shards],
         a_rollback_does_not_admit_the_former_owner: [Leader, Shards],
         a_token_works_only_once_its_claim_is_committed: [Leader, Shards],
@@ -80,6 +83,37 @@ fn a_paused_owner_does_not_block_its_successor(db: &Schema) -> Result<()> {
     assert!(old.run("COMMIT;").is_err());
     assert_eq!(new.run(READ)?, "");
     Ok(())
+}
+
+fn an_owner_that_is_paused_in_copy_is_ended(db: &Schema) -> Result<()> {
+    let (mut old, mut waiting, mut new) = (db.first_owner()?, db.connect(2)?, db.connect(2)?);
+    assert_eq!(db.begin(&mut old, CHECK)?, "1");
+    old.send(&[WRITE, "COPY writes FROM STDIN;"].concat())?;
+    let copies = "SELECT 1 FROM pg_stat_progress_copy WHERE relid = 'writes'::regclass;";
+    wait_until("it copies", Duration::from_secs(20), || Ok(new.run(copies)?.parse::<u8>()?))?;
+    waiting.send(&db.without_timeouts(CLAIM))?;
+    db.server.await_blocked(&waiting)?;
+    assert_eq!(new.run(db.sql(TERMINATE))?, "t");
+    assert_eq!(waiting.answer()?, "2");
+    assert_eq!(new.run(READ)?, "");
+    Ok(())
+}
+
+fn only_a_former_owner_of_the_same_row_is_ended(db: &Schema) -> Result<()> {
+    let (mut old, mut new, mut other) = (db.first_owner()?, db.connect(2)?, db.connect(3)?);
+    // The former owner has locked the row before, and now does other work.
+    assert_eq!(db.transact(&mut old, CHECK)?, "1");
+    old.run(&["BEGIN;", WRITE].concat())?;
+    assert_eq!(new.run(db.sql(TERMINATE))?, "");
+    old.run("COMMIT;")?;
+
+    assert_eq!(db.begin(&mut new, CLAIM)?, "2");
+    assert_eq!(db.begin(&mut new, CHECK)?, "2");
+    assert_eq!(old.run(db.sql(TERMINATE))?, "");
+    set(&mut other, "lease", "backup")?;
+    set(&mut other, "shard", "0")?;
+    assert_eq!(other.run(&[db.sql(ROWS), db.sql(TERMINATE)].concat())?, "");
+    new.run("COMMIT;").map(drop)
 }
 
 fn waiting_connections_give_up_before_the_idle_timeout(db: &Schema) -> Result<()> {
