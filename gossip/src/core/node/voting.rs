@@ -22,8 +22,8 @@ impl Node {
     }
 
     /// Asks for another attempt after a failed write: [`poll_write`](Self::poll_write) then returns
-    /// the newest state, and the node votes and vouches again once that is written. Returns false
-    /// if no failed write awaits a retry, or if the storage was rolled back.
+    /// the newest state, and the node votes and vouches again once all that is in effect is
+    /// written. Returns false if no failed write awaits a retry, or if the storage was rolled back.
     ///
     /// Write the whole state anew. Repeating only an fsync that has failed may report success for
     /// data that the system has dropped.

@@ -62,6 +62,6 @@ pub enum Denial {
     /// still needed.
     Overtaken,
     /// Timeout: some of the proposed voters were unavailable for a minute. Repeat it when all are
-    /// running.
+    /// running. If a voter had accepted the request before, it may still take effect.
     Lapsed,
 }

@@ -108,7 +108,8 @@ words! {
             wanted",
         Self::Lapsed => {
             "some voters were absent for a minute; start them, each with a data directory and a \
-                release that supports the cluster version, and ask again"
+                release that supports the cluster version, and ask again; if a voter had accepted \
+                the request before, it may still take effect"
         },
     }
 }

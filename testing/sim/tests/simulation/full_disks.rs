@@ -166,6 +166,43 @@ fn a_node_that_the_voters_do_not_hear_does_not_blame_their_disks() {
 }
 
 #[test]
+fn a_slow_network_is_not_blamed_on_disks() {
+    for rule in [Rule::Late(550 * MS), Rule::Slow(vec![4], vec![0, 1, 2, 3], 1_100 * MS)] {
+        let mut cluster = Cluster::running(3, 5, 1);
+        cluster.world.faults.active += 1;
+        cluster.world.network.rules.push((0, rule));
+        for step in 0..300 {
+            if step == 240 {
+                cluster.world.network.rules.clear();
+            }
+            cluster.run(50 * MS);
+            assert!((0..5).all(|host| !cluster.conditions(host).contains(&DiskFailed)), "{step}");
+        }
+    }
+}
+
+#[test]
+fn retries_that_fail_slowly_hold_back_no_view() {
+    let mut cluster = Cluster::running(3, 5, 1);
+    cluster.set_full_disks(1);
+    cluster.world.disks.slow.insert(0, 8 * SECOND);
+    cluster.world.crash(4);
+    cluster.run(11 * SECOND);
+    assert_eq!(cluster.failures_reported, 1);
+    cluster.request(0);
+    cluster.run(SECOND);
+    assert!(cluster.holds(0));
+
+    // The retry under way succeeds, but lacks that grant.
+    cluster.set_full_disks(0);
+    cluster.run(8 * SECOND);
+    assert_eq!(cluster.conditions(0)[0], DiskFailed);
+    cluster.run(8 * SECOND);
+    assert_eq!(cluster.conditions(0), [Well; 3]);
+    assert_eq!(cluster.world.hosts[0].durable.view.as_ref(), cluster.world.view(0));
+}
+
+#[test]
 fn slow_voters_are_well_while_they_decide() {
     for hosts in [4, 14] {
         let mut cluster = Cluster::running(3, hosts, 1);

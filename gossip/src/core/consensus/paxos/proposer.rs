@@ -60,6 +60,8 @@ pub struct Paxos {
     write_time: Duration,
     /// When this voter last granted a request of another.
     granted_at: Duration,
+    /// Whether that voter does not hear this one, so that its repetitions show no slow disk.
+    is_rival_deaf: bool,
     /// The end of the backoff, or of the wait for another voter's ballot. This voter starts no
     /// ballot before then.
     not_before: Duration,
@@ -72,8 +74,8 @@ enum Phase {
     Idle,
     Preparing {
         ballot: Ballot,
-        /// What to propose if no promise reports an accepted value. It expires, but the promises
-        /// stay valid for the next one.
+        /// What to propose if no promise reports an accepted value. It expires, and the ballot
+        /// then waits for the next one.
         proposal: Option<Delta>,
         promises: BTreeMap<StorageId, Option<(Ballot, Delta)>>,
     },
@@ -98,6 +100,7 @@ impl Paxos {
             reply_time: Duration::ZERO,
             write_time: Duration::ZERO,
             granted_at: Duration::ZERO,
+            is_rival_deaf: false,
             not_before: Duration::ZERO,
             due: None,
         }
@@ -107,7 +110,7 @@ impl Paxos {
     /// fraction of it. More would mostly repeat requests whose replies are still on their way.
     const SENDS_PER_TIMEOUT: u32 = 3;
     /// After this many timeouts, a proposal without the promises of a majority expires, as it may not
-    /// be justified any more (P5). On slow disks it lasts for as long as a phase may take.
+    /// be justified any more (P5).
     const PROPOSAL_TIMEOUTS: u32 = 8;
     /// For how many timeouts a voter leaves the next step to the proposer whose request it has just
     /// granted. That allows one for each phase. With less, distant voters beat each other's
@@ -191,9 +194,8 @@ impl Paxos {
     }
 
     fn expire_proposal(&mut self, now: Duration) {
-        let lifetime = self.phase_time().max(Self::PROPOSAL_TIMEOUTS * self.timeout);
         if let Phase::Preparing { proposal, .. } = &mut self.phase
-            && now > self.proposed_at + lifetime
+            && now > self.proposed_at + Self::PROPOSAL_TIMEOUTS * self.timeout
         {
             *proposal = None;
         }
@@ -323,6 +325,9 @@ impl Paxos {
     fn yield_to_rival(&mut self, now: Duration, is_new: bool) {
         if is_new {
             self.granted_at = now;
+            self.is_rival_deaf = false;
+        } else if self.is_rival_deaf {
+            return;
         }
         // A rival that has died stops repeating its request. One repetition may be lost.
         let until = (now + (Self::YIELD_TIMEOUTS + 1) * self.timeout)
@@ -364,14 +369,16 @@ impl Paxos {
         if self.in_progress(cx.now) {
             return;
         }
-        if let Phase::Preparing { proposal, .. } = &mut self.phase {
-            *proposal = Some(delta);
+        if let Phase::Preparing { ballot, .. } = self.phase {
             self.proposed_at = cx.now;
             if self.due.is_none() {
                 // The wait for a proposal is no latency.
                 self.began = cx.now;
             }
-            return self.finish_preparing(cx);
+            // With old promises, a voter that is cut off would accept the value (P6). Repeating a
+            // promise takes no write.
+            let (proposal, promises) = (Some(delta), BTreeMap::new());
+            return self.enter_phase(cx, Phase::Preparing { ballot, proposal, promises });
         }
         // Round 0 saves a round trip but no write, and rivals would start during that write.
         if self.write_time > self.timeout / 2
@@ -464,6 +471,10 @@ impl Paxos {
 
     pub(crate) fn note_write_time(&mut self, length: Duration) {
         self.write_time = length;
+    }
+
+    pub(crate) fn note_deaf_rival(&mut self) {
+        self.is_rival_deaf = true;
     }
 
     /// Whether a proposal or a backoff is in progress.

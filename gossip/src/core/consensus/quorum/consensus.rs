@@ -9,7 +9,7 @@ use super::observations::Observations;
 use super::register::{Register, RegisterContext};
 use crate::core::consensus::paxos::RegisterMessage;
 use crate::core::types::identity::StorageId;
-use crate::core::types::view::{Delta, Epoch, View};
+use crate::core::types::view::{Delta, Epoch, Subject, View};
 
 impl<R: Register> Quorum<R> {
     /// Proposes the first delta that is ready, if there is one.
@@ -20,6 +20,9 @@ impl<R: Register> Quorum<R> {
         self.cx.exits.set_due(None);
         let may_decide = self.run_store(observations);
         let Some(view) = self.cx.voting().cloned() else { return };
+        if self.has_deaf_rival(observations, &view) {
+            self.register.stop_yielding();
+        }
         if !may_decide
             || !self.cx.hard_state.is_settled()
             || self.register.is_busy(self.cx.now.boot)
@@ -31,6 +34,14 @@ impl<R: Register> Quorum<R> {
             Some(store) => store.propose(&self.cx, delta),
             None => self.run_register(|register, cx| register.propose(cx, delta)),
         }
+    }
+
+    /// Whether the voter that has this one's promise acknowledges no heartbeats (P4).
+    fn has_deaf_rival(&self, observations: &dyn Observations, view: &View) -> bool {
+        let Some(ballot) = self.cx.hard_state.ballots().promised else { return false };
+        let Some(name) = view.electorate.voters.get(&ballot.proposer) else { return false };
+        let rival = Subject { id: name.clone(), incarnation: ballot.incarnation };
+        observations.sight(&rival).is_some_and(|seen| seen.deaf)
     }
 
     /// The ready delta with the highest priority. Verdicts go before changes of voters, and those

@@ -69,13 +69,22 @@ pub struct HardState {
     version: u64,
     in_flight: Option<(u64, Durable)>,
     written_version: u64,
-    /// Whether there is stable storage. Without it, every change counts as written at once.
+    /// Whether changes wait for stable storage. Otherwise each counts as written at once.
     disk: bool,
-    /// Whether a write has failed, and none has succeeded since. This node then neither votes nor
-    /// vouches.
+    /// Whether a write has failed, and the state in effect has not been persisted since. This node
+    /// then neither votes nor vouches.
     broken: bool,
-    /// Whether a failed write is waiting for its retry. Storage that was rolled back gets none.
-    may_retry: bool,
+    retry: Retry,
+}
+
+/// The next attempt after a failed write.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+enum Retry {
+    /// None is needed, one is under way, or the storage was rolled back.
+    None,
+    /// The driver may ask for one.
+    Allowed,
+    Due,
 }
 
 impl HardState {
@@ -90,7 +99,7 @@ impl HardState {
             written_version: 0,
             disk,
             broken: false,
-            may_retry: false,
+            retry: Retry::None,
         }
     }
 
@@ -163,9 +172,10 @@ impl HardState {
 
     /// The next state to write, if there is one and no other is being written.
     pub fn poll_write(&mut self) -> Option<&Durable> {
-        if self.in_flight.is_some() || self.is_settled() {
+        if self.in_flight.is_some() || (self.is_settled() && self.retry != Retry::Due) {
             return None;
         }
+        self.retry = Retry::None;
         // One write covers all changes so far, since it holds the whole state.
         self.in_flight = Some((self.version, self.wanted.clone()));
         self.writing()
@@ -184,36 +194,40 @@ impl HardState {
     pub fn on_written(&mut self, succeeded: bool) {
         let Some((version, durable)) = self.in_flight.take() else { return };
         debug_assert!(
-            self.written_version < version && version <= self.version,
+            (self.broken || self.written_version < version) && version <= self.version,
             "writes complete in the order of the changes (section 14)"
         );
-        if succeeded {
+        if !succeeded {
+            self.give_up();
+            self.retry = Retry::Allowed;
+            return;
+        }
+        self.disk = true;
+        if version < self.written_version {
+            // A view has taken effect during this retry, and a crash would lose it (V2). Further
+            // changes wait for the storage again, so one more write is enough.
+            self.retry = Retry::Due;
+        } else {
             self.written_version = version;
             self.written = durable;
             self.broken = false;
-        } else {
-            self.give_up();
-            self.may_retry = true;
         }
     }
 
     /// After a failed write, makes the newest state the next to write. Returns whether it did.
+    /// Changes do not wait for a retry, which may take long to fail.
     pub(super) fn retry(&mut self) -> bool {
-        if !self.may_retry {
-            return false;
+        let is_allowed = self.retry == Retry::Allowed;
+        if is_allowed {
+            self.retry = Retry::Due;
         }
-        self.may_retry = false;
-        // Further changes wait for the storage again. So if the write succeeds, all that has taken
-        // effect is persisted.
-        self.disk = true;
-        self.version += 1;
-        true
+        is_allowed
     }
 
     /// Continues without storage. This node no longer votes or vouches.
     pub fn give_up(&mut self) {
         self.broken = true;
-        self.may_retry = false;
+        self.retry = Retry::None;
         self.disk = false;
         self.in_flight = None;
         // As on a node without storage, the newest view takes effect at once.
@@ -239,7 +253,7 @@ impl HardState {
         };
         hash(&self.wanted, into);
         hash(&self.written, into);
-        self.broken.hash(into);
+        (self.broken, self.disk, self.retry).hash(into);
         if let Some((_, durable)) = &self.in_flight {
             hash(durable, into);
             durable.view.as_ref().map(|view| view.epoch).hash(into);

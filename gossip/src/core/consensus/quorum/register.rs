@@ -46,6 +46,10 @@ pub trait Register: Debug {
     /// Tells the engine how long this voter's writes take, so that it can wait for other voters
     /// accordingly.
     fn set_write_time(&mut self, _length: Duration) {}
+
+    /// Tells the engine to stop waiting for the voter that has its promise, as that one hears no
+    /// reply.
+    fn stop_yielding(&mut self) {}
 }
 
 /// The context of one call to a [`Register`].
@@ -140,5 +144,9 @@ impl Register for Paxos {
 
     fn set_write_time(&mut self, length: Duration) {
         self.note_write_time(length);
+    }
+
+    fn stop_yielding(&mut self) {
+        self.note_deaf_rival();
     }
 }

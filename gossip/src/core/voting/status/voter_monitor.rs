@@ -250,9 +250,9 @@ impl HealthSources<'_> {
     /// suspend this node.
     fn answers(&self, cx: &Context, view: &View, key: Key) -> bool {
         let Some(peer) = self.detection.peers().get(key) else { return false };
-        // A voucher that came with such an acknowledgement would still be valid.
-        let is_recent = |at| cx.now.boot < at + view.vouch_for.get() / 2;
-        peer.acks.advanced_at().is_some_and(is_recent)
+        // A voucher that came with the acknowledgement of such a heartbeat would still be valid.
+        let is_recent = |sent| cx.now.boot < sent + view.vouch_for.get() / 2;
+        self.detection.answered(peer, cx.config.interval).is_some_and(is_recent)
             && peer.notes.views.stored() <= Some(view.epoch)
     }
 }

@@ -19,6 +19,8 @@ pub enum Action {
     Learn(u8),
     /// This host's write in progress becomes durable.
     Written(u8),
+    /// It fails instead.
+    WriteFails(u8),
     /// This voter restarts: from the last write that was completed, or (if `true`) from the one
     /// under way.
     Restart(u8, bool),
@@ -54,11 +56,14 @@ impl Model for Leases {
         self.exit_actions(state, actions);
         for (host, it) in (0_u8..).zip(&state.hosts) {
             let writing = it.quorum.writing().is_some();
-            if !writing && it.epoch() < state.tip().view.epoch {
+            if (!writing || it.quorum.storage_failed()) && it.epoch() < state.tip().view.epoch {
                 actions.push(Action::Learn(host));
             }
             if writing {
                 actions.push(Action::Written(host));
+            }
+            if writing && self.scope.failing_disks {
+                actions.push(Action::WriteFails(host));
             }
             if !self.is_voter(host) {
                 continue;
@@ -68,7 +73,7 @@ impl Model for Leases {
             }
             if state.restarted < self.scope.restarts && !self.is_holder(host) {
                 actions.push(Action::Restart(host, false));
-                if writing && it.lost.is_none() {
+                if writing {
                     actions.push(Action::Restart(host, true));
                 }
             }
@@ -97,6 +102,7 @@ impl Model for Leases {
             }
             Action::Learn(host) => self.learn(s, host)?,
             Action::Written(host) => self.written(s, host),
+            Action::WriteFails(host) => self.fail_write(s, host),
             Action::Restart(host, newest) => self.restart(s, host, newest)?,
             Action::Hear(voter, holder, age) => self.hear(s, voter, holder, age)?,
             Action::Count(parcel) => self.count(s, parcel),

@@ -23,6 +23,8 @@ pub struct Scope {
     pub restarts: u32,
     /// Whether a write takes time.
     pub slow_disks: bool,
+    /// Whether such a write can fail. It is retried at once.
+    pub failing_disks: bool,
     /// Whether the holder has been granted a lease, and there is a resource, and another node that
     /// wants the lease.
     pub resource: bool,
@@ -55,6 +57,7 @@ impl Default for Scope {
             restores: false,
             restarts: 0,
             slow_disks: false,
+            failing_disks: false,
             resource: false,
             vouch_for: vec![2],
             rho: 0.0,

@@ -84,6 +84,16 @@ fn lease_restarts() {
     }
 }
 
+/// The second suspension can arrive while the write of the restoration is retried.
+#[test]
+fn lease_failed_writes() {
+    let order = &["suspend", "restore", "suspend", "evict"];
+    let again = Scope { restores: true, epochs: 4, order, vouch_for: vec![1], ..one() };
+    let failing = Scope { restarts: 1, slow_disks: true, failing_disks: true, ..again };
+    check("lease, one voter, failed writes", failing.clone());
+    mutant(Mutant::RecoversEarly, failing);
+}
+
 /// Everything together: voters with slow disks, one of which restarts; clocks that drift apart; a
 /// holder that may be paused between the check of its lease and its use; the next holder; and the
 /// resource.

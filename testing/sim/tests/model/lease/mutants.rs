@@ -9,6 +9,8 @@ pub enum Mutant {
     OldIncarnationForgotten,
     /// A voter acts on a view before it is on the disk.
     VolatileView,
+    /// A retry that succeeds also counts for a view that has arrived meanwhile.
+    RecoversEarly,
     /// A voter forgets its vouchers when it stores a view.
     ForgetsAtView,
     /// A restarted voter assumes that it has given no vouchers.

@@ -15,7 +15,7 @@ use crate::stubs::LastProposal;
 #[derive(Clone)]
 pub struct Host {
     pub quorum: Arc<Quorum<LastProposal>>,
-    /// What a crash leaves on the disk, if that differs from what the voter believes.
+    /// What a crash leaves on the disk, if that may differ from what the voter believes.
     pub lost: Option<Arc<Durable>>,
     pub now: Now,
     pub key: u64,

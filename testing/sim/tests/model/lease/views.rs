@@ -103,10 +103,31 @@ impl Leases {
 
     /// Completes the write that this host has begun.
     pub fn written(&self, state: &mut State, host: u8) {
-        let now = state.hosts[usize::from(host)].now;
-        self.act(state, host, |quorum| quorum.handle_written(now, &SUSPICIOUS, true));
+        let it = &mut state.hosts[usize::from(host)];
+        let now = it.now;
+        if self.scope.failing_disks {
+            it.lost = it.quorum.writing().cloned().map(Arc::new);
+        }
+        self.act(state, host, |quorum| {
+            quorum.handle_written(now, &SUSPICIOUS, true);
+            if self.scope.mutant == Some(Mutant::RecoversEarly) && quorum.storage_failed() {
+                quorum.poll_write();
+                quorum.handle_written(now, &SUSPICIOUS, true);
+            }
+        });
         self.wake(state, host);
         self.forget(state, host);
+    }
+
+    pub fn fail_write(&self, state: &mut State, host: u8) {
+        let it = &mut state.hosts[usize::from(host)];
+        let now = it.now;
+        it.lost.get_or_insert_with(|| Arc::new(it.quorum.stored().clone()));
+        self.act(state, host, |quorum| {
+            quorum.handle_written(now, &SUSPICIOUS, false);
+            quorum.retry_write();
+        });
+        self.wake(state, host);
     }
 
     /// Runs a host's timers. Here they fire at once, after everything that gives the host work. The
@@ -120,8 +141,8 @@ impl Leases {
     pub fn restart(&self, state: &mut State, host: u8, newest: bool) -> Option<()> {
         let old = &state.hosts[usize::from(host)];
         let mut found = match &old.lost {
+            _ if newest => old.quorum.writing()?.clone(),
             Some(lost) => (**lost).clone(),
-            None if newest => old.quorum.writing()?.clone(),
             None => old.quorum.stored().clone(),
         };
         match self.scope.mutant {
@@ -135,7 +156,7 @@ impl Leases {
         if self.scope.restarts < ANY {
             state.restarted += 1;
         }
-        let (now, lost) = (old.now, old.lost.clone());
+        let (now, lost) = (old.now, old.lost.clone().filter(|_| !newest));
         state.delivered.retain(|(receiver, _)| *receiver != host);
         state.hosts[usize::from(host)] = Host::of(self.start(host, now, found), lost, now);
         self.wake(state, host);

@@ -22,6 +22,9 @@ use crate::core::types::view::{
 /// cannot take effect when the operator no longer expects it. It leaves time for a candidate to
 /// start, or for a voter to restart.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+/// It is denied so many ballot timeouts after it was last sent. A voter keeps a request for eight,
+/// and its proposal for eight more.
+const DENIAL_DELAY_TIMEOUTS: u32 = 16;
 
 /// How often a node tells all voters that it waits for a held lease, so that one lost datagram does
 /// not cost its place. Each further announcement would cost a datagram to every voter from every
@@ -375,18 +378,11 @@ impl Leases {
         }
     }
 
-    /// Drops expired requests for a higher cluster version, and for other voters unless the change
-    /// is in progress.
     fn drop_expired(&mut self, cx: &mut Context) {
-        let now = cx.now.boot;
-        let joint = cx.is_joint();
-        let expired = |request: &PendingRequest| now >= request.since + REQUEST_TIMEOUT;
-        self.deny(cx, Denial::Lapsed, |request| {
-            !joint && request.changes_voters() && expired(request)
-        });
-        self.deny(cx, Denial::Lapsed, |request| {
-            request.kind.raises_to().is_some() && expired(request)
-        });
+        let delay = DENIAL_DELAY_TIMEOUTS * cx.settings.ballot_timeout;
+        let (time, is_joint) = (cx.now.boot.saturating_sub(delay), cx.is_joint());
+        self.deny(cx, Denial::Lapsed, |it| it.changes_voters() && it.has_expired(time, is_joint));
+        self.deny(cx, Denial::Lapsed, |request| request.has_expired(time, is_joint));
     }
 }
 
@@ -412,8 +408,8 @@ impl Leases {
             self.due = (!self.is_idle()).then_some(now + timeout);
             return;
         };
-        let requests = self.requests(&view, status);
-        if requests.is_empty() {
+        let requests = self.requests(&view, status, now);
+        if requests.is_empty() && self.pending.is_empty() {
             return self.reset_voter();
         }
         // Voters ignore an evicted incarnation, and the eviction has freed its leases.
@@ -468,7 +464,12 @@ impl Leases {
         });
     }
 
-    fn requests(&self, view: &View, status: QuorumStatus) -> Vec<(u64, RequestKind)> {
+    fn requests(
+        &self,
+        view: &View,
+        status: QuorumStatus,
+        now: Duration,
+    ) -> Vec<(u64, RequestKind)> {
         let mut requests = Vec::new();
         for (lease, wanted) in self.iter() {
             match wanted {
@@ -488,7 +489,8 @@ impl Leases {
         }
         // Name the current voter configuration each time, since a request may outlive the one that
         // it began under.
-        for request in &self.pending {
+        let is_joint = view.electorate.next.is_some();
+        for request in self.pending.iter().filter(|it| !it.has_expired(now, is_joint)) {
             requests.push((request.number, request.kind.clone().bound_to(view.electorate.since)));
         }
         requests
@@ -518,6 +520,13 @@ impl Leases {
 }
 
 impl PendingRequest {
+    /// A request for a higher cluster version expires, and one for other voters unless the change
+    /// is in progress.
+    fn has_expired(&self, now: Duration, is_joint: bool) -> bool {
+        let expires = self.kind.raises_to().is_some() || (self.changes_voters() && !is_joint);
+        expires && now >= self.since + REQUEST_TIMEOUT
+    }
+
     fn changes_voters(&self) -> bool {
         matches!(self.kind, RequestKind::Change { .. })
     }
