@@ -43,6 +43,9 @@ pub enum Rule {
     Corrupt(f64),
     /// Nothing passes between these hosts and the others.
     Partition(Vec<usize>),
+    /// A tunnel between these hosts and the others reconnects until this time. It holds their
+    /// datagrams meanwhile, and then delivers them in order.
+    Held(Vec<usize>, Nanos),
     /// Nothing passes from these hosts to those.
     OneWay(Vec<usize>, Vec<usize>),
     /// The same, but a firewall answers each datagram with ICMP "port unreachable".
@@ -202,6 +205,9 @@ impl Network {
                     *last = arrival.max(*last + 1);
                     delay = *last - now;
                 }
+                Rule::Held(ref side, until) if side.contains(&from) != side.contains(&to) => {
+                    delay += until.saturating_sub(now) / 100 * 99;
+                }
                 Rule::Late(more) => delay += more,
                 Rule::Overtaken(more) if rng.chance(2.0 / 3.0) => delay += more,
                 Rule::Jitter(mean) => delay += (-(1.0 - rng.unit()).ln() * mean as f64) as Nanos,
@@ -257,6 +263,7 @@ impl Network {
             | Rule::SharedLink { .. }
             | Rule::PacketRate { .. }
             | Rule::Ordinary(_)
+            | Rule::Held(..)
             | Rule::Late(_)
             | Rule::Overtaken(_)
             | Rule::Jitter(_)

@@ -5,6 +5,7 @@
 //! were built. Its neighbours stand for all members. The constants are for an interval of 100 ms or
 //! less, and grow with a longer one.
 
+use std::ops::Range;
 use std::time::Duration;
 
 use crate::core::context::Context;
@@ -20,8 +21,8 @@ use crate::core::types::record::Status;
 const INTERVAL_MIN: Duration = Duration::from_millis(100);
 /// A neighbour is lost after this long without a heartbeat, which the reduced rate cannot explain.
 const LOST_INTERVALS: u32 = 5;
-/// An outage counts from this length on. It is about the detection time plus the default hold time,
-/// so a shorter one moves no key.
+/// An outage counts if it has provably lasted this long. It is about the detection time plus the
+/// default hold time, so a shorter one moves no key.
 const OUTAGE_INTERVALS: u32 = 8;
 /// For how long after an outage the nodes tell each other of it. They may have to rejoin first.
 const NOTICE_INTERVALS: u32 = 25;
@@ -45,8 +46,11 @@ pub(crate) struct Flaps {
 
 #[derive(Debug, Clone)]
 struct Outage {
+    /// The last contact before it, and the first round trips after it.
     began: Duration,
     ended: Option<Duration>,
+    /// The part of that time in which heartbeats were certainly missed.
+    proven: Range<Duration>,
     /// Whether this process was paused, so that the network is not the cause.
     is_pause: bool,
     /// How many neighbours stand for a majority of the members.
@@ -59,13 +63,18 @@ struct Outage {
 #[derive(Debug, Clone, Copy)]
 struct Lost {
     key: Key,
+    /// Whether its heartbeats were missing, and not only its acknowledgements.
+    was_silent: bool,
+    /// When it was last known to be in contact, and when the first heartbeat was missed.
+    since: Duration,
+    missed_at: Duration,
     is_back: bool,
     /// Whether it has had an outage too, has restarted or is gone.
     has_failed: bool,
 }
 
 impl Outage {
-    fn holds_for_most(&self, condition: fn(&Lost) -> bool) -> bool {
+    fn holds_for_most(&self, condition: impl Fn(&Lost) -> bool) -> bool {
         self.lost.iter().filter(|lost| condition(lost)).count() >= self.majority
     }
 
@@ -74,8 +83,20 @@ impl Outage {
     }
 
     fn counts(&self, cx: &Context) -> bool {
-        self.length(cx) >= intervals(cx, OUTAGE_INTERVALS)
+        self.proven.end >= self.proven.start + intervals(cx, OUTAGE_INTERVALS)
             && self.holds_for_most(|it| !it.has_failed)
+    }
+
+    /// Extends the proven part, if most neighbours are still lost.
+    fn extend(&mut self, cx: &Context, known: Knowledge<'_>) {
+        let is_heard = |lost: &Lost| {
+            let newest = known.detection.peers().get(lost.key).and_then(|it| it.silence.newest());
+            lost.was_silent && newest.is_some_and(|(_, arrived)| arrived > lost.since)
+        };
+        if self.holds_for_most(|lost| !lost.is_back && !is_heard(lost)) {
+            // The links may be repaired already, and the next heartbeats not due yet.
+            self.proven.end = cx.now.boot.saturating_sub(intervals(cx, 1));
+        }
     }
 
     fn is_recent(&self, cx: &Context) -> bool {
@@ -142,6 +163,7 @@ impl Flaps {
             self.ignores_before = now;
         }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
+            outage.extend(cx, known);
             // The lost neighbours may be gone for good.
             outage.ended =
                 (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
@@ -159,12 +181,8 @@ impl Flaps {
             neighbours().filter_map(|peer| peer.acks.advanced_at()).max().unwrap_or_default();
         let oldest = newest.saturating_sub(intervals(cx, NOTICE_INTERVALS));
         let witnesses = || neighbours().filter(|peer| peer.acks.advanced_at() >= Some(oldest));
-        let lost = || {
-            witnesses().filter_map(|peer| {
-                Some((peer.key, lost_since(cx, known, peer, self.ignores_before)?))
-            })
-        };
-        let Some(began) = lost().map(|(_, since)| since).max() else { return };
+        let lost = || witnesses().filter_map(|peer| Lost::of(cx, known, peer, self.ignores_before));
+        let Some(began) = lost().map(|lost| lost.since).max() else { return };
         // On rings the neighbours are a sample, of which this node is no part.
         let members = witnesses().count() + usize::from(known.membership.is_full_mesh());
         let majority = members.max(2) / 2 + 1;
@@ -177,10 +195,12 @@ impl Flaps {
         {
             return;
         }
-        let lost = lost().map(|(key, _)| Lost { key, is_back: false, has_failed: false }).collect();
+        let missed_at = lost().map(|lost| lost.missed_at).min().unwrap_or(now).max(began);
+        let (proven, lost) = (missed_at..missed_at, lost().collect());
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
         let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
-        self.latest = Some(Outage { began, ended: None, is_pause, majority, lost, entry });
+        let outage = Outage { began, ended: None, proven, is_pause, majority, lost, entry };
+        self.latest.insert(outage).extend(cx, known);
     }
 
     pub(crate) fn is_in_outage(&self) -> bool {
@@ -211,23 +231,36 @@ impl Flaps {
     }
 }
 
-/// Since when a neighbour is not heard or, on a network without much loss, does not hear this node.
-fn lost_since(
-    cx: &Context,
-    known: Knowledge<'_>,
-    peer: &Peer,
-    earliest: Duration,
-) -> Option<Duration> {
-    // The peer may have another profile.
-    let (now, interval) = (cx.now.boot, intervals(cx, 1).max(peer.silence.detector.interval()));
-    let earliest = earliest.max(peer.silence.added_at());
-    let heard = peer.silence.last_contact().max(earliest);
-    if now >= heard + LOST_INTERVALS * interval {
-        return peer.silence.paused_until().is_none().then_some(heard);
+impl Lost {
+    /// `None` unless a neighbour is not heard or, on a network without much loss, does not hear this
+    /// node.
+    fn of(cx: &Context, known: Knowledge<'_>, peer: &Peer, earliest: Duration) -> Option<Self> {
+        // The peer may have another profile.
+        let (now, interval) = (cx.now.boot, intervals(cx, 1).max(peer.silence.detector.interval()));
+        let earliest = earliest.max(peer.silence.added_at());
+        let heard = peer.silence.last_contact().max(earliest);
+        let was_silent = now >= heard + LOST_INTERVALS * interval;
+        let (since, missed_at) = if was_silent {
+            let due = peer.silence.skip_end() + interval;
+            peer.silence.paused_until().is_none().then_some((heard, due))?
+        } else {
+            let acknowledged =
+                peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?.max(earliest);
+            if now < acknowledged + UNACKNOWLEDGED_INTERVALS * interval {
+                return None;
+            }
+            let sent = known.detection.first_unanswered(peer, cx.config.interval)?;
+            (acknowledged, sent + peer.acks.rtt()? + interval)
+        };
+        Some(Self {
+            key: peer.key,
+            was_silent,
+            since,
+            missed_at,
+            is_back: false,
+            has_failed: false,
+        })
     }
-    let acknowledged =
-        peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?.max(earliest);
-    (now >= acknowledged + UNACKNOWLEDGED_INTERVALS * interval).then_some(acknowledged)
 }
 
 fn intervals(cx: &Context, count: u32) -> Duration {

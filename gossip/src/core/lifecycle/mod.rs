@@ -4,6 +4,7 @@
 //! the event queue is bounded and the driver must not miss it.
 
 mod dead_member_addrs;
+mod departed_seeds;
 pub(crate) mod own_address;
 pub(crate) mod rejoin_backoff;
 mod rejoin_schedule;

@@ -6,12 +6,14 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::dead_member_addrs::DeadAddrs;
+use super::departed_seeds::DepartedSeeds;
 use super::seed_load::is_chosen;
 use super::unmet_seeds::UnmetSeeds;
-use crate::core::context::Context;
 use crate::core::context::timers::Timer;
+use crate::core::context::{Context, is_same_addr};
 use crate::core::events::event::Event;
 use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::probing::Reply;
 use crate::core::membership::Membership;
 use crate::core::types::identity::Key;
 
@@ -24,6 +26,7 @@ pub(crate) struct Seeds {
     /// The latest addresses that were contacted to reach a specific member, oldest first.
     expected: VecDeque<(SocketAddr, Key)>,
     unmet: UnmetSeeds,
+    departed: DepartedSeeds,
     /// When this incarnation started, and when its youth last caused a lookup of the seeds' names.
     started: Duration,
     looked_up: Duration,
@@ -69,6 +72,26 @@ impl Seeds {
         self.unmet.give_up_on(addr);
     }
 
+    /// Notes that the member at `addr` has left.
+    pub(crate) fn note_leave(&mut self, cx: &mut Context, addr: SocketAddr) {
+        if let Some(&seed) = self.addrs.iter().find(|&&seed| is_same_addr(seed, addr)) {
+            self.departed.insert(cx, seed);
+        }
+    }
+
+    /// Notes that a member at `addr` has joined.
+    pub(crate) fn note_join(&mut self, addr: SocketAddr) {
+        self.dead.forget(addr);
+        self.departed.remove(addr);
+    }
+
+    /// Sends a join request to a seed that has left and runs again.
+    pub(crate) fn on_probe_reply(&self, cx: &mut Context, membership: &Membership, reply: Reply) {
+        if let Some(addr) = self.departed.probed_with(reply.nonce) {
+            membership.request_join(cx, addr);
+        }
+    }
+
     /// Runs once per interval.
     pub(crate) fn tick(
         &mut self,
@@ -81,6 +104,7 @@ impl Seeds {
             (self.outdated, self.looked_up) = (true, now);
         }
         self.unmet.tick(cx, membership, detection);
+        self.departed.tick(cx, membership, &self.addrs);
     }
 
     /// Whether the driver should resolve the seeds' names again. True once for each cause.

@@ -91,17 +91,7 @@ impl Node {
         if has_moved {
             self.report_move(key, from);
         }
-        self.reachability.on_heard(key);
-        let trust = self.detection.on_fresh_heartbeat(&mut self.cx, at);
-        if trust == TrustChange::Regained {
-            self.reachability.on_return(&self.detection, key);
-        }
-        if trust != TrustChange::None {
-            self.mark_reachable(key, self.detection.peers()[at].addr);
-            self.publish_opinions();
-            // A suspicion round or a ballot may be waiting for this peer.
-            self.run_voting();
-        }
+        self.renew_trust(at, beat);
         // Choosing new neighbours may have moved the peer.
         if let Some(survey) = &beat.survey
             && let Some(at) = self.detection.peers().position(frame.from)
@@ -118,6 +108,30 @@ impl Node {
             }
         }
         self.on_state_heartbeat(frame, items);
+    }
+
+    /// Takes a heartbeat as evidence that its sender runs. To bring back a member that pools have
+    /// dropped, it must be timely.
+    fn renew_trust(&mut self, at: usize, beat: &Heartbeat) {
+        let peer = &self.detection.peers()[at];
+        let key = peer.key;
+        let is_unreachable = !peer.is_trusted() && self.membership.is_unreachable(key);
+        let may_be_old = (is_unreachable || peer.judgement.is_dropped(self.cx.now.boot))
+            && !self.detection.is_timely(&self.cx, at, beat);
+        // The check of an unreachable member goes on, as a reply is evidence too.
+        if !(is_unreachable && may_be_old) {
+            self.reachability.on_heard(key);
+        }
+        let trust = self.detection.on_fresh_heartbeat(&mut self.cx, at, may_be_old);
+        if trust == TrustChange::Regained {
+            self.reachability.on_return(&self.detection, key);
+        }
+        if trust != TrustChange::None {
+            self.mark_reachable(key, self.detection.peers()[at].addr);
+            self.publish_opinions();
+            // A suspicion round or a ballot may be waiting for this peer.
+            self.run_voting();
+        }
     }
 
     /// Delivers the broadcasts that a heartbeat carries.

@@ -94,6 +94,7 @@ impl Node {
             if let Some(key) = key {
                 self.note_round_trip(key);
             }
+            self.seeds.on_probe_reply(&mut self.cx, &self.membership, reply);
             self.name_probes.on_probe_reply(reply.from, self.cx.now.boot);
         }
         self.detection.on_probe_reply(&mut self.cx, reply);

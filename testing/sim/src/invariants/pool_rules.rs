@@ -67,10 +67,9 @@ impl Pool {
             host.starts == starts
                 && self.keeper.names().contains(&host.id)
                 && !host.node.as_ref().is_some_and(asks_to_stay_out)
+                && (self.is_judged(world) || !host.is_up())
         })?;
-        self.is_judged(world).then(|| {
-            format!("the pool of n{} has gained {}", self.host, seen(world, self.host, host))
-        })
+        Some(format!("the pool of n{} has gained {}", self.host, seen(world, self.host, host)))
     }
 
     /// The hosts that pass the filter, and that this pool's node has no verdict against.

@@ -7,7 +7,7 @@ use gossip_sim::network::Rule;
 use gossip_sim::world::World;
 use gossip_sim::{MS, Nanos, SECOND};
 
-use crate::support::{suspects, time_until};
+use crate::support::{default_cluster, run_under, suspects, time_until};
 
 const MEMBER: usize = 4;
 
@@ -21,9 +21,7 @@ fn cluster(seed: u64) -> World {
 }
 
 fn suffer(world: &mut World, rule: Rule, seconds: u64) {
-    world.network.rules.push((0, rule));
-    world.run_for(Duration::from_secs(seconds));
-    world.network.rules.clear();
+    run_under(world, rule, Duration::from_secs(seconds));
 }
 
 /// How soon the observer would suspect the target, if that went silent now.
@@ -63,12 +61,7 @@ fn after_outages() -> World {
 #[test]
 fn both_ends_learn_the_outages_that_cause_evictions() {
     let world = after_outages();
-    let timeouts = [(0, MEMBER), (MEMBER, 0), (0, 3)].map(|(observer, target)| {
-        let host = &world.hosts[observer];
-        let reading =
-            host.node.as_ref().unwrap().detector(&world.hosts[target].id, host.now(world.now).boot);
-        reading.unwrap().timeout.as_millis()
-    });
+    let timeouts = [(0, MEMBER), (MEMBER, 0), (0, 3)].map(|(by, of)| timeout_ms(&world, by, of));
     let [bad_links @ .., good_link] = timeouts;
     assert!(bad_links.iter().all(|&ms| ms > 2_000) && good_link < 600, "{timeouts:?}");
 }
@@ -116,6 +109,29 @@ fn one_partition_does_not_leave_a_good_network_slow() {
         println!("{seconds} s: {:?} ms, not {:?}", after.map(mean_ms), usual.map(mean_ms));
         assert!(after.iter().zip(usual).all(|(after, usual)| 2 * after <= 3 * usual));
     }
+}
+
+#[test]
+fn one_outage_on_each_host_leaves_the_timeouts_short() {
+    let (newcomer, mut world) = (6, default_cluster(7, 3, 1));
+    world.crash(newcomer);
+    world.run_for(Duration::from_secs(20));
+    for host in 0..newcomer {
+        suffer(&mut world, Rule::Partition(vec![host]), 3);
+        world.run_for(Duration::from_secs(7));
+    }
+    world.run_for(Duration::from_secs(143));
+    world.displace(newcomer, "10.9.9.9:7000".parse().unwrap());
+    world.start(newcomer, 2);
+    world.drain(newcomer);
+    world.run_for(Duration::from_secs(5));
+    let timeouts = [4, 5, newcomer].map(|it| [0, 1, 2].map(|voter| timeout_ms(&world, voter, it)));
+    assert!(timeouts.as_flattened().iter().all(|&ms| ms < 1_000), "{timeouts:?}");
+}
+
+fn timeout_ms(world: &World, observer: usize, target: usize) -> u128 {
+    let (host, id) = (&world.hosts[observer], &world.hosts[target].id);
+    host.node.as_ref().unwrap().detector(id, host.now(world.now).boot).unwrap().timeout.as_millis()
 }
 
 fn mean_ms(sum_of_ten: Nanos) -> u64 {

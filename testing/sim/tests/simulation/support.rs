@@ -1,13 +1,38 @@
 //! Scenarios and assertions that several files of tests share.
 
+use std::time::Duration;
+
 use gossip::wire::Head;
-use gossip::{Event, Opinion};
+use gossip::{Config, Event, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::mutants;
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Mutation, run};
 use gossip_sim::world::{Step, World};
 use gossip_sim::{Nanos, SECOND};
+
+/// A cluster with the default settings that has run for 20 s. Its first hosts vote.
+pub(crate) fn default_cluster(hosts: usize, voters: usize, seed: u64) -> World {
+    let config = Config::builder("sim").voters((0..voters).map(|host| format!("n{host}")));
+    let mut world = World::new(config.build().expect("valid"), hosts, seed);
+    world.give_disks();
+    world.start_all();
+    world.run_for(Duration::from_secs(20));
+    world
+}
+
+/// Runs under one more rule of the network, and then removes it.
+pub(crate) fn run_under(world: &mut World, rule: Rule, length: Duration) {
+    world.network.rules.push((0, rule));
+    world.run_for(length);
+    world.network.rules.pop();
+}
+
+/// Whether a running host would send work to another.
+pub(crate) fn sends_work(world: &World, host: usize, to: usize) -> bool {
+    let member = world.hosts[host].node.as_ref().and_then(|node| node.member(&world.hosts[to].id));
+    member.is_some_and(|member| member.takes_work())
+}
 
 /// The newest view that any host has.
 pub(crate) fn newest_view(world: &World) -> std::sync::Arc<gossip::voters::View> {

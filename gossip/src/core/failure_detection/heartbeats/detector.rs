@@ -17,10 +17,12 @@ pub(crate) struct Detector {
     skipped: Duration,
     /// The part of `skipped` that follows the newest heartbeat.
     skip: Duration,
+    /// What it had learnt before it inherited an outage, and its count of heartbeats then.
+    before_outage: Option<(Box<Prior>, u32)>,
 }
 
 /// The pooled statistics of several detectors: the starting point for a new one.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Prior(Learnt, LearntAnswers);
 
 impl Prior {
@@ -35,7 +37,7 @@ impl Prior {
             if detector.interval != interval || detector.heartbeats == 0 {
                 continue;
             }
-            let learnt = Self(detector.phi.heartbeats().learnt(), detector.phi.learnt_answers());
+            let learnt = detector.to_pool();
             match &mut pooled {
                 Some(pooled) => {
                     pooled.0.pool(&learnt.0);
@@ -63,7 +65,32 @@ impl Detector {
         // other settings are defaults.
         #[expect(clippy::expect_used, reason = "invariant: intervals are checked")]
         let phi = phi.expect("a valid interval");
-        Self { phi, interval, heartbeats: 0, skipped: Duration::ZERO, skip: Duration::ZERO }
+        Self {
+            phi,
+            interval,
+            heartbeats: 0,
+            skipped: Duration::ZERO,
+            skip: Duration::ZERO,
+            before_outage: None,
+        }
+    }
+
+    /// The memory of a detector, after which one outage hardly counts.
+    const OUTAGE_HEARTBEATS: u32 = 100_000;
+
+    /// Keeps the present silence out of the pooled statistics. One outage on each link would look
+    /// like recurring outages there, and slow down every new link.
+    pub(crate) fn keep_outage_private(&mut self) {
+        self.before_outage = Some((Box::new(self.to_pool()), self.heartbeats));
+    }
+
+    fn to_pool(&self) -> Prior {
+        match &self.before_outage {
+            Some((learnt, at)) if self.heartbeats - at < Self::OUTAGE_HEARTBEATS => {
+                Prior::clone(learnt)
+            }
+            _ => Prior(self.phi.heartbeats().learnt(), self.phi.learnt_answers()),
+        }
     }
 
     fn clock(&self, now: Duration) -> Duration {

@@ -28,7 +28,7 @@ struct Link {
 }
 
 impl FormerLinks {
-    /// Enough for all neighbours of a node that rejoins. They take about 90 kB.
+    /// Enough for all neighbours of a node that rejoins. Each takes a few kilobytes.
     const MAX: usize = 64;
 
     /// Keeps the detector of a neighbour that this node stops observing.
@@ -59,7 +59,9 @@ impl FormerLinks {
     pub(super) fn take(&mut self, peer: &Peer, from: SocketAddr) -> Option<Detector> {
         let at = self.0.iter().position(|link| link.key == peer.key)?;
         let mut link = self.0.remove(at)?;
-        if link.process != peer.process {
+        if link.process == peer.process {
+            link.detector.keep_outage_private();
+        } else {
             // The process was really down.
             link.detector.discard_silence();
         }

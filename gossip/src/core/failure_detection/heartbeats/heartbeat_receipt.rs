@@ -14,6 +14,12 @@ use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
 use crate::wire::{Heartbeat, Minor, Pace};
 
+/// A heartbeat with a longer round trip may have been held on its way, and have outlived its sender.
+const TIMELY_INTERVALS: u32 = 3;
+/// Held heartbeats arrive in a burst. Those that keep coming for this long show a slow or one-way
+/// link instead.
+const BURST_INTERVALS: u32 = 10;
+
 /// What a heartbeat has done to this node's opinion of its sender.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TrustChange {
@@ -105,8 +111,25 @@ impl Detection {
         Some(sent)
     }
 
-    /// Ends a peer's silence. If the opinion changes, the caller must publish it.
-    pub(crate) fn on_fresh_heartbeat(&mut self, cx: &mut Context, at: usize) -> TrustChange {
+    /// Whether the acknowledgement in a heartbeat shows that the peer has only just written it.
+    pub(crate) fn is_timely(&self, cx: &Context, at: usize, beat: &Heartbeat) -> bool {
+        let (peer, interval) = (&self.peers[at], cx.config.interval);
+        let Some(ack) = beat.ack else { return false };
+        let Some(sent) = self.schedule.sent_at(ack.seq.get(), peer.turn, interval) else {
+            return false;
+        };
+        cx.now.boot
+            <= sent.boot + Duration::from_micros(ack.held.into()) + TIMELY_INTERVALS * interval
+    }
+
+    /// Ends a peer's silence. If the opinion changes, the caller must publish it. A heartbeat that
+    /// `may_be_old` restores trust only if more keep coming.
+    pub(crate) fn on_fresh_heartbeat(
+        &mut self,
+        cx: &mut Context,
+        at: usize,
+        may_be_old: bool,
+    ) -> TrustChange {
         self.peers[at].probes = None;
         self.withdraw_reason(cx, at);
         // The next turn looks at the new silence.
@@ -121,7 +144,9 @@ impl Detection {
             return TrustChange::None;
         }
         let has_recovered = peer.judgement.recover(cx.now.boot, cx.config.interval);
-        if !has_recovered {
+        let burst_end =
+            peer.judgement.returned_at().unwrap_or_default() + BURST_INTERVALS * cx.config.interval;
+        if !has_recovered || (may_be_old && cx.now.boot < burst_end) {
             return TrustChange::None;
         }
         let change = if peer.is_doubted() { TrustChange::Regained } else { TrustChange::Gained };
@@ -132,6 +157,12 @@ impl Detection {
     /// When this node sent the newest heartbeat that a peer has acknowledged.
     pub(crate) fn answered(&self, peer: &Peer, interval: Duration) -> Option<Duration> {
         Some(self.schedule.sent_at(peer.acks.newest()?, peer.turn, interval)?.boot)
+    }
+
+    /// When this node sent the next one.
+    pub(crate) fn first_unanswered(&self, peer: &Peer, interval: Duration) -> Option<Duration> {
+        let seq = peer.acks.sent_after(peer.acks.newest()?)?;
+        Some(self.schedule.sent_at(seq, peer.turn, interval)?.boot)
     }
 
     /// Whether a peer that is heard has long acknowledged nothing, although it was sent enough

@@ -46,7 +46,7 @@ impl Observer {
         self.cx.arrived = self.cx.now.boot;
         let fresh = self.detection.record(&mut self.cx, at, addr(number), &beat, None);
         if fresh {
-            self.detection.on_fresh_heartbeat(&mut self.cx, at);
+            self.detection.on_fresh_heartbeat(&mut self.cx, at, false);
         }
         fresh
     }

@@ -326,7 +326,8 @@ impl ReachabilityTracker {
             has_ended,
             is_partial: record.metadata.is_partially_connected()
                 && (!is_unreachable || self.tick < entry.renewed_until),
-            is_observer_partial: known.membership.own().metadata.is_partially_connected(),
+            is_excused: (entry.is_reached() || entry.relayed.is_some())
+                && known.membership.own().metadata.is_partially_connected(),
             link_works: link_works.filter(|_| self.partition.decides_since.is_some()),
             is_unreachable,
             opinion: peer.filter(|peer| peer.is_heard()).map(|peer| peer.judgement.stated()),

@@ -87,6 +87,7 @@ impl ReachabilityTracker {
         }
         self.set_tested(&members_to_test(known));
         self.give_up_links(cx, known.detection.probes_needed().max(PROBES_MIN));
+        self.drop_outdated_replies(known);
         let is_many = self.is_many(self.count(Entry::is_broken));
         let running = self.count(|entry| entry.is_indirect(now));
         self.partition.is_found = is_many && running >= BAD_LINKS_MIN;
@@ -170,6 +171,17 @@ impl ReachabilityTracker {
         // If links are failing, those to the relays may be among them.
         if self.count(|entry| entry.is_reached() && entry.is_silent()) > 0 {
             self.probe_soon(|entry| entry.relaying.contains(&now));
+        }
+    }
+
+    /// A partially connected node hears of a crash only from others, which later withdraw their
+    /// doubts. An earlier reply must not bring the member back then.
+    fn drop_outdated_replies(&mut self, known: Knowledge<'_>) {
+        if known.membership.own().metadata.is_partially_connected() {
+            let ended = known.members().ended(|observer| known.is_credible(observer));
+            for (&key, entry) in &mut self.table {
+                entry.relayed.take_if(|_| ended.contains(&key) || known.is_suspected_by_two(key));
+            }
         }
     }
 

@@ -9,8 +9,8 @@ pub(crate) struct Evidence {
     pub(crate) has_ended: bool,
     /// It says that it is partially connected, and is known to run.
     pub(crate) is_partial: bool,
-    /// This node says so of itself.
-    pub(crate) is_observer_partial: bool,
+    /// This node says so of itself, and a probe has reached the member since others accused it.
+    pub(crate) is_excused: bool,
     /// In a partial partition: whether the direct link works.
     pub(crate) link_works: Option<bool>,
     pub(crate) is_unreachable: bool,
@@ -45,7 +45,7 @@ impl Status {
                 // Its observers keep changing their minds. Pools agree if none heeds them.
                 return Self::Reached(None);
             }
-            if evidence.is_observer_partial {
+            if evidence.is_excused {
                 // This node's own opinions only show its bad links.
                 return Self::Unobserved;
             }

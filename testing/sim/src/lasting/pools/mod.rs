@@ -172,10 +172,10 @@ impl<'a, 'b> Stage<'a, 'b> {
         }
         let (faults, ticks) = match self.rng.index(5) {
             kind @ (0 | 1) => {
-                (group.iter().map(|&host| Fault::Pause(host)).collect(), [8, 20][kind])
+                (group.iter().map(|&host| Fault::Pause(host)).collect(), [15, 20][kind])
             }
             kind @ (2 | 3) => {
-                (vec![Fault::Net(Rule::Partition(group.to_vec()))], [8, 20][kind - 2])
+                (vec![Fault::Net(Rule::Partition(group.to_vec()))], [15, 20][kind - 2])
             }
             _ => (vec![Fault::Net(Rule::OneWay(group.to_vec(), others.to_vec()))], 20),
         };

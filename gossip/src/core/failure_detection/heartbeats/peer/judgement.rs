@@ -13,11 +13,14 @@ const DOUBLINGS_MAX: u32 = 5;
 /// After this many heartbeats, voters hear that a suspect is trusted, since its leases might expire
 /// before it fully regains trust. A single one could be a delayed datagram of a crashed process.
 const HEARD_AGAIN_BEATS: u32 = 2;
+/// The default hold time of a pool.
+const DROPPED_AFTER: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone)]
 pub(crate) struct Judgement {
     /// The opinion that follows from heartbeats and silence alone.
     opinion: Opinion,
+    changed_at: Duration,
     /// Other evidence that the process has ended. With it, the [stated](Self::stated) opinion is
     /// *suspect*.
     reason: Option<SuspicionReason>,
@@ -42,6 +45,7 @@ impl Judgement {
     pub(super) fn new() -> Self {
         Self {
             opinion: Opinion::Unsure,
+            changed_at: Duration::ZERO,
             reason: None,
             reason_found_at: Duration::ZERO,
             level: Level::of(0.0),
@@ -96,6 +100,11 @@ impl Judgement {
         self.opinion == Opinion::Suspect && self.suspected_at <= time
     }
 
+    /// Whether the peer has been suspected for so long that pools have dropped it.
+    pub(crate) fn is_dropped(&self, now: Duration) -> bool {
+        self.opinion == Opinion::Suspect && now >= self.changed_at + DROPPED_AFTER
+    }
+
     pub(crate) fn is_published(&self) -> bool {
         self.is_published
     }
@@ -131,6 +140,7 @@ impl Judgement {
     ) -> bool {
         debug_assert!(!self.has_exited || opinion == Opinion::Suspect, "an exit is final");
         self.opinion = opinion;
+        self.changed_at = now;
         self.is_published = true;
         if opinion == Opinion::Suspect {
             self.suspicions = self.recent_suspicions(now, interval).saturating_add(1);

@@ -1,0 +1,66 @@
+//! From which length on outages make a member flapping.
+
+use std::time::Duration;
+
+use gossip::Metadata;
+use gossip_sim::network::Rule;
+use gossip_sim::world::World;
+
+use crate::support::{default_cluster, run_under};
+
+const MEMBER: usize = 3;
+
+#[derive(Debug, Clone, Copy)]
+enum Outage {
+    Pause,
+    Cut,
+    Deaf,
+    Mute,
+}
+
+/// Whether the member ever says that it flaps in so many outages, with about this gap after each.
+fn flaps(mut world: World, outage: Outage, count: u32, length_ms: u64, gap_ms: u64) -> bool {
+    let (length, all) = (Duration::from_millis(length_ms), Vec::from_iter(0..world.hosts.len()));
+    (0..count).any(|_| {
+        match outage {
+            Outage::Pause => {
+                world.pause(MEMBER);
+                world.run_for(length);
+                world.unpause(MEMBER);
+            }
+            Outage::Cut => run_under(&mut world, Rule::Partition(vec![MEMBER]), length),
+            Outage::Deaf => run_under(&mut world, Rule::LossTo(MEMBER, 1.0), length),
+            Outage::Mute => run_under(&mut world, Rule::OneWay(vec![MEMBER], all.clone()), length),
+        }
+        let gap = world.rng.between(gap_ms, gap_ms * 5 / 4);
+        world.run_for(Duration::from_millis(gap));
+        let node = world.hosts[MEMBER].node.as_ref().expect("it runs");
+        node.record().metadata.value(Metadata::FLAPPING).is_some()
+    })
+}
+
+#[test]
+fn outages_of_under_800_ms_never_count_and_those_of_1500_ms_do() {
+    let mut wrong = Vec::new();
+    for (hosts, voters) in [(4, 0), (10, 0), (10, 3), (20, 0)] {
+        let world = default_cluster(hosts, voters, 1);
+        for outage in [Outage::Pause, Outage::Cut, Outage::Deaf, Outage::Mute] {
+            for (count, length_ms, counts) in [(6, 790, false), (2, 1_500, true)] {
+                if flaps(world.clone(), outage, count, length_ms, 6_000) != counts {
+                    wrong.push((hosts, voters, outage, length_ms));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn a_slow_machine_is_not_flapping() {
+    for voters in [0, 3] {
+        let world = default_cluster(10, voters, 1);
+        for stall_ms in [350, 400, 600] {
+            assert!(!flaps(world.clone(), Outage::Pause, 80, stall_ms, 25), "{voters}, {stall_ms}");
+        }
+    }
+}
