@@ -55,7 +55,11 @@ fn main() -> Result<()> {
         let source = here.join("../../target/released").join(version);
         let module = format!("v{}", version.replace('.', "_"));
         writeln!(code, "mod {module} {{")?;
-        writeln!(code, "#[path = {:?}] mod api;", here.join(version).join("api/mod.rs"))?;
+        // The next release's folder may cover this one's.
+        let api = here.join(version).join("api/mod.rs");
+        if api.exists() {
+            writeln!(code, "#[path = {api:?}] mod api;")?;
+        }
         code += &examples(&source, &module, &out.join(version))?;
         code += &manual(&source)?;
         code += &shards_introduction(&source)?;

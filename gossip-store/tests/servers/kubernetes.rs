@@ -113,12 +113,15 @@ async fn applying_the_manifest_again_keeps_the_record(cluster: &Cluster<'_>) {
 
 async fn the_holder_is_shown_on_request(cluster: &Cluster<'_>) {
     // In this record, n1 holds the lease `job`.
-    const RECORD: &[u8] = include_bytes!("../../../testing/released/0.3.0/records/leased");
+    let records = include_str!("../../../testing/released/0.3.0/records.txt");
+    let hex = records.lines().find_map(|line| line.strip_prefix("leased ")).expect("it is listed");
+    let byte = |at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal digits");
+    let record = Vec::from_iter((0..hex.len()).step_by(2).map(byte));
     let spec = || cluster.kubectl("get lease gossip-orders -o jsonpath={.spec}", "");
-    contract::replace(&mut cluster.open(LEASE), RECORD).await;
+    contract::replace(&mut cluster.open(LEASE), &record).await;
     assert_eq!(spec(), "{}");
     for (lease, expected) in [("job", r#"{"holderIdentity":"n1"}"#), ("free", "{}")] {
-        contract::replace(&mut cluster.open(LEASE).show_holder_of(lease), RECORD).await;
+        contract::replace(&mut cluster.open(LEASE).show_holder_of(lease), &record).await;
         assert_eq!(spec(), expected);
     }
 }

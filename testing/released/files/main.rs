@@ -8,6 +8,7 @@ mod agent;
 mod frame;
 mod records;
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -44,15 +45,18 @@ fn in_releases(name: &str) -> Vec<PathBuf> {
     paths
 }
 
-/// The files in this folder of all releases, each with the JSON file beside it that says what is in
-/// it.
-fn with_values(folder: &str) -> Vec<(PathBuf, Value)> {
-    let entries =
-        in_releases(folder).into_iter().flat_map(|folder| fs::read_dir(folder).expect("a folder"));
-    let files = entries
-        .map(|entry| entry.expect("an entry").path())
-        .filter(|path| path.extension().is_none());
-    files.map(|path| (path.clone(), json(&path.with_extension("json")))).collect()
+/// The files in this list of all releases: the name, the bytes, and what the JSON file beside it says
+/// about them.
+fn with_values(list: &str) -> Vec<(String, Vec<u8>, Value)> {
+    let mut found = Vec::new();
+    for path in in_releases(list) {
+        let files = files(&path);
+        for (name, bytes) in files.iter().filter(|(name, _)| !name.contains('.')) {
+            let values = serde_json::from_slice(&files[&format!("{name}.json")]).expect("JSON");
+            found.push((format!("{name} of {}", path.display()), bytes.clone(), values));
+        }
+    }
+    found
 }
 
 fn text(path: &Path) -> String {
@@ -68,12 +72,21 @@ fn unhex(hex: &str) -> Vec<u8> {
     (0..hex.len()).step_by(2).map(byte).collect()
 }
 
-/// The named byte strings in this file of all releases, each on a line of its own.
-fn bytes(file: &str) -> Vec<(String, Vec<u8>)> {
-    let all: String = in_releases(file).iter().map(|path| text(path)).collect();
+/// The named byte strings in a list, each on a line of its own.
+fn named_bytes(list: &Path) -> Vec<(String, Vec<u8>)> {
+    let all = text(list);
     let lines =
         all.lines().map(|line| line.split_once(' ').expect("a name and hexadecimal digits"));
     lines.map(|(name, hex)| (name.to_owned(), unhex(hex))).collect()
+}
+
+fn files(list: &Path) -> BTreeMap<String, Vec<u8>> {
+    named_bytes(list).into_iter().collect()
+}
+
+/// The byte strings in this list of all releases.
+fn bytes(list: &str) -> Vec<(String, Vec<u8>)> {
+    in_releases(list).iter().flat_map(|path| named_bytes(path)).collect()
 }
 
 /// Nobody may change the files, least of all a test that writes golden files anew.
@@ -114,8 +127,7 @@ fn promises(file: &[u8]) -> &[u8] {
 
 #[tokio::test]
 async fn nodes_go_on_from_the_state_files_of_a_release() {
-    for (path, values) in with_values("states") {
-        let (stored, kind) = (fs::read(&path).expect("a state file"), path.display());
+    for (kind, stored, values) in with_values("states.txt") {
         let durable: Durable = unpack(promises(&stored)).expect("it is read");
         assert_eq!(
             serde_json::to_value(&durable).expect("it has a JSON form"),
@@ -184,10 +196,10 @@ fn datagrams_are_read_and_sent_alike() {
 
 #[test]
 fn gates_remember_the_highest_token() {
-    for gates in in_releases("gates") {
+    for gates in in_releases("gates.txt") {
         let dir = tempfile::tempdir().expect("a folder");
-        for name in ["new", "used"] {
-            fs::copy(gates.join(name), dir.path().join(name)).expect("it can be copied");
+        for (name, bytes) in files(&gates) {
+            fs::write(dir.path().join(name), bytes).expect("it can be written");
         }
         let (genesis, lease, highest) = (u64::MAX - 1, "größer", Token::new(70_000));
         let mut gate =
@@ -203,14 +215,30 @@ fn gates_remember_the_highest_token() {
     }
 }
 
-/// What detectors had learnt after few and many heartbeats: paths without their extension.
-fn learnt_files() -> impl Iterator<Item = PathBuf> {
-    in_releases("learnt")
-        .into_iter()
-        .flat_map(|folder| ["new", "short", "long"].map(|name| folder.join(name)))
+/// What a detector had learnt, and the values that this must give.
+struct Saved {
+    name: String,
+    learnt: Learnt,
+    answers: Option<Vec<u8>>,
+    values: Value,
 }
 
-fn assert_calibration(kept: Calibration, values: &Value, name: &Path) {
+/// Detectors after few and many heartbeats.
+fn saved_detectors() -> Vec<Saved> {
+    let mut all = Vec::new();
+    for path in in_releases("learnt.txt") {
+        let files = files(&path);
+        all.extend(["new", "short", "long"].map(|name| Saved {
+            name: format!("{name} of {}", path.display()),
+            learnt: serde_json::from_slice(&files[&format!("{name}.json")]).expect("it is read"),
+            answers: files.get(&format!("{name}.answers.json")).cloned(),
+            values: serde_json::from_slice(&files[&format!("{name}.values.json")]).expect("JSON"),
+        }));
+    }
+    all
+}
+
+fn assert_calibration(kept: Calibration, values: &Value, name: &str) {
     assert_eq!(Some(kept.heartbeats()), values["heartbeats"].as_u64(), "{name:?}");
     for (level, exceeded) in values["exceeded"].as_array().expect("a list").iter().enumerate() {
         assert_eq!(
@@ -223,14 +251,11 @@ fn assert_calibration(kept: Calibration, values: &Value, name: &Path) {
 
 #[test]
 fn detectors_go_on_from_what_was_learnt() {
-    for path in learnt_files() {
-        let learnt: Learnt =
-            serde_json::from_str(&text(&path.with_extension("json"))).expect("it is read");
-        let (values, name) = (json(&path.with_extension("values.json")), path.display());
+    for Saved { name, learnt, values, .. } in saved_detectors() {
         let interval = learnt.interval().map(|interval| interval.as_nanos() as u64);
         assert_eq!(interval, values["interval_ns"].as_u64(), "{name}");
         let kept = learnt.calibration();
-        assert_calibration(kept, &values, &path);
+        assert_calibration(kept, &values, &name);
         let mut detector =
             PhiDetector::restore(phi_detector::Config::learning(), &learnt).expect("valid");
         assert_eq!(detector.interval(), learnt.interval(), "{name}");
@@ -245,28 +270,21 @@ fn detectors_go_on_from_what_was_learnt() {
 
 #[test]
 fn asking_detectors_go_on_from_what_was_learnt_about_answers() {
-    let files: Vec<_> =
-        learnt_files().filter(|path| path.with_extension("answers.json").exists()).collect();
-    assert!(!files.is_empty());
-    for path in files {
-        let saved = text(&path.with_extension("answers.json"));
-        let answers: LearntAnswers = serde_json::from_str(&saved).expect("it is read");
-        let values = &json(&path.with_extension("values.json"))["answers"];
+    let all = saved_detectors();
+    assert!(all.iter().any(|saved| saved.answers.is_some()));
+    for Saved { name, learnt, answers, values } in all {
+        let Some(saved) = answers else { continue };
+        let answers: LearntAnswers = serde_json::from_slice(&saved).expect("it is read");
+        let values = &values["answers"];
         assert_eq!(
             Some(answers.first_answer().as_nanos() as u64),
             values["first_answer_ns"].as_u64()
         );
-        assert_calibration(answers.calibration(), values, &path);
-        let learnt: Learnt =
-            serde_json::from_str(&text(&path.with_extension("json"))).expect("it is read");
+        assert_calibration(answers.calibration(), values, &name);
         let config = phi_detector::Config::new(Duration::from_millis(100));
         let detector = AskingDetector::restore(config, answers.first_answer(), &learnt, &answers)
             .expect("valid");
-        assert_eq!(
-            serde_json::to_string(&detector.learnt_answers()).expect("JSON"),
-            saved,
-            "{path:?}"
-        );
+        assert_eq!(serde_json::to_vec(&detector.learnt_answers()).expect("JSON"), saved, "{name}");
     }
 }
 
@@ -277,9 +295,8 @@ fn key_files_give_the_keys_that_the_release_sealed_with() {
         (NodeId::new("n2").expect("a name"), Incarnation::new(1).expect("in range"));
     let receiver =
         Identity { id, storage: StorageId::default(), incarnation, boot: BootId([2; 16]) };
-    for (path, values) in with_values("keys") {
-        let keys =
-            Keys::parse(&fs::read(&path).expect("a key file"), "released").expect("it is read");
+    for (path, stored, values) in with_values("keys.txt") {
+        let keys = Keys::parse(&stored, "released").expect("it is read");
         let entries: Value = keys.entries().map(|entry| entry.to_string()).collect();
         assert_eq!(entries, values["entries"], "{path:?}");
         let read =

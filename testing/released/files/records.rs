@@ -1,6 +1,5 @@
 //! The records that releases have written into a store.
 
-use std::fs;
 use std::time::Duration;
 
 use gossip::Node;
@@ -12,8 +11,7 @@ use super::with_values;
 
 #[test]
 fn records_are_read_and_written_alike() {
-    for (path, values) in with_values("records") {
-        let stored = fs::read(&path).expect("a record");
+    for (path, stored, values) in with_values("records.txt") {
         let record = Record::decode(&stored).unwrap_or_else(|error| panic!("{path:?}: {error}"));
         assert_eq!(serde_json::to_value(&record).expect("it has a JSON form"), values, "{path:?}");
         assert_eq!(record.encode(), stored, "{path:?}");
@@ -23,8 +21,7 @@ fn records_are_read_and_written_alike() {
 /// None of the record's voters runs any more, so a new node takes over.
 #[tokio::test(start_paused = true)]
 async fn a_cluster_goes_on_from_each_record_with_higher_tokens() {
-    for (path, _) in with_values("records") {
-        let stored = fs::read(&path).expect("a record");
+    for (path, stored, _) in with_values("records.txt") {
         let network = Network::new(1);
         network.store().swap(None, &stored).await.expect("it answers").expect("it was empty");
         let builder = Node::builder("released", "new")

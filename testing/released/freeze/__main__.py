@@ -67,6 +67,13 @@ def write_golden(gossip, out):
         (out / name).write_text(text)
 
 
+def pack(folder):
+    """Replaces a folder by a list with a line for each file."""
+    lines = (f"{file.name} {file.read_bytes().hex()}\n" for file in sorted(folder.iterdir()))
+    folder.with_suffix(".txt").write_text("".join(lines))
+    shutil.rmtree(folder)
+
+
 def check_session(gossipd, sources):
     """Refuses a session that leaves out a command, an option, a variable or a route of the release."""
     steps = [step for name in SESSIONS for step in (HERE / name).read_text().splitlines()]
@@ -133,6 +140,8 @@ def main(version):
     gossipd = TARGET / "debug/gossipd"
     check_session(gossipd, folder("gossipd") / "src")
     run(TARGET / "debug/examples/write_files", part, gossipd)
+    for name in ["states", "records", "learnt", "keys", "gates"]:
+        pack(part / name)
     (part / "shards.jsonl").write_text(run(TARGET / "debug/examples/write_shards"))
     run("cargo", "test", *options, "--test", "agent", "released::record", "--", "--ignored", cwd=source,
         FREEZE_GOSSIPD=gossipd, FREEZE_OUT=part)
