@@ -1,14 +1,12 @@
-//! Checks that the fuzzer's seed corpus is complete and up to date, and that no input in it causes
-//! a failure.
+//! Generates the fuzzer's seed corpus, and checks that it is complete and causes no failure.
 //!
-//! `BLESS=1 cargo test -p gossip --test protocol fuzz_seeds::` regenerates it after an intended
-//! change of the wire format.
+//! With `FUZZ_CORPUS=DIR`, it is written into a folder for each target.
 
-use crate::fuzz;
+use crate::{fuzz, golden};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use crate::fuzz::fixture::Disk;
@@ -18,10 +16,6 @@ use gossip::lease::Epoch;
 use gossip::wire::{self, Head, Reject};
 
 type Inputs = BTreeMap<String, Vec<u8>>;
-
-fn dir(target: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../testing/fuzz/seeds").join(target)
-}
 
 fn datagrams() -> Inputs {
     let heads = sample::heads().map(|head| (sample::name(&head), sample::datagram(1, &head)));
@@ -159,31 +153,12 @@ fn voting(disk: Disk, fast: bool) -> Vec<u8> {
     script
 }
 
-fn on_disk(target: &str) -> Inputs {
-    let read = |entry: fs::DirEntry| {
-        let name = entry.file_name().into_string().expect("a plain name");
-        (name, fs::read(entry.path()).expect("readable"))
-    };
-    fs::read_dir(dir(target))
-        .expect("a folder")
-        .map(|entry| read(entry.expect("readable")))
-        .collect()
-}
-
-fn check(target: &str, expected: &Inputs) {
-    if std::env::var_os("BLESS").is_some() {
-        fs::create_dir_all(dir(target)).expect("writable");
-        for (name, bytes) in expected {
-            fs::write(dir(target).join(name), bytes).expect("writable");
-        }
-    }
-    let found = on_disk(target);
-    for (name, bytes) in expected {
-        assert_eq!(
-            found.get(name),
-            Some(bytes),
-            "{target}/{name} is not what the encoder writes: see this file's head"
-        );
+fn write_corpus(target: &str, inputs: &Inputs) {
+    let Some(corpus) = std::env::var_os("FUZZ_CORPUS") else { return };
+    let dir = Path::new(&corpus).join(target);
+    fs::create_dir_all(&dir).expect("writable");
+    for (name, bytes) in inputs {
+        fs::write(dir.join(name), bytes).expect("writable");
     }
 }
 
@@ -223,19 +198,19 @@ fn every_kind_is_sampled() {
 #[test]
 fn datagrams_are_up_to_date_and_decode() {
     let datagrams = datagrams();
-    check("decode", &datagrams);
+    write_corpus("decode", &datagrams);
     for (name, bytes) in &datagrams {
         let decoded = wire::decode(&fixture::config(), bytes, &mut Vec::new());
         assert!(decoded.is_ok(), "{name}: {decoded:?}");
+        golden::check_exactly(&format!("fuzz_{name}"), bytes);
+        decode::check(bytes);
     }
-    on_disk("decode").values().for_each(|bytes| decode::check(bytes));
 }
 
 #[test]
-fn scripts_are_up_to_date_and_survived() {
-    check("handle_datagram", &scripts());
-    let counted =
-        on_disk("handle_datagram").into_iter().map(|(name, script)| (name, script::check(&script)));
+fn scripts_are_survived() {
+    write_corpus("handle_datagram", &scripts());
+    let counted = scripts().into_iter().map(|(name, script)| (name, script::check(&script)));
     let counted: BTreeMap<_, _> = counted.collect();
     // The scripts must pass the input checks and reach the protocol logic.
     let everything = &counted["everything"];
@@ -250,11 +225,13 @@ fn scripts_are_up_to_date_and_survived() {
 fn store_records_are_up_to_date_and_survived_with_any_byte_changed() {
     let sample = fuzz::record::sample().encode();
     let initial = gossip::store::INITIAL_RECORD.into();
-    check(
-        "record",
-        &Inputs::from([("full".to_owned(), sample.clone()), ("initial".to_owned(), initial)]),
-    );
-    on_disk("record").values().for_each(|bytes| fuzz::record::check(bytes));
+    let records =
+        Inputs::from([("fuzz".to_owned(), sample.clone()), ("initial".to_owned(), initial)]);
+    write_corpus("record", &records);
+    for (name, bytes) in &records {
+        golden::check_exactly(&format!("store_record_{name}"), bytes);
+        fuzz::record::check(bytes);
+    }
     for at in 0..sample.len() {
         fuzz::record::check(&sample[..at]);
         for value in [0, 1, 0xfd, sample[at] ^ 1] {

@@ -57,12 +57,10 @@ def write_api(source, out):
 
 def write_golden(gossip, out):
     lines = {"packed.txt": "", "datagrams.txt": ""}
-    for file in sorted((gossip / "tests/golden").glob("*.hex")):
-        if file.stem == "store_record":
-            # It is no datagram, and `write_files` writes the records.
-            continue
-        kind = "packed.txt" if file.stem.startswith(("durable", "view")) else "datagrams.txt"
-        lines[kind] += f"{file.stem} {''.join(file.read_text().split())}\n"
+    for line in (gossip / "tests/golden.txt").read_text().splitlines(keepends=True):
+        # A record is no datagram, and `write_files` writes those.
+        if not line.startswith("store_record"):
+            lines["packed.txt" if line.startswith(("durable", "view")) else "datagrams.txt"] += line
     for name, text in lines.items():
         (out / name).write_text(text)
 

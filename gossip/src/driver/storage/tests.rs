@@ -109,8 +109,8 @@ fn the_format_never_changes_within_a_version() {
 /// to read existing files.
 #[test]
 fn the_types_in_the_file_never_change_within_a_format() {
-    let golden = include_str!("../../../tests/golden/durable.hex");
-    let hex = golden.split_whitespace().collect::<String>().into_bytes();
+    let mut golden = include_str!("../../../tests/golden.txt").lines();
+    let hex = golden.find_map(|line| line.strip_prefix("durable ")).expect("listed").as_bytes();
     let byte = |hex: &[u8]| {
         u8::from_str_radix(std::str::from_utf8(hex).expect("text"), 16).expect("digits")
     };

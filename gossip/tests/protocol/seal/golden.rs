@@ -9,7 +9,7 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Key 00 01 … 1f, cluster `golden`, the datagram of `tests/golden/who.hex`, the first of its
+/// Key 00 01 … 1f, cluster `golden`, the datagram `who` of `golden.txt`, the first of its
 /// incarnation.
 #[test]
 fn a_sealed_datagram_is_what_it_always_was() {
@@ -17,7 +17,7 @@ fn a_sealed_datagram_is_what_it_always_was() {
     // The minor version that 0.2.0 announces.
     who[2] = 0x11;
     reseal(&config(), &mut who);
-    assert_eq!(hex(&who), include_str!("../../golden/who.hex").trim());
+    crate::golden::check_exactly("who", &who);
     assert_eq!(keys(&KEYS[..1]).entries().next(), Some(Entry::Key([0xf5, 0xa8, 0xcc, 0xb4])));
     let mut sent = sealed(&mut sealer(1, &KEYS[..1]), &who);
     let sealed =
@@ -56,8 +56,7 @@ fn a_sealed_heartbeat_is_known_without_the_key() {
         let byte = |at| u8::from_str_radix(&text[at..at + 2], 16).expect("hexadecimal");
         (0..text.len()).step_by(2).map(byte).collect()
     };
-    let kinds = [include_str!("../../golden/who.hex"), include_str!("../../golden/heartbeat.hex")]
-        .map(golden);
+    let kinds = ["who", "heartbeat"].map(|name| golden(crate::golden::hex(name).expect(name)));
     let (mut sender, mut receiver) = (sealer(1, &KEYS[..1]), sealer(2, &KEYS[..1]));
     for heartbeat in [true, true, false, false, true] {
         let plain = &kinds[usize::from(heartbeat)];
