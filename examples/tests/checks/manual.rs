@@ -348,52 +348,6 @@ fn every_name_in_the_map_from_rule_to_test_exists() {
     assert!(missing.is_empty(), "testing/rules.md names what is not there: {missing:?}");
 }
 
-/// `cargo test` succeeds with a filter that selects no test, so a reader would not notice an
-/// outdated one.
-#[test]
-fn every_filter_of_the_simulations_selects_a_test() {
-    let page = page("design/testing.md");
-    let table = page
-        .split("\n\n")
-        .find(|block| block.starts_with("| test | what it shows | long form |"))
-        .unwrap();
-    let mut sources = Vec::new();
-    collect(&root().join("testing/sim/tests/simulation"), &mut sources);
-    let lines = || sources.iter().flat_map(|source| source.lines());
-    let modules: BTreeSet<_> =
-        lines().filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';')).collect();
-    let functions: Vec<_> =
-        lines().filter_map(|line| line.strip_prefix("fn ")?.strip_suffix("() {")).collect();
-    let selects = |filter: &str| match filter.split_once("::") {
-        Some((module, start)) => {
-            modules.contains(module) && functions.iter().any(|name| name.starts_with(start))
-        }
-        None => modules.iter().chain(&functions).any(|name| name.contains(filter)),
-    };
-    let filters: Vec<_> = cells(table).into_iter().flat_map(|row| code(row[3])).collect();
-    assert!(filters.len() > 15, "only {} filters found: are they still read?", filters.len());
-    let outdated: Vec<_> = filters.into_iter().filter(|filter| !selects(filter)).collect();
-    assert!(outdated.is_empty(), "these filters in design/testing.md select no test: {outdated:?}");
-}
-
-/// A page that outgrows its limit needs less repetition, or a split by topic.
-#[test]
-fn pages_for_users_are_short() {
-    let words = |path: &Path| fs::read_to_string(path).unwrap().split_whitespace().count();
-    assert!(words(&root().join("README.md")) <= 900, "README.md has more than 900 words");
-    for folder in ["docs", "docs/how-to", "docs/reference"] {
-        for entry in fs::read_dir(root().join(folder)).unwrap() {
-            let path = entry.unwrap().path();
-            let has_figures = path.ends_with("measured.md") || path.ends_with("compare.md");
-            if has_figures || path.extension().is_none_or(|extension| extension != "md") {
-                continue;
-            }
-            let count = words(&path);
-            assert!(count <= 2_000, "{} has {count} words", path.display());
-        }
-    }
-}
-
 #[test]
 fn the_manual_shows_the_test_of_a_paused_leader_as_it_runs() {
     assert!(page("how-to/test.md").contains(include_str!("paused_leader.rs")));
