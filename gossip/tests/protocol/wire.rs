@@ -1,7 +1,4 @@
 //! The wire format: golden bytes, and the rejection of malformed datagrams.
-//!
-//! `BLESS=1 cargo test -p gossip --test protocol wire::` regenerates the golden files after an
-//! intended change of the format.
 
 use crate::golden;
 

@@ -1,8 +1,5 @@
 //! Messages and stored data about views: golden bytes, size limits, and the rejection of malformed
 //! input.
-//!
-//! `BLESS=1 cargo test -p gossip --test protocol wire_views::` regenerates the golden files after
-//! an intended change of the format.
 
 use crate::{fuzz, golden};
 
