@@ -149,7 +149,7 @@ pub struct Arguments {
     )]
     failover: Option<u16>,
 
-    /// Play nothing, but draw the comparison charts of the report in DIR again, from its
+    /// Play nothing, but draw the comparison chart of the report in DIR again, from its
     /// figures.csv
     #[arg(
         long,

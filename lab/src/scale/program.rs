@@ -18,8 +18,8 @@ use gossip_sim::scale::watch::Watch;
 /// all nodes
 ///
 /// The nodes run the real core of `gossip`, on a calm simulated network and on virtual time, so the
-/// figures do not depend on the machine. Writes scale.csv (all figures), summary.md (tables) and up
-/// to four charts (SVG) into --out. All files are rewritten after each measurement, so an
+/// figures do not depend on the machine. Writes scale.csv (all figures) and summary.md (tables)
+/// into --out. Both files are rewritten after each measurement, so an
 /// interrupted run keeps what it has measured.
 ///
 /// On one core, 1,000 nodes take about 15 seconds, 10,000 nodes 2 to 6 minutes and 3 GB of memory,

@@ -1,7 +1,6 @@
 //! Measures key/value state in real processes of gossip and of chitchat. `lab/README.md`
 //! describes the workloads.
 
-mod chart;
 mod cluster;
 mod figures;
 mod measure;
@@ -35,7 +34,7 @@ struct Args {
     /// 5,699 in `large`
     #[arg(long, default_value_t = measure::BUSY_SHARDS)]
     busy_shards: usize,
-    /// The directory for summary.md and state.svg
+    /// The directory for summary.md
     #[arg(long, default_value = "state-report")]
     out: PathBuf,
     #[command(subcommand)]
@@ -110,6 +109,5 @@ fn compare(args: &Args) -> Result<ExitCode> {
     let summary = format!("{requirements}\n{}", figures.table(&systems));
     print!("{summary}");
     std::fs::write(args.out.join("summary.md"), summary)?;
-    std::fs::write(args.out.join("state.svg"), chart::draw(&figures))?;
     Ok(if is_missed { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }

@@ -3,13 +3,17 @@
 
 use std::collections::BTreeMap;
 
+use std::collections::BTreeMap;
+
 use plotters::prelude::*;
 
-use super::beside::Figures;
 use benches::plot::Drawn;
 use benches::plot::axis::{Decades, decades};
 use benches::plot::frame;
 use benches::plot::style::Style;
+
+/// The figures of one system, by name.
+pub(super) type Figures = BTreeMap<String, f64>;
 
 const SIZE: (u32, u32) = (860, 470);
 const LEGEND: u32 = 190;

@@ -2,10 +2,9 @@
 //!
 //! The input is outcomes, the output is files in one directory: summary.md, claims.csv, figures.csv
 //! and verdicts.csv for the run; for each scenario played, its lines (gzip) and a timeline (SVG);
-//! and for each scenario that several systems have played, a chart that compares them. No file
+//! and for the scenario `frontier`, a chart that compares the systems. No file
 //! contains a path of this machine.
 
-mod beside;
 mod csv;
 mod figures;
 mod frontier;
@@ -13,16 +12,13 @@ mod markdown;
 mod raw;
 mod redraw;
 mod timeline;
-mod traffic;
 
 pub(crate) use redraw::redraw;
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::anyhow;
 
-use super::observe::Traffic;
 use super::run::{End, Outcome};
 use crate::out::write;
 
@@ -58,25 +54,5 @@ pub(crate) fn summary(outcomes: &[Outcome], context: &Context, out: &Path) -> an
     write(out, "verdicts.csv", &csv::verdicts(outcomes))?;
     let figures = csv::figures(outcomes);
     write(out, "figures.csv", &figures)?;
-    traffic_charts(outcomes, out)?;
-    redraw::charts(&figures, out)
-}
-
-/// Draws the first repetition of each scenario that has watched the traffic around a failure.
-fn traffic_charts(outcomes: &[Outcome], out: &Path) -> anyhow::Result<()> {
-    let mut scenarios: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-    for outcome in outcomes.iter().filter(|outcome| outcome.repeat == 1) {
-        if let End::Played { log, .. } = &outcome.end
-            && let Some(traffic) = Traffic::of(log)
-        {
-            let system = (outcome.system.as_str(), outcome.ours, traffic);
-            scenarios.entry(outcome.scenario.name).or_default().push(system);
-        }
-    }
-    for (name, systems) in scenarios {
-        let svg =
-            traffic::draw(name, &systems).map_err(|error| anyhow!("drawing {name}: {error}"))?;
-        write(out, &format!("{name}.traffic.svg"), svg.as_bytes())?;
-    }
-    Ok(())
+    redraw::chart(&figures, out)
 }

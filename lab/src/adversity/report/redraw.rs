@@ -1,4 +1,4 @@
-//! Draws the comparison charts from a figures.csv on disk.
+//! Draws the comparison chart from a figures.csv on disk.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -7,12 +7,11 @@ use std::path::Path;
 use anyhow::{Context as _, anyhow, bail, ensure};
 use csv::{Position, ReaderBuilder, Terminator};
 
-use super::beside::{self, Figures};
-use super::frontier;
+use super::frontier::{self, Figures};
 use crate::adversity::claim::median;
 use crate::out::write;
 
-/// Draws the comparison charts of a report again, from its figures.csv. To combine several reports,
+/// Draws the comparison chart of a report again, from its figures.csv. To combine several reports,
 /// append the lines of one figures.csv to another.
 ///
 /// # Errors
@@ -23,12 +22,11 @@ pub(crate) fn redraw(report: &Path) -> anyhow::Result<()> {
     let text = fs::read(&path).with_context(|| {
         format!("{}: give the directory of a report with --redraw", path.display())
     })?;
-    charts(&text, report).with_context(|| path.display().to_string())
+    chart(&text, report).with_context(|| path.display().to_string())
 }
 
-/// Draws a chart for each scenario that several systems have played, with the median of each figure
-/// over the repetitions.
-pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
+/// Draws the scenario `frontier`, with the median of each figure over the repetitions.
+pub(super) fn chart(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
     for (scenario, systems) in by_scenario(figures_csv)? {
         if scenario == "frontier" {
             let drawn =
@@ -36,12 +34,6 @@ pub(super) fn charts(figures_csv: &[u8], out: &Path) -> anyhow::Result<()> {
             if let Some(svg) = drawn {
                 write(out, "frontier.svg", svg.as_bytes())?;
             }
-            continue;
-        }
-        let drawn = beside::draw(&scenario, &systems)
-            .map_err(|error| anyhow!("drawing {scenario}: {error}"))?;
-        if let Some(svg) = drawn {
-            write(out, &format!("{scenario}.beside.svg"), svg.as_bytes())?;
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! Defines the figures: how each is called in tables, charts and CSV, and which result it shows.
+//! Defines the figures: how each is called in tables and CSV, and which result it shows.
 
 use gossip_sim::scale::bootstrap::Bootstrap;
 use gossip_sim::scale::partition::Partition;
@@ -9,7 +9,7 @@ pub(super) struct Figure<T> {
     /// The name in the CSV.
     pub(super) name: &'static str,
     pub(super) unit: &'static str,
-    /// The name in tables and charts.
+    /// The name in tables.
     pub(super) label: &'static str,
     /// How many decimals to show to people.
     pub(super) decimals: usize,

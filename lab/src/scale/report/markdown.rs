@@ -35,16 +35,13 @@ All nodes start at the same moment, know nothing but the addresses of the same t
                          five are the initial voters. How many others each
 of them knows, and whether it holds a view, is checked every 0.1 s; what is sent are UDP payloads.";
 
-pub(super) fn summary(results: &Results, context: &Context, pictures: &[&str]) -> String {
+pub(super) fn summary(results: &Results, context: &Context) -> String {
     let mut text =
         format!("# Cost and speed against the size of a cluster\n\nRun: `{}`, ", context.command);
     let _ = writeln!(text, "seed {}.\n\n{ABOUT}\n", context.seed);
     text.push_str(&tables(results));
     for what in results.broken() {
         let _ = writeln!(text, "\n**Missed**: {what}");
-    }
-    for name in pictures {
-        let _ = writeln!(text, "\n![{name}]({name})");
     }
     text
 }
@@ -113,12 +110,11 @@ mod tests {
         let mut results = results();
         results.sizes[1].datagrams = 500.0;
         let context = Context { command: "cargo run".into(), seed: 3 };
-        let text = summary(&results, &context, &["1-cost.svg"]);
+        let text = summary(&results, &context);
         assert!(
             text.contains("Run: `cargo run`, seed 3.") && text.contains("**Simulated**"),
             "{text}"
         );
         assert!(text.contains("**Missed**: 1000 nodes: datagrams a node grow"), "{text}");
-        assert!(text.ends_with("![1-cost.svg](1-cost.svg)\n"), "{text}");
     }
 }

@@ -1,4 +1,4 @@
-//! Writes the report: all figures as CSV, tables, and charts.
+//! Writes the report: all figures as CSV, and tables.
 //!
 //! The input is [`Results`], the output is files in one directory. No file contains a path of this
 //! machine.
@@ -6,11 +6,8 @@
 mod csv;
 mod figure;
 mod markdown;
-mod plot;
 
 use std::path::Path;
-
-use anyhow::anyhow;
 
 pub(super) use markdown::tables;
 
@@ -53,13 +50,8 @@ pub(super) struct Context {
 
 /// Writes the report with the results so far.
 pub(super) fn write(results: &Results, context: &Context, out: &Path) -> anyhow::Result<()> {
-    let pictures = plot::all(results).map_err(|error| anyhow!("drawing the pictures: {error}"))?;
     out::write(out, "scale.csv", &csv::figures(results, context.seed))?;
-    for (name, svg) in &pictures {
-        out::write(out, name, svg.as_bytes())?;
-    }
-    let names: Vec<&str> = pictures.iter().map(|(name, _)| *name).collect();
-    out::write(out, "summary.md", markdown::summary(results, context, &names).as_bytes())
+    out::write(out, "summary.md", markdown::summary(results, context).as_bytes())
 }
 
 #[cfg(test)]
@@ -121,16 +113,6 @@ mod tests {
         write(&Results::default(), &context, directory.path()).unwrap();
         assert_eq!(files(), ["scale.csv", "summary.md"]);
         write(&results(), &context, directory.path()).unwrap();
-        assert_eq!(
-            files(),
-            [
-                "1-cost.svg",
-                "2-times.svg",
-                "3-bootstrap.svg",
-                "4-parted.svg",
-                "scale.csv",
-                "summary.md"
-            ]
-        );
+        assert_eq!(files(), ["scale.csv", "summary.md"]);
     }
 }
