@@ -14,12 +14,12 @@
 
 pub mod ablation;
 pub mod answer;
-pub mod asking;
 pub mod baselines;
 pub mod bootstrap;
 pub mod calibration;
 pub mod detector;
 pub mod ours;
+pub mod probing;
 mod program;
 pub mod qos;
 pub mod registry;
@@ -33,3 +33,7 @@ pub mod trace;
 pub mod tune;
 
 pub use program::{Arguments, main_with, run};
+
+// Its name in earlier releases.
+#[doc(hidden)]
+pub use self::probing as asking;

@@ -12,9 +12,9 @@ use rayon::prelude::*;
 
 use super::answer::budget::Budget;
 use super::answer::{Advice, Answer, Question, advice};
-use super::asking;
 use super::bootstrap::Draws;
 use super::detector::Spec;
+use super::probing;
 use super::registry::{self, ABLATIONS, DETECTORS};
 use super::replay::Replay;
 use super::report::{self, terminal};
@@ -125,7 +125,7 @@ fn run_with(arguments: &Arguments, added: &[Spec]) -> anyhow::Result<()> {
     let specs = choose(&arguments.detectors, arguments.ablations, added)?;
     let (grid_points, crashes) = if arguments.quick { QUICK } else { FULL };
     if arguments.asking {
-        return compare_asking(arguments, &specs, crashes);
+        return compare_probing(arguments, &specs, crashes);
     }
     let sources = sources(arguments)?.into_iter();
     let replays = sources.map(|source| replay(source, arguments, crashes));
@@ -224,22 +224,22 @@ fn command(added: &[Spec]) -> String {
 
 /// Compares monitoring strategies at equal traffic and mistake rates, and writes and prints the
 /// tables.
-fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyhow::Result<()> {
+fn compare_probing(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyhow::Result<()> {
     let mut traces: Vec<Trace> =
         sources(arguments)?.into_iter().map(|source| source.trace).collect();
     let all = traces.len();
-    traces.retain(|trace| trace.rows.len() >= asking::ROWS_MIN);
+    traces.retain(|trace| trace.rows.len() >= probing::ROWS_MIN);
     let short = all - traces.len();
     let own = traces.len();
     if arguments.trace.is_empty() {
         traces.extend(
-            [0.001, 0.01, 0.05].map(|loss| asking::local(loss, synthetic::ROWS, arguments.seed)),
+            [0.001, 0.01, 0.05].map(|loss| probing::local(loss, synthetic::ROWS, arguments.seed)),
         );
     }
     if traces.is_empty() {
-        bail!("--asking needs recordings of at least {} heartbeats", asking::ROWS_MIN);
+        bail!("--asking needs recordings of at least {} heartbeats", probing::ROWS_MIN);
     }
-    let ways = asking::compare(specs, &traces, crashes, arguments.seed)?;
+    let ways = probing::compare(specs, &traces, crashes, arguments.seed)?;
     let of = |nature| (0..own).filter(|link| traces[*link].nature == nature).collect::<Vec<_>>();
     let groups = [
         ("Local networks that lose 0.1, 1 and 5 %", (own..traces.len()).collect()),
@@ -254,12 +254,12 @@ fn compare_asking(arguments: &Arguments, specs: &[Spec], crashes: usize) -> anyh
     );
     if short > 0 {
         text +=
-            &format!("Left out: {short} links with fewer than {} heartbeats.\n", asking::ROWS_MIN);
+            &format!("Left out: {short} links with fewer than {} heartbeats.\n", probing::ROWS_MIN);
     }
     for (title, links) in groups.iter().filter(|(_, links)| !links.is_empty()) {
         let many =
             if links.len() == 1 { String::new() } else { format!(" ({} links)", links.len()) };
-        text += &format!("\n{}", asking::table(&format!("{title}{many}"), &ways, links));
+        text += &format!("\n{}", probing::table(&format!("{title}{many}"), &ways, links));
     }
     let file = arguments.out.join("asking.md");
     std::fs::create_dir_all(&arguments.out)

@@ -2,6 +2,7 @@
 //! and only it routes between them.
 
 mod addresses;
+mod budget_tick;
 mod commands;
 mod datagrams;
 mod end_of_incarnation;
@@ -16,7 +17,6 @@ mod levels;
 mod mass_failure;
 pub(crate) mod member;
 mod neighbours;
-mod overload;
 mod probe_replies;
 mod queries;
 mod reachability;

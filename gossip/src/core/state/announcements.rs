@@ -10,10 +10,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::congestion::RoundTrip;
 use super::copies::{Members, Need, Store};
 use super::download::{Download, Incoming};
 use super::earliest;
+use super::flow_control::RoundTrip;
 use super::return_path::ReturnPath;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::StateSummary;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 
 use super::compression::{self, Unpacker};
-use super::congestion::{RoundTrip, Window};
+use super::flow_control::{RoundTrip, Window};
 use crate::wire::state::{Lane, Message, Piece, Position};
 
 /// How many pieces a pull asks for, before the receiver knows how many there are. A small write

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::announcements::{Link, Links, Zone};
-use super::congestion::{Steps, Window};
 use super::copies::{Members, Need, Store};
 use super::download::{Download, Incoming, Progress, Received};
+use super::flow_control::{Steps, Window};
 use super::lag::Lags;
 use super::replica::{Header, Replica};
 use super::stats::Stats;

@@ -11,7 +11,7 @@
 //! | `flush` | asking whether the neighbours have this node's own state |
 //! | `lag` | which copies are behind, and whether they make progress |
 //! | `caught_up` | whether a node that has joined has the state of the cluster |
-//! | `pull`, `download`, `upload`, `compression`, `congestion` | transfers |
+//! | `pull`, `download`, `upload`, `compression`, `flow_control` | transfers |
 //! | `zones` | waiting for a source in the same zone |
 //! | `replicator` | the state machine that `Node` drives |
 
@@ -19,12 +19,12 @@ mod announcements;
 mod caught_up;
 mod changes;
 mod compression;
-mod congestion;
 mod copies;
 mod departures;
 mod download;
 mod download_scheduler;
 mod dropped_versions;
+mod flow_control;
 mod flush;
 mod key_expiry;
 mod lag;

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::announcements::{Link, Links, Zone};
-use super::congestion::Steps;
 use super::copies::{Need, Store};
 use super::download_scheduler::{self, Puller};
+use super::flow_control::Steps;
 use super::flush::Flush;
 use super::key_expiry::Expiry;
 use super::lag::Lags;

@@ -10,9 +10,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::compression::{self, BLOCK_LEN};
-use super::congestion::{Pacer, Steps};
 use super::copies::Store;
 use super::earliest;
+use super::flow_control::{Pacer, Steps};
 use crate::core::types::identity::InstanceId;
 use crate::wire::state::{Lane, Message, Piece, Position};
 

@@ -5,7 +5,7 @@
 //! observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
 mod address_choice;
-mod congestion;
+mod congestion_signs;
 mod connectivity;
 mod detector;
 mod former_links;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::super::congestion::Steps;
+use super::super::flow_control::Steps;
 use super::super::upload::REPLY_TARGET;
 use super::super::{Batch, MemberState, Replicator, Status};
 use super::net::{MS, Net, config};
