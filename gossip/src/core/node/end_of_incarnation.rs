@@ -4,10 +4,10 @@
 use std::net::SocketAddr;
 
 use super::Node;
+use crate::core::consensus::quorum::View;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::RejoinReason;
 use crate::core::membership::storage_rollback;
-use crate::core::quorum::View;
 
 impl Node {
     /// Steps down if the refusal ends this incarnation, and stops using the storage if that was

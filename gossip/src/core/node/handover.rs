@@ -8,7 +8,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Node, Setup};
-use crate::core::quorum::{QuorumHandover, View};
+use crate::core::consensus::quorum::{QuorumHandover, View};
 use crate::core::types::identity::{Identity, StorageId, Version};
 use crate::core::types::time::Now;
 

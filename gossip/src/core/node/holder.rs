@@ -3,8 +3,8 @@
 use std::fmt;
 
 use super::Node as Core;
+use crate::core::consensus::quorum::LEASES_MAX;
 use crate::core::pool::Peer;
-use crate::core::quorum::LEASES_MAX;
 use crate::core::types::time::Now;
 use crate::core::types::view::{ClusterId, Epoch, LeaseName};
 use crate::{Identity, NodeId};

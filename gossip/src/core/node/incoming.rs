@@ -7,8 +7,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::core::consensus::quorum::{Envelope, Message};
 use crate::core::events::event::Refusal;
-use crate::core::quorum::{Envelope, Message};
 use crate::core::types::exclusion::Exclusion;
 use crate::core::types::identity::Version;
 use crate::core::types::record::{Record, Status};

@@ -9,6 +9,7 @@ use super::Node;
 use super::member::{Link, Member};
 use crate::config::Config;
 use crate::core::clocks::{Clock, MemberClock};
+use crate::core::consensus::quorum::{Quorum, QuorumStatus};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
@@ -16,7 +17,6 @@ use crate::core::failure_detection::heartbeats::{DetectorReading, read_delay_max
 use crate::core::failure_detection::reachability::Status;
 use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
-use crate::core::quorum::{Quorum, QuorumStatus};
 use crate::core::types::exclusion::Exclusion;
 #[cfg(feature = "tokio")]
 use crate::core::types::identity::Incarnation;

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::{Node, Setup};
+use crate::core::consensus::quorum::Durable;
 use crate::core::failure_detection::reachability::Prospect;
 use crate::core::lifecycle::{Rejoin, RejoinReason};
-use crate::core::quorum::Durable;
 use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::time::Now;
 

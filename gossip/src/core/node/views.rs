@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Node;
+use crate::core::consensus::quorum::{Cause, View};
 use crate::core::context::budget::Work;
 use crate::core::events::event::Event;
 use crate::core::membership::Removal;
 use crate::core::membership::slot::Slot;
-use crate::core::quorum::{Cause, View};
 use crate::core::types::identity::{Identity, Key};
 
 /// The number of intervals between two join requests to an absent voter. A sole initial voter

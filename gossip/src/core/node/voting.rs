@@ -1,8 +1,8 @@
 //! Gives voting its inputs, and applies its effects to the rest of the node.
 
 use super::Node;
+use crate::core::consensus::quorum::Durable;
 use crate::core::events::event::Refusal;
-use crate::core::quorum::Durable;
 use crate::core::types::time::Now;
 use crate::core::voting::{Effect, LeaveStep, Surroundings, Voting};
 

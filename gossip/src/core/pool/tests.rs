@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::*;
-use crate::core::Link;
+use crate::core::node::member::Link;
 use crate::core::types::identity::{BootId, StorageId, Version};
 use crate::core::types::record::Pause;
 use crate::core::types::view::Epoch;

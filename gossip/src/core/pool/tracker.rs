@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::hold::Hold;
 use super::{Filter, Peer, Snapshot};
-use crate::core::Node;
+use crate::core::node::Node;
 use crate::{Member, NodeId, Status, Verdict};
 
 /// A pool as a state machine without I/O, for programs that drive a

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use super::{Surroundings, Voting};
 use crate::codec::Minor;
+use crate::core::consensus::quorum::{Names, View};
 use crate::core::context::Context;
 use crate::core::events::voter_health::VoterCondition;
 use crate::core::membership::Membership;
 use crate::core::membership::slot::Slot;
-use crate::core::quorum::{Names, View};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};

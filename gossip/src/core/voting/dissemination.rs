@@ -1,9 +1,9 @@
 //! Sending decisions to the peers that lack them, or that wait for a lease.
 
 use super::{Surroundings, Voting};
+use crate::core::consensus::quorum::{Message, View};
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::mass_failure::Audience;
-use crate::core::quorum::{Message, View};
 use crate::core::types::identity::InstanceId;
 
 impl Voting {

@@ -1,7 +1,7 @@
 //! What begins, continues or ends this incarnation's part in voting: seeds, refusals and handovers.
 
 use super::Voting;
-use crate::core::quorum::QuorumHandover;
+use crate::core::consensus::quorum::QuorumHandover;
 use crate::core::types::identity::Incarnation;
 use crate::core::types::view::Epoch;
 

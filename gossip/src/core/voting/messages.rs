@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use super::auto_voters::names_of;
 use super::{Surroundings, Voting};
+use crate::core::consensus::quorum::{Envelope, Epoch, Message, Recipient, View};
 use crate::core::context::budget::Work;
 use crate::core::context::{Route, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::probing::{Permit, Prober, Reply};
-use crate::core::quorum::{Envelope, Epoch, Message, Recipient, View};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::wire::{Frame, Head, Minor, Tag};
 

@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use super::{Surroundings, Voting};
+use crate::core::consensus::quorum::{Observation, Observations, Quorum, Subject};
 use crate::core::context::Context;
 use crate::core::context::budget::Work;
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::membership::Membership;
-use crate::core::quorum::{Observation, Observations, Quorum, Subject};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::Status;

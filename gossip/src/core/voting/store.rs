@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use super::auto_voters::{LEAVING, NO_STORE, SHORT_GRACE, voter_mark};
 use super::{Surroundings, Voting};
+use crate::core::consensus::quorum::{Mismatch, Situation, StoreEngine, read_period};
 use crate::core::context::Context;
 use crate::core::lifecycle::End;
-use crate::core::quorum::{Mismatch, Situation, StoreEngine, read_period};
 use crate::core::types::identity::Identity;
 use crate::core::types::metadata::Metadata;
 use crate::core::types::store::{StoreReply, StoreRequest, StoreStatus};

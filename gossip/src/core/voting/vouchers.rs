@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::{Surroundings, Voting};
+use crate::core::consensus::quorum::{ClusterId, Moment};
 use crate::core::context::Context;
-use crate::core::quorum::{ClusterId, Moment};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::hash;
 use crate::wire::Voucher;

@@ -1,9 +1,9 @@
 //! Batches: the queries, answers, certificates and decisions for one peer share datagrams.
 
 use super::MassFailure;
+use crate::core::consensus::quorum::{Message, Quorum};
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peers;
-use crate::core::quorum::{Message, Quorum};
 use crate::wire::{self, Batch, Head, Item, Minor, More};
 
 /// The messages that wait until the quorum has no more output, by receiver.

@@ -12,10 +12,10 @@
 use std::time::Duration;
 
 use super::MassFailure;
+use crate::core::consensus::quorum::{Epoch, Message, View};
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::{Notes, Peer, Peers};
 use crate::core::membership::members::Members;
-use crate::core::quorum::{Epoch, Message, View};
 use crate::core::types::identity::Key;
 use crate::wire::Minor;
 

@@ -6,8 +6,8 @@ use std::time::Duration;
 use super::cluster::{Cluster, Datagram, Network};
 use crate::config::Config;
 use crate::core::context::tests::{addr, identity};
+use crate::core::node::{Node, Setup};
 use crate::core::types::time::Now;
-use crate::core::{Node, Setup};
 
 const LOOPBACK: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 /// Every host has this address too, like that of `docker0`.

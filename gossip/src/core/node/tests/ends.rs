@@ -3,16 +3,17 @@
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::context::tests::identity;
-use crate::core::events::event::{Event, Refusal};
-use crate::core::membership::members::Merged;
-use crate::core::quorum::{
+use crate::core::consensus::quorum::{
     Cause, Delta, Epoch, InitialVoters, LeaseLength, Tombstone, View, Voters,
 };
+use crate::core::context::tests::identity;
+use crate::core::events::event::{Event, Refusal};
+use crate::core::lifecycle::{End, Rejoin, RejoinReason};
+use crate::core::membership::members::Merged;
+use crate::core::node::{Node, Setup};
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, NodeId, StorageId};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
-use crate::core::{End, Node, Rejoin, RejoinReason, Setup};
 use crate::wire::{Frame, Head, Minor};
 
 const NOW: Duration = Duration::ZERO;

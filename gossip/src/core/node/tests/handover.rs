@@ -7,12 +7,13 @@ use std::time::Duration;
 
 use super::cluster::{Cluster, Datagram, Network};
 use crate::config::Config;
+use crate::core::consensus::quorum::{Durable, Epoch, LeaseName, Message};
 use crate::core::context::rng::Rng;
-use crate::core::quorum::{Durable, Epoch, LeaseName, Message};
+use crate::core::node::handover::Handover;
+use crate::core::node::{Node, Setup};
 use crate::core::register::{Ballot, RegisterMessage};
 use crate::core::types::identity::{BootId, Identity, Incarnation, NodeId, StorageId};
 use crate::core::types::metadata::Metadata;
-use crate::core::{Handover, Node, Setup};
 use crate::wire::{self, Head, Minor};
 
 const STEP: Duration = Duration::from_millis(10);

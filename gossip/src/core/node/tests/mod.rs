@@ -10,12 +10,14 @@ mod rosters;
 mod votes;
 mod zones;
 
+use crate::codec::limits::DATAGRAM_MAX;
 use crate::config::ConfigBuilder;
+use crate::core::consensus::quorum::{Durable, View};
 use crate::core::context::tests::addr;
 use crate::core::events::event::Event;
-use crate::core::quorum::{Durable, View};
+use crate::core::node::{Node, Setup};
 use crate::core::types::identity::Identity;
-use crate::core::{DATAGRAM_MAX, Node, Now, Setup};
+use crate::core::types::time::Now;
 
 /// The setup of a node without seeds, at the address with this number.
 fn setup(config: ConfigBuilder, identity: Identity, number: u8, view: Option<View>) -> Setup {

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use super::cluster::{Cluster, Perfect};
 use crate::config::Config;
+use crate::core::consensus::quorum::Durable;
 use crate::core::context::tests::{addr, identity};
 use crate::core::events::event::{Event, Refusal};
-use crate::core::quorum::Durable;
+use crate::core::node::{Node, Setup};
 use crate::core::types::identity::{BootId, Identity, Incarnation, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
 use crate::core::types::view::{ClusterId, InitialVoters, LeaseLength, Voters};
-use crate::core::{Node, Setup};
 
 impl Cluster<Perfect> {
     /// Starts a node with the seeds 1 to 3. If `founded` gives a storage id, the node has

@@ -5,14 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::quorum::Durable;
+use crate::core::consensus::quorum::Durable;
+use crate::core::membership::roster::Roster;
+use crate::core::node::{Node, Setup};
 use crate::core::types::identity::{
     BootId, Identity, Incarnation, Key, NodeId, StorageId, Version,
 };
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
-use crate::core::{Node, Roster, Setup};
 
 const NOW: Duration = Duration::ZERO;
 
@@ -77,7 +78,9 @@ fn a_roster_introduces_its_members_as_one_by_one() {
 
 #[test]
 fn an_evicted_node_is_introduced_only_in_a_later_incarnation() {
-    use crate::core::quorum::{Cause, Epoch, InitialVoters, LeaseLength, Tombstone, Voters};
+    use crate::core::consensus::quorum::{
+        Cause, Epoch, InitialVoters, LeaseLength, Tombstone, Voters,
+    };
 
     for all_at_once in [false, true] {
         let mut setup = setup(100);

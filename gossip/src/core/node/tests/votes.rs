@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use super::cluster::{Cluster, Datagram, Network};
 use crate::config::Config;
-use crate::core::Node;
-use crate::core::context::tests::{addr, identity, record};
-use crate::core::quorum::{
+use crate::core::consensus::quorum::{
     Delta, Envelope, InitialVoters, LeaseLength, Message, Subject, Subjects, View, Voters,
 };
+use crate::core::context::tests::{addr, identity, record};
+use crate::core::node::Node;
 use crate::core::types::identity::Incarnation;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::time::Now;

@@ -4,9 +4,9 @@
 use std::time::Duration;
 
 use super::cluster::{Cluster, Datagram, Network};
-use crate::core::Node;
 use crate::core::context::rng::Rng;
 use crate::core::context::tests::{addr, identity};
+use crate::core::node::Node;
 use crate::core::state::Batch;
 use crate::wire::Minor;
 use crate::{Config, Identity, Metadata};

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::cluster_version::reads;
+use crate::core::consensus::quorum::{MissingVoucher, Names, Quorum};
 use crate::core::context::Context;
 use crate::core::events::event::Event;
 use crate::core::events::voter_health::{VoterCondition, VoterHealth};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::membership::Membership;
-use crate::core::quorum::{MissingVoucher, Names, Quorum};
 use crate::core::types::identity::{Identity, Key, NodeId, StorageId};
 use crate::core::types::view::InTouch;
 use crate::core::types::view::{Epoch, VOTERS_MAX, View};

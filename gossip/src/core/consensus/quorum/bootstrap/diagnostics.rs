@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::message::{Message, Recipient};
 use crate::core::events::event::Event;
-use crate::core::quorum::context::Context;
-use crate::core::quorum::message::{Message, Recipient};
 use crate::core::types::identity::{NodeId, StorageId};
 use crate::core::types::view::{InitialVoters, LeaseLength, Names};
 

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use crate::codec::{self, Bytes};
-use crate::core::quorum::context::Context;
-use crate::core::quorum::message::{Message, Recipient};
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::message::{Message, Recipient};
 use crate::core::types::view::Epoch;
 
 /// How long a snapshot is kept after the last request for a part of it. It is far above the pauses

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use super::opinion::{Evidence, suspended};
 use super::rounds::Eviction;
-use crate::core::quorum::context::Context;
-use crate::core::quorum::message::Message;
-use crate::core::quorum::vouchers::Vouchers;
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::message::Message;
+use crate::core::consensus::quorum::vouchers::Vouchers;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::view::{Delta, Epoch, Subject, View, majority};

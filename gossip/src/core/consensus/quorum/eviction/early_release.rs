@@ -3,7 +3,7 @@
 
 use super::opinion::Evidence;
 use super::rounds::Eviction;
-use crate::core::quorum::{context::Context, exits::subject_of};
+use crate::core::consensus::quorum::{context::Context, exits::subject_of};
 use crate::core::types::identity::Identity;
 use crate::core::types::view::{Delta, View};
 

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use crate::core::quorum::context::Context;
-use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::observations::Observations;
-use crate::core::quorum::vouchers::Vouchers;
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::message::{Message, Recipient};
+use crate::core::consensus::quorum::observations::Observations;
+use crate::core::consensus::quorum::vouchers::Vouchers;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::view::{Epoch, Subject, View, majority};

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
 use super::tally::ObserverPoll;
-use crate::core::quorum::context::Context;
+use crate::core::consensus::quorum::context::Context;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::view::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority};

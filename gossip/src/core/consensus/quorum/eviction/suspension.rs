@@ -9,10 +9,10 @@ use std::collections::BTreeSet;
 
 use super::opinion::{Evidence, suspended};
 use super::rounds::{Eviction, FEW_SUBJECTS, ROUNDS_MAX, SLOW_QUERY_INTERVALS, is_urgent};
-use crate::core::quorum::context::Context;
-use crate::core::quorum::exits::subject_of;
-use crate::core::quorum::message::{Message, Recipient};
-use crate::core::quorum::observations::Observations;
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::exits::subject_of;
+use crate::core::consensus::quorum::message::{Message, Recipient};
+use crate::core::consensus::quorum::observations::Observations;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::view::{Delta, Grant, SUSPENDED_MAX, Subject, View};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::core::quorum::message::Recipient;
+use crate::core::consensus::quorum::message::Recipient;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 

@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::message::{Message, Recipient, RequestKind};
+use crate::core::consensus::quorum::observations::Observations;
 use crate::core::events::event::Event;
-use crate::core::quorum::context::Context;
-use crate::core::quorum::message::{Message, Recipient, RequestKind};
-use crate::core::quorum::observations::Observations;
 use crate::core::types::identity::Identity;
 use crate::core::types::quorum_status::{Denial, LeaseState, QuorumStatus};
 use crate::core::types::view::{

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use super::waiting_order::Waiters;
 use crate::codec::Minor;
-use crate::core::quorum::catchup::Catchup;
-use crate::core::quorum::context::Context;
-use crate::core::quorum::message::{Message, Recipient, RequestKind};
-use crate::core::quorum::observations::Observations;
-use crate::core::quorum::reconfig::Reconfig;
+use crate::core::consensus::quorum::catchup::Catchup;
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::message::{Message, Recipient, RequestKind};
+use crate::core::consensus::quorum::observations::Observations;
+use crate::core::consensus::quorum::reconfig::Reconfig;
 use crate::core::types::identity::{Identity, NodeId};
 use crate::core::types::quorum_status::Denial;
 use crate::core::types::view::{Delta, Inapplicable, Subject, View};

@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::record::Record;
+use crate::core::consensus::quorum::context::Context;
 use crate::core::events::event::Event;
-use crate::core::quorum::context::Context;
 use crate::core::types::store::{StoreCounters, StoreError, StoreReply, StoreRequest, Version};
 use crate::core::types::time::Moment;
 use crate::core::types::view::View;

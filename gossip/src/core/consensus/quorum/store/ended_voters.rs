@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::record::{Record, Registration};
 use super::takeover::with_drift;
-use crate::core::quorum::context::Context;
+use crate::core::consensus::quorum::context::Context;
 use crate::core::types::identity::StorageId;
 use crate::core::types::time::Moment;
 use crate::core::types::view::{Epoch, LeaseLength};

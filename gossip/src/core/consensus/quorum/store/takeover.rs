@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use super::record::{Claim, Record, Registration};
 use crate::codec::Minor;
+use crate::core::consensus::quorum::context::Context;
 use crate::core::events::event::Event;
-use crate::core::quorum::context::Context;
 use crate::core::types::identity::NodeId;
 use crate::core::types::store::PendingTakeover;
 use crate::core::types::time::Moment;

@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::core::quorum::context::Context;
+use crate::core::consensus::quorum::context::Context;
 use crate::core::types::identity::{Identity, Incarnation};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::view::{Cause, Epoch, View};

@@ -4,9 +4,9 @@
 use std::time::Duration;
 
 use super::{Vouchers, usable_length};
+use crate::core::consensus::quorum::context::Context;
+use crate::core::consensus::quorum::leases::holder::Leases;
 use crate::core::events::event::Event;
-use crate::core::quorum::context::Context;
-use crate::core::quorum::leases::holder::Leases;
 use crate::core::types::identity::Identity;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Moment;
