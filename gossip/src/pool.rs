@@ -59,10 +59,11 @@
 //!
 //! # Members that flap
 //!
-//! A node that is paused or cut off from most members for 0.8 s, twice in two minutes, sets
+//! A node that is paused or cut off from most members for 1.5 s, twice in two minutes, sets
 //! [`Metadata::FLAPPING`](crate::Metadata::FLAPPING). All pools then keep it out until 30 s after
 //! its last outage began, except those whose hold time is longer than its outages. A process that
-//! has crashed remembers nothing, and returns at once.
+//! has crashed remembers nothing, and returns at once. Shorter outages may count too, but none of
+//! under 0.8 s.
 //!
 //! # Members that only some can reach
 //!

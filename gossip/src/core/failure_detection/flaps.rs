@@ -195,7 +195,9 @@ impl Flaps {
         {
             return;
         }
-        let missed_at = lost().map(|lost| lost.missed_at).min().unwrap_or(now).max(began);
+        // A heartbeat that was missed before the last contact with another had a cause of its own.
+        let missed_at =
+            lost().map(|lost| lost.missed_at).filter(|&at| at >= began).min().unwrap_or(began);
         let (proven, lost) = (missed_at..missed_at, lost().collect());
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
         let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());

@@ -70,6 +70,7 @@ impl Seeds {
     /// Notes that the node at `addr` will not admit this one, so that only the rounds try it again.
     pub(crate) fn note_rejection(&mut self, addr: SocketAddr) {
         self.unmet.give_up_on(addr);
+        self.departed.remove(addr);
     }
 
     /// Notes that the member at `addr` has left.

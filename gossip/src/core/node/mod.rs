@@ -32,8 +32,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use self::state::Replication;
+use super::consensus::quorum::Durable;
 use super::context::Context;
-use super::quorum::Durable;
 use crate::config::Config;
 use crate::core::clocks::Clocks;
 use crate::core::context::budget::Work;

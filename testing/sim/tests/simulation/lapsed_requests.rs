@@ -52,6 +52,21 @@ fn a_change_of_voters_that_has_lapsed_does_not_take_effect() {
 }
 
 #[test]
+fn a_lapsed_request_does_not_leave_after_a_slow_write() {
+    let (requester, candidate, mut world) = (3, 4, default_cluster(5, 3, 1));
+    world.disks.slow.insert(requester, 70 * SECOND);
+    world.crash(candidate);
+    let names = [world.hosts[candidate].id.clone()];
+    assert!(world.command(requester, |node, now| node.change_voters(now, &names).is_ok()));
+    time_until(&mut world, requester, |event| matches!(event, Event::RequestDenied { .. }));
+    world.disks.slow.clear();
+    world.start(candidate, 2);
+    world.drain(candidate);
+    world.run_for(Duration::from_secs(20));
+    assert_eq!(newest_view(&world).electorate.voters.len(), 3);
+}
+
+#[test]
 fn a_proposer_that_hears_nothing_does_not_hold_off_its_rivals() {
     let mut slow_before = default_cluster(4, 3, 1);
     slow_before.disks.slow = (0..3).map(|host| (host, 10 * SECOND)).collect();

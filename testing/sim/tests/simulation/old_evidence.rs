@@ -62,7 +62,10 @@ fn a_partially_connected_node_takes_back_no_crashed_member() {
     assert!(!sends_work(&world, 1, 0) && (1..7).all(|to| sends_work(&world, 0, to)));
 
     // The two members that it reaches accuse this one, and later withdraw their doubts.
-    world.kill(6);
-    world.run_for(Duration::from_secs(2));
-    assert_stays_out(&mut world, 1, 6, 20 * SECOND);
+    for end in [World::kill, World::crash] {
+        let mut world = world.clone();
+        end(&mut world, 6);
+        world.run_for(Duration::from_secs(2));
+        assert_stays_out(&mut world, 1, 6, 20 * SECOND);
+    }
 }

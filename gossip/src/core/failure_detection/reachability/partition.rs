@@ -179,8 +179,9 @@ impl ReachabilityTracker {
     fn drop_outdated_replies(&mut self, known: Knowledge<'_>) {
         if known.membership.own().metadata.is_partially_connected() {
             let ended = known.members().ended(|observer| known.is_credible(observer));
-            for (&key, entry) in &mut self.table {
-                entry.relayed.take_if(|_| ended.contains(&key) || known.is_suspected_by_two(key));
+            let accusers = known.members().suspicion_counts(|it| known.is_credible(it));
+            for (key, entry) in &mut self.table {
+                entry.relayed.take_if(|_| ended.contains(key) || accusers.get(key) >= Some(&2));
             }
         }
     }

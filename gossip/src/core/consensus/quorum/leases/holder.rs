@@ -430,10 +430,15 @@ impl Leases {
             return;
         };
         for (number, kind) in requests {
-            cx.send(
-                Recipient::Voter(voter),
-                Message::Request { owner: cx.identity.clone(), number, wish: kind },
-            );
+            let may_lapse =
+                matches!(kind, RequestKind::Change { .. }) || kind.raises_to().is_some();
+            let request = Message::Request { owner: cx.identity.clone(), number, wish: kind };
+            if may_lapse {
+                // After a slow write, it might leave when it has been denied already.
+                cx.send_at_once(Recipient::Voter(voter), request);
+            } else {
+                cx.send(Recipient::Voter(voter), request);
+            }
         }
     }
 
