@@ -98,7 +98,7 @@ async fn no_rule_fires_in_a_rollout_or_after_a_replacement() -> Outcome {
         for scrape in 0..SCRAPES {
             match scrape {
                 2..12 if scrape % 2 == 0 => {
-                    _ = nodes.remove(&(scrape / 2 - 1)).unwrap().leave().await?
+                    _ = nodes.remove(&(scrape / 2 - 1)).unwrap().leave().await?;
                 }
                 2..12 => _ = nodes.insert(scrape / 2 - 1, builder(scrape / 2 - 1).start().await?),
                 12 => {

@@ -50,8 +50,9 @@ impl Node {
         if has_other_contacts {
             self.update_neighbours();
         }
-        self.publish_connectivity();
+        // In this order, the record that is sent to all members is the newest.
         self.judge_outage();
+        self.publish_connectivity();
     }
 
     fn publish_connectivity(&mut self) {

@@ -3,8 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use std::collections::BTreeMap;
-
 use plotters::prelude::*;
 
 use benches::plot::Drawn;

@@ -24,6 +24,9 @@ const SHORT_PERIODS: u64 = 2;
 const LONG_PERIODS: u64 = 40;
 /// For how long a cluster is watched after it should have recovered.
 const WATCHED_PERIODS: u64 = 15;
+/// One that has not been calm for so long by then is watched further, up to the limit.
+const CALM_PERIODS: u64 = 5;
+const PERIODS_MAX: u64 = 120;
 /// A cluster is calm below this multiple of its idle traffic.
 const CALM_MAX: f64 = 1.5;
 
@@ -167,7 +170,10 @@ impl IdleCluster {
         play(&mut world, trigger, victims.clone(), &mut harm);
 
         let (watched, mut last_bad) = (trigger.allowed() + WATCHED_PERIODS, 0);
-        for period in 1..=watched {
+        for period in 1..=PERIODS_MAX {
+            if period > watched.max(last_bad + CALM_PERIODS) {
+                break;
+            }
             let dead_before = harm.running_dead(&world);
             let usage = run(&mut world, 1, &mut |event| harm.note(event));
             let is_calm = match bottleneck {
@@ -189,7 +195,7 @@ impl IdleCluster {
                 "{nodes} nodes, {voters} voters, seed {seed}, {bottleneck:?}, {trigger:?}"
             ),
             allowed: trigger.allowed(),
-            periods: (last_bad < watched).then_some(last_bad),
+            periods: (last_bad + CALM_PERIODS <= PERIODS_MAX).then_some(last_bad),
             wrongly_dead: harm.dead.len(),
             has_lost_lease: harm.has_lost_lease,
         }

@@ -131,7 +131,8 @@ fn one_outage_on_each_host_leaves_the_timeouts_short() {
 
 fn timeout_ms(world: &World, observer: usize, target: usize) -> u128 {
     let (host, id) = (&world.hosts[observer], &world.hosts[target].id);
-    host.node.as_ref().unwrap().detector(id, host.now(world.now).boot).unwrap().timeout.as_millis()
+    let reading = host.node.as_ref().and_then(|node| node.detector(id, host.now(world.now).boot));
+    reading.expect("a neighbour").timeout.as_millis()
 }
 
 fn mean_ms(sum_of_ten: Nanos) -> u64 {
