@@ -219,7 +219,7 @@ fn an_acknowledgement_of_a_previous_incarnation_counts_for_nothing() {
             assert_eq!(pair[HOLDER].quorum().quorum_status(), QuorumStatus::Unvoted, "{what}");
             assert_eq!(pair.lease_until(), Moment::default(), "{what}");
             let voter = pair[HOLDER].member(&pair[VOTER].identity().id).expect("a member");
-            assert_eq!(voter.link.is_some(), readdressed, "{what}");
+            assert!(!voter.takes_work(), "{what}: old heartbeats revive no member");
         }
     }
 }

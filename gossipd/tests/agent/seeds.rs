@@ -1,6 +1,6 @@
 //! An agent waits for its seeds, which can be replaced while it runs.
 
-use crate::agents::Agent;
+use crate::agents::{Agent, eventually};
 
 #[test]
 fn agents_that_started_apart_meet_through_a_new_seed() {
@@ -27,7 +27,9 @@ fn agents_that_started_apart_meet_through_a_new_seed() {
 fn the_first_member_says_why_it_is_not_ready() {
     let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
     let n1 = Agent::launch("n1", None, &["--seeds", &silent.local_addr().unwrap().to_string()]);
-    n1.until(&["watch", "--past"], "start the next one");
+    eventually("its events say so", || {
+        String::from_utf8_lossy(&n1.run(&["watch", "--past"]).stdout).contains("start the next one")
+    });
     let waited = n1.run(&["wait", "ready", "--timeout", "0"]);
     assert!(String::from_utf8_lossy(&waited.stderr).contains("start the second"), "{waited:?}");
 }

@@ -428,7 +428,7 @@ fn a_voter_waits_for_a_ballot_in_progress_but_not_for_its_retransmissions() {
 
 /// P4: a proposal expires even if no timer has fired meanwhile, as during a pause.
 #[test]
-fn late_promises_count_for_the_next_proposal_and_not_for_an_expired_one() {
+fn late_promises_carry_neither_an_expired_proposal_nor_the_next() {
     let mut voter = Bench::new("b", 2, 1);
     let request = || RequestKind::Acquire { lease: lease() };
     let Some(RegisterMessage::Prepare { ballot }) = first_message(&mut voter, request()) else {
@@ -442,5 +442,5 @@ fn late_promises_count_for_the_next_proposal_and_not_for_an_expired_one() {
     }
     assert!(!voter.said().iter().any(|message| matches!(message, Message::Register { .. })));
     let next = first_message(&mut voter, request());
-    assert!(matches!(next, Some(RegisterMessage::Accept { ballot: used, .. }) if used == ballot));
+    assert_eq!(next, Some(RegisterMessage::Prepare { ballot }));
 }

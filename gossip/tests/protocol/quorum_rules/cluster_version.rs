@@ -166,7 +166,12 @@ fn a_request_for_a_higher_level_lapses() {
         |output: &Output| matches!(output, Output::Send { message: Message::Request { .. }, .. });
     node.wait(MS);
     assert!(node.outputs().iter().any(asks));
-    node.pass(61 * 1000 * MS);
+    node.pass(60_000 * MS);
+    node.outputs();
+    // It is denied only once the voters have dropped it.
+    node.pass(1_000 * MS);
+    assert!(!node.outputs().iter().any(asks) && !node.quorum.is_idle());
+    node.pass(3_000 * MS);
     let lapsed = |event: &Event| matches!(event, Event::RequestDenied { reason: Denial::Lapsed });
     assert!(node.events().iter().any(lapsed));
     assert!(node.quorum.is_idle());
