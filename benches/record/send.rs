@@ -65,9 +65,7 @@ pub(crate) fn send(
             && reported.insert(error.kind().to_string())
         {
             let advice = match error.kind() {
-                ErrorKind::ConnectionRefused => {
-                    "no listener there; start `record listen` on that host"
-                }
+                REFUSED => "no listener there; start `record listen` on that host",
                 _ => "this heartbeat counts as lost, sending continues",
             };
             notify(&format!("heartbeat {seq}: {error}: {advice}"));
@@ -110,12 +108,16 @@ impl Refusals {
     ) {
         let quiet_max = Self::QUIET_MAX.max(2 * interval);
         self.no_listener &= now - self.last <= quiet_max;
-        if matches!(answer, Err(error) if error.kind() == ErrorKind::ConnectionRefused) {
+        if matches!(answer, Err(error) if error.kind() == REFUSED) {
             self.last = now;
             self.refused |= heartbeat;
         }
     }
 }
+
+/// How the system reports an ICMP "port unreachable".
+const REFUSED: ErrorKind =
+    if cfg!(windows) { ErrorKind::ConnectionReset } else { ErrorKind::ConnectionRefused };
 
 /// Sends the datagram. If an earlier one was refused, the kernel reports that instead of sending
 /// this one, so this retries once: otherwise the refusal would cost a second heartbeat.
@@ -123,9 +125,7 @@ fn send_with_retry(socket: &UdpSocket, datagram: Datagram) -> std::io::Result<()
     let bytes = datagram.encode();
     let first = socket.send(&bytes);
     match first {
-        Err(error) if error.kind() == ErrorKind::ConnectionRefused => {
-            socket.send(&bytes).and(Err(error))
-        }
+        Err(error) if error.kind() == REFUSED => socket.send(&bytes).and(Err(error)),
         other => other.map(drop),
     }
 }

@@ -163,12 +163,15 @@ fn the_same_seed_writes_the_same_numbers() {
 #[test]
 fn its_own_traces_are_built_in() {
     let directory = scratch("built-in");
-    let program = directory.join("accuracy");
-    // If this process wrote the copy, a child of another test could inherit the open file, and it
-    // could not be executed.
-    let copied =
-        Command::new("cp").arg(env!("CARGO_BIN_EXE_accuracy")).arg(&program).status().unwrap();
-    assert!(copied.success());
+    let program = directory.join(format!("accuracy{}", std::env::consts::EXE_SUFFIX));
+    let built = env!("CARGO_BIN_EXE_accuracy");
+    if cfg!(unix) {
+        // If this process wrote the copy, a child of another test could inherit the open file, and
+        // it could not be executed.
+        assert!(Command::new("cp").arg(built).arg(&program).status().unwrap().success());
+    } else {
+        std::fs::copy(built, &program).unwrap();
+    }
     let output = Command::new(program)
         .args(["--quick", "--detectors", "fixed", "--out", "report"])
         .current_dir(&directory)
@@ -190,11 +193,10 @@ fn bad_input_is_one_line_and_a_failure() {
     std::fs::write(&bad, "seq,send_ns,recv_ns\n0,0,5\n1,10\n").unwrap();
     let empty = directory.join("empty");
     std::fs::create_dir_all(&empty).unwrap();
+    let cause = std::fs::read("no-such.csv").unwrap_err();
+    let missing = format!("error: no-such.csv: {cause}; check the path");
     let cases = [
-        (
-            ["--trace", "no-such.csv"],
-            "error: no-such.csv: No such file or directory (os error 2); check the path",
-        ),
+        (["--trace", "no-such.csv"], missing.as_str()),
         (["--trace", bad.to_str().unwrap()], "bad.csv: line 3: 2 columns; each row must have 3"),
         (
             ["--traces", empty.to_str().unwrap()],

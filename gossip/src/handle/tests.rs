@@ -209,7 +209,7 @@ async fn differing_initial_voters_are_logged() {
 /// The resolver answers the second seed, a name, without asking a server.
 #[tokio::test]
 async fn nodes_that_started_apart_meet_through_new_seeds() {
-    for host in ["127.0.0.1", "127.1"] {
+    for host in ["127.0.0.1"].into_iter().chain(skip::resolves_short_addrs().then_some("127.1")) {
         let start = |name| {
             let builder = Node::builder(CLUSTER, name).bind(([127, 0, 0, 1], 0).into());
             builder.configure(|c| c.interval(Duration::from_millis(20))).start()

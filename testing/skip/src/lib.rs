@@ -4,9 +4,12 @@
 //! `MAY_SKIP` names what is missing, as in `MAY_SKIP=go,cgroup`. The variable `CI` has no effect,
 //! because other people's pipelines set it too.
 
+#[cfg(target_os = "linux")]
+pub mod kernel;
+
 use std::env;
 use std::io::{self, Write as _};
-use std::net::UdpSocket;
+use std::net::{ToSocketAddrs as _, UdpSocket};
 
 /// Reports that `need` is missing. The caller then skips its test. `advice` says how to get it.
 ///
@@ -41,6 +44,18 @@ pub fn has_ipv6() -> bool {
 #[track_caller]
 pub fn loopback_addrs() -> &'static [&'static str] {
     if has_ipv6() { &["127.0.0.1:0", "[::1]:0"] } else { &["127.0.0.1:0"] }
+}
+
+/// Whether the resolver takes `127.1` for an address, which gives tests a name that needs no server.
+/// If not, as on Windows, this calls [`missing`].
+#[must_use]
+#[track_caller]
+pub fn resolves_short_addrs() -> bool {
+    let resolves = "127.1:1".to_socket_addrs().is_ok();
+    if !resolves {
+        missing("short-addresses", "The resolver does not take 127.1 for 127.0.0.1.");
+    }
+    resolves
 }
 
 fn may_skip(need: &str, require_tools: &str, exceptions: &str) -> bool {

@@ -51,6 +51,9 @@ fn sent(boot: u8, frees_leases: bool) -> Outcome {
 
 #[tokio::test]
 async fn only_a_free_lock_on_the_same_file_under_the_same_kernel_is_proof() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let dir = tempfile::tempdir().expect("a directory");
     let (opened, _, path) = open(dir.path(), 1, true).await;
     assert_eq!(notify(&path).expect("readable"), Outcome::Running);
@@ -74,6 +77,9 @@ async fn only_a_free_lock_on_the_same_file_under_the_same_kernel_is_proof() {
 
 #[tokio::test]
 async fn a_restart_reports_only_a_process_that_has_ended() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let dir = tempfile::tempdir().expect("a directory");
     let (_running, notices, _) = open(dir.path(), 1, true).await;
     assert_eq!(notices, []);
@@ -85,6 +91,9 @@ async fn a_restart_reports_only_a_process_that_has_ended() {
 
 #[tokio::test]
 async fn a_notice_frees_leases_only_after_opting_in_and_without_external_work() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     for (opted_in, begun, ended, frees) in
         [(false, 1, 1, false), (true, 2, 1, false), (true, 2, 2, true)]
     {
@@ -101,6 +110,9 @@ async fn a_notice_frees_leases_only_after_opting_in_and_without_external_work() 
 
 #[tokio::test]
 async fn a_start_removes_the_oldest_files_of_ended_processes_and_no_others() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let dir = tempfile::tempdir().expect("a directory");
     // Starts a node, and dates its file. The cluster's name is part of the file's.
     let start = async |number: usize| {

@@ -125,6 +125,9 @@ mod system {
 
         #[test]
         fn the_kernel_sorts_as_the_wire_says() {
+            if !skip::kernel::has_late_reuse_port() {
+                return;
+            }
             for local in skip::loopback_addrs() {
                 let first = UdpSocket::bind(local).expect("bound");
                 check([&first, &split(&first).expect("divided")]);
@@ -133,6 +136,9 @@ mod system {
 
         #[test]
         fn the_address_stays_in_use_and_a_third_socket_there_gets_nothing() {
+            if !skip::kernel::has_late_reuse_port() {
+                return;
+            }
             let first = UdpSocket::bind("127.0.0.1:0").expect("bound");
             let (addr, second) =
                 (first.local_addr().expect("bound"), split(&first).expect("divided"));

@@ -259,6 +259,9 @@ mod tests {
     #[cfg(target_os = "linux")]
     #[test]
     fn a_buffer_holds_as_many_datagrams_as_its_size_says() {
+        if !skip::kernel::has_datagram_overhead() {
+            return;
+        }
         for buffer in [BUFFER_MIN, 50_000, 1 << 20] {
             for datagram in [&[0; 1][..], &[0; 40], &[0; crate::codec::limits::DATAGRAM_MAX]] {
                 let (received, capacity) = fill(buffer, datagram);
@@ -285,6 +288,9 @@ mod tests {
     #[cfg(target_os = "linux")]
     #[test]
     fn the_spare_socket_sends_like_the_first() {
+        if !skip::kernel::has_late_reuse_port() {
+            return;
+        }
         let options = SocketOptions { dscp: Some(46), buffer: 50_000, ..options("127.0.0.1:0") };
         let first = open(&options).expect("a socket");
         let spare =

@@ -187,6 +187,9 @@ mod tests {
     /// are read.
     #[test]
     fn a_datagram_is_stamped_when_it_arrives_and_not_when_it_is_read() {
+        if !skip::kernel::has_timestamps() {
+            return;
+        }
         for local in skip::loopback_addrs() {
             let socket = UdpSocket::bind(local).expect("bound");
             let stamps = Stamps::on(&socket);
@@ -204,6 +207,9 @@ mod tests {
     /// they are too long.
     #[test]
     fn datagrams_are_received_many_at_a_time() {
+        if !skip::kernel::has_timestamps() {
+            return;
+        }
         let socket = UdpSocket::bind("127.0.0.1:0").expect("bound");
         socket.set_nonblocking(true).expect("set");
         let to = socket.local_addr().expect("bound");
@@ -300,6 +306,9 @@ mod tests {
     /// another family, or dual-stack.
     #[test]
     fn sockets_of_one_thread_do_not_disturb_each_other() {
+        if !skip::kernel::has_timestamps() {
+            return;
+        }
         if !skip::has_ipv6() {
             return;
         }
@@ -329,6 +338,9 @@ mod tests {
     /// for a long one.
     #[test]
     fn an_address_longer_than_the_one_before_is_read_whole() {
+        if !skip::kernel::has_timestamps() {
+            return;
+        }
         if !skip::has_ipv6() {
             return;
         }
@@ -341,6 +353,9 @@ mod tests {
 
     #[test]
     fn receiving_allocates_nothing_once_it_has_begun() {
+        if !skip::kernel::has_timestamps() {
+            return;
+        }
         let of =
             |socket: UdpSocket| (socket.local_addr().expect("bound"), Stamps::on(&socket), socket);
         let sockets: Vec<_> = skip::loopback_addrs().iter().copied().map(bound).map(of).collect();

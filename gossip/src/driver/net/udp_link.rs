@@ -317,6 +317,9 @@ mod tests {
     /// socket.
     #[tokio::test]
     async fn refusals_wake_the_task_cost_no_datagram_and_leave_the_link_idle() {
+        if !skip::kernel::has_refusals() {
+            return;
+        }
         const CLOSED: u8 = 32;
 
         for local in skip::loopback_addrs() {

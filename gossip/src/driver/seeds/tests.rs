@@ -43,6 +43,9 @@ fn an_address_of_the_other_family_is_refused() {
 /// The resolver answers this name without asking a server.
 #[tokio::test]
 async fn a_name_of_the_other_family_only_has_not_been_resolved() {
+    if !skip::resolves_short_addrs() {
+        return;
+    }
     for (bound, others, failed) in
         [("[::1]:7001", 0, 1), ("127.0.0.1:7001", 1, 0), ("127.0.0.1:7002", 0, 0)]
     {
@@ -89,7 +92,9 @@ async fn names_resolve_and_the_node_itself_is_left_out() {
 async fn the_node_itself_is_left_out_where_others_reach_it_too() {
     let [bound, advertised] =
         ["127.0.0.1:7001", "127.0.0.2:7002"].map(|s| s.parse().expect("an address"));
-    for seed in ["127.0.0.2:7002", "127.2:7002"] {
+    for seed in
+        ["127.0.0.2:7002"].into_iter().chain(skip::resolves_short_addrs().then_some("127.2:7002"))
+    {
         let seeds =
             Seeds::new(vec![seed.parse().expect("a seed")], bound, advertised).expect("one family");
         assert!(seeds.resolve_some().await.expect("none").is_empty(), "{seed}");

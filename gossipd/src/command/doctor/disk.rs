@@ -105,7 +105,8 @@ mod tests {
     fn a_directory_is_measured_and_left_empty() {
         let dir = tempfile::tempdir().expect("a directory");
         let path = dir.path().to_str().expect("UTF-8");
-        assert!(kind(path).is_some_and(|kind| !kind.is_empty()));
+        let lists_mounts = Path::new("/proc/self/mounts").exists();
+        assert_eq!(kind(path).is_some_and(|kind| !kind.is_empty()), lists_mounts);
         assert!(free_bytes(dir.path()).is_ok_and(|free| free > 0));
         assert!(sync_time(dir.path()).is_ok());
         assert_eq!(fs::read_dir(dir.path()).expect("readable").count(), 0, "nothing is left");
