@@ -114,6 +114,7 @@ fn one_partition_does_not_leave_a_good_network_slow() {
 #[test]
 fn one_outage_on_each_host_leaves_the_timeouts_short() {
     let (newcomer, mut world) = (6, default_cluster(7, 3, 1));
+    world.network.rules.push((1, Rule::HeavyTail(MS / 2)));
     world.crash(newcomer);
     world.run_for(Duration::from_secs(20));
     for host in 0..newcomer {
@@ -125,8 +126,12 @@ fn one_outage_on_each_host_leaves_the_timeouts_short() {
     world.start(newcomer, 2);
     world.drain(newcomer);
     world.run_for(Duration::from_secs(5));
-    let timeouts = [4, 5, newcomer].map(|it| [0, 1, 2].map(|voter| timeout_ms(&world, voter, it)));
-    assert!(timeouts.as_flattened().iter().all(|&ms| ms < 1_000), "{timeouts:?}");
+    for target in [4, 5, newcomer] {
+        let mut timeouts = [0, 1, 2].map(|voter| timeout_ms(&world, voter, target));
+        timeouts.sort_unstable();
+        // A verdict waits for two of the three voters.
+        assert!(timeouts[1] < 1_000, "{target}: {timeouts:?}");
+    }
 }
 
 fn timeout_ms(world: &World, observer: usize, target: usize) -> u128 {

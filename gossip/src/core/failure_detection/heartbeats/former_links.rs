@@ -14,9 +14,16 @@ use super::silence_probes::missed_at;
 use crate::core::context::is_same_addr;
 use crate::core::types::identity::{BootId, Key};
 
-/// Oldest first, and at most one for each member.
+/// Two outages of this node within this time show that its own link is bad.
+const RECURS_WITHIN: Duration = Duration::from_secs(3600);
+
 #[derive(Debug, Clone, Default)]
-pub(super) struct FormerLinks(VecDeque<Link>);
+pub(super) struct FormerLinks {
+    /// Oldest first, and at most one for each member.
+    links: VecDeque<Link>,
+    /// When this node's previous incarnation ended.
+    own_end: Option<Duration>,
+}
 
 #[derive(Debug, Clone)]
 struct Link {
@@ -44,21 +51,21 @@ impl FormerLinks {
             detector.discard_silence();
         }
         self.remove(peer.key);
-        if self.0.len() >= Self::MAX {
-            self.0.pop_front();
+        if self.links.len() >= Self::MAX {
+            self.links.pop_front();
         }
         let addr = peer.candidates.source();
-        self.0.push_back(Link { key: peer.key, addr, process: peer.process, detector });
+        self.links.push_back(Link { key: peer.key, addr, process: peer.process, detector });
     }
 
     pub(super) fn remove(&mut self, key: Key) {
-        self.0.retain(|link| link.key != key);
+        self.links.retain(|link| link.key != key);
     }
 
     /// Takes out the detector for a peer whose first heartbeat has come `from` this address.
     pub(super) fn take(&mut self, peer: &Peer, from: SocketAddr) -> Option<Detector> {
-        let at = self.0.iter().position(|link| link.key == peer.key)?;
-        let mut link = self.0.remove(at)?;
+        let at = self.links.iter().position(|link| link.key == peer.key)?;
+        let mut link = self.links.remove(at)?;
         if link.process == peer.process {
             link.detector.keep_outage_private();
         } else {
@@ -68,9 +75,22 @@ impl FormerLinks {
         is_same_addr(link.addr, from).then_some(link.detector)
     }
 
+    /// Notes the end of this node's own incarnation. Its outage has hit all links, and is learnt
+    /// only if it recurs. Otherwise one outage on each host would be two on each link.
+    pub(super) fn note_own_end(&mut self, ended: Duration) {
+        if self.own_end.is_none_or(|before| ended > before + RECURS_WITHIN) {
+            self.discard_silences();
+        }
+        self.own_end = Some(ended);
+    }
+
     /// This node could not have heard anything, so it cannot tell how long the outages were.
     pub(super) fn handle_local_pause(&mut self) {
-        for link in &mut self.0 {
+        self.discard_silences();
+    }
+
+    fn discard_silences(&mut self) {
+        for link in &mut self.links {
             link.detector.discard_silence();
         }
     }

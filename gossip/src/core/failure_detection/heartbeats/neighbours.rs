@@ -87,6 +87,7 @@ impl Detection {
         for peer in previous.peers.iter() {
             self.former_links.keep(peer, ended);
         }
+        self.former_links.note_own_end(ended);
     }
 
     /// Applies a newer record of the same incarnation.
