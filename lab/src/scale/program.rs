@@ -19,8 +19,8 @@ use gossip_sim::scale::watch::Watch;
 ///
 /// The nodes run the real core of `gossip`, on a calm simulated network and on virtual time, so the
 /// figures do not depend on the machine. Writes scale.csv (all figures) and summary.md (tables)
-/// into --out. Both files are rewritten after each measurement, so an
-/// interrupted run keeps what it has measured.
+/// into --out. Both files are rewritten after each measurement, so an interrupted run keeps what it
+/// has measured.
 ///
 /// On one core, 1,000 nodes take about 15 seconds, 10,000 nodes 2 to 6 minutes and 3 GB of memory,
 /// and 100,000 nodes 14 minutes and 8 GB. --bootstrap, --halves and --rack are more expensive,

@@ -2,8 +2,8 @@
 //!
 //! The input is outcomes, the output is files in one directory: summary.md, claims.csv, figures.csv
 //! and verdicts.csv for the run; for each scenario played, its lines (gzip) and a timeline (SVG);
-//! and for the scenario `frontier`, a chart that compares the systems. No file
-//! contains a path of this machine.
+//! and for the scenario `frontier`, a chart that compares the systems. No file contains a path of
+//! this machine.
 
 mod csv;
 mod figures;
