@@ -142,6 +142,17 @@ fn thirty_nodes_recover_with_three_times_their_idle_need() {
     assert_recovers(30, false, &Bottleneck::USUAL, &[Trigger::Partition, Trigger::Crash]);
 }
 
+/// Nodes that end their overloads too early start link tests, which overload the others again.
+#[test]
+fn fifty_nodes_with_a_limited_packet_rate_do_not_relapse() {
+    for seed in 1..=3 {
+        let cluster = IdleCluster::new(Shape { nodes: 50, voters: 0, economy: false, seed });
+        for trigger in [Trigger::Partition, Trigger::Crash] {
+            assert_eq!(cluster.recovery(Bottleneck::Packets, 3.0, trigger).check(), Ok(()));
+        }
+    }
+}
+
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn other_clusters_recover_with_three_times_their_idle_need() {

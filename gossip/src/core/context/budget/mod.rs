@@ -65,6 +65,8 @@ const RATE_GROWTH: f64 = 1.05;
 const CALM_INTERVALS: u32 = 30;
 /// The same for one that a single stall of the link explains.
 const CALM_AFTER_STALL_INTERVALS: u32 = 5;
+/// A stall explains no overload that lasts longer.
+const STALL_INTERVALS_MAX: u32 = 30;
 /// The burst of urgent work in an overload, in intervals of idle traffic: enough for one crash.
 const URGENT_BURST_INTERVALS: f64 = 8.0;
 /// What the sweep gets on top of its share. It grows with the cluster, and only voters sweep.
@@ -94,11 +96,10 @@ pub(crate) struct Budget {
     alarm: Alarm,
     evidence: f64,
     overload: Option<Overload>,
-    /// Whether that is neither a trial nor a relapse.
-    may_be_stall: bool,
     /// Counted down in intervals.
     sweeps_for: u32,
     slow_for: u32,
+    may_be_stall_for: u32,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -230,6 +231,7 @@ impl Budget {
             self.congestion.learn_usual_loss();
         }
         let level = self.congestion.tick(trouble.is_starved);
+        self.may_be_stall_for = self.may_be_stall_for.saturating_sub(1);
         match self.overload {
             Some(overload) => self.overload = self.continued(overload, level),
             None => self.look_for_overload(level),
@@ -249,7 +251,8 @@ impl Budget {
         }
         self.alarm.note_excess(self.excess > 0.0);
         if self.evidence >= EVIDENCE_NEEDED && self.alarm.allows_overload() {
-            self.may_be_stall = self.alarm.is_raised() && self.slow_for == 0;
+            let is_trial_or_relapse = !self.alarm.is_raised() || self.slow_for > 0;
+            self.may_be_stall_for = if is_trial_or_relapse { 0 } else { STALL_INTERVALS_MAX };
             self.alarm.on_overload();
             self.evidence = 0.0;
             self.overload = Some(self.congested());
@@ -273,7 +276,7 @@ impl Budget {
         } else {
             overload.calm_for += 1;
         }
-        let was_stall = self.may_be_stall && !self.alarm.is_raised();
+        let was_stall = self.may_be_stall_for > 0 && !self.alarm.is_raised();
         let needed = if was_stall { CALM_AFTER_STALL_INTERVALS } else { CALM_INTERVALS };
         (overload.calm_for < needed).then_some(overload)
     }
