@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use gossip::Metadata;
+use gossip_sim::invariants::pools::pools_are_exact;
 use gossip_sim::network::Rule;
 use gossip_sim::world::World;
 
@@ -62,5 +63,21 @@ fn a_slow_machine_is_not_flapping() {
         for stall_ms in [350, 400, 600] {
             assert!(!flaps(world.clone(), Outage::Pause, 80, stall_ms, 25), "{voters}, {stall_ms}");
         }
+    }
+}
+
+/// Its second stall is longer than the first excuses. It never sends two punctual heartbeats.
+#[test]
+fn a_slow_machine_that_was_suspected_twice_regains_trust() {
+    for seed in 1..=3 {
+        let mut world = default_cluster(10, 3, seed);
+        let voter = 2;
+        for stall_ms in [300, 450, 400, 400, 400, 400] {
+            world.pause(voter);
+            world.run_for(Duration::from_millis(stall_ms));
+            world.unpause(voter);
+            world.run_for(Duration::from_millis(30));
+        }
+        assert_eq!(pools_are_exact(&world), Ok(()), "seed {seed}");
     }
 }

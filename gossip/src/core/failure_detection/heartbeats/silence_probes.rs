@@ -44,8 +44,7 @@ fn with_margin(round_trip: Duration, interval: Duration) -> Duration {
 pub(super) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
     match peer.opinion() {
         Opinion::Trust => peer.silence.reaches(interval + read_delay_max(interval) / 4),
-        // Lateness resets the peer's recovery. With the tighter limit, a peer on a busy host would
-        // hardly ever regain trust.
+        // The reply of a doubted peer is not urgent.
         _ => missed_at(peer, interval),
     }
 }

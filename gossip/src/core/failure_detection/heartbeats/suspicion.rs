@@ -129,7 +129,7 @@ impl Detection {
             self.form_opinion(cx, at, Opinion::Unsure);
         }
 
-        let peer = &mut self.peers[at];
+        let peer = &self.peers[at];
         let limit = peer.silence.reaches(cx.config.silence_max);
         if cx.budget.is_overloaded() {
             let missed = (1 + OVERLOAD_HEARTBEATS * peer.rate.peer_period()) * interval;
@@ -151,8 +151,12 @@ impl Detection {
         if !needs_probe && !misses_heartbeat {
             return Duration::MAX;
         }
-        peer.judgement.interrupt_recovery(now);
+        // A slow machine is always late. What is excused in a trusted peer must not keep it doubted.
+        if now >= self.overdue_at(cx, peer, &peer.silence.detector).min(limit) {
+            self.peers[at].judgement.interrupt_recovery(now);
+        }
 
+        let peer = &self.peers[at];
         let next_probe = if !needs_probe {
             // A peer that has just replied is late again an interval later.
             peer.silence.detector.deadline(LATE_PHI)

@@ -241,7 +241,9 @@ fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
     let mut observer = Observer::of(2..=5);
     (1..300).for_each(|seq| observer.pass(seq, 2..=5));
     let at = observer.detection.peers.position(identity(5).instance_id()).expect("a peer");
-    for (late, is_recovering) in [(INTERVAL / 5, true), (INTERVAL * 3 / 5, false)] {
+    for (late, is_recovering) in
+        [(INTERVAL / 5, true), (INTERVAL * 3 / 5, true), (60 * INTERVAL, false)]
+    {
         let (mut cx, mut detection) = (observer.cx.clone(), observer.detection.clone());
         let judgement = &mut detection.peers[at].judgement;
         judgement.change(Opinion::Suspect, 5.0, cx.now.boot, INTERVAL);

@@ -192,7 +192,7 @@ impl Judgement {
         self.recovery_beats >= 1 << doublings
     }
 
-    /// Starts the recovery over, because the peer is late again.
+    /// Starts the recovery over, because the peer is overdue again.
     pub(crate) fn interrupt_recovery(&mut self, now: Duration) {
         if self.is_recovering() && self.opinion == Opinion::Suspect {
             // The peer was heard again, but did not regain trust. This is a new suspicion, though
