@@ -221,3 +221,11 @@ fn the_traffic_under_heavy_loss_is_bounded() {
         assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
     }
 }
+
+/// The rate limiters drop bursts of probes but hardly any heartbeat, so few nodes see congestion.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn link_tests_behind_a_rate_limiter_end() {
+    let cluster = IdleCluster::new(Shape { nodes: 200, voters: 0, economy: true, seed: 1 });
+    assert_eq!(cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Crash).check(), Ok(()));
+}

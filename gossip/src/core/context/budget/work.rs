@@ -50,8 +50,8 @@ impl Work {
         }
     }
 
-    /// Whether it probes all members on a schedule on which its results depend. Only an overload
-    /// postpones it.
+    /// Whether it probes all members on a schedule on which its results depend. Outside an overload
+    /// it carries no debt into the next interval.
     pub(super) fn has_own_pace(self) -> bool {
         matches!(self, Self::Sweep | Self::LinkTests)
     }
