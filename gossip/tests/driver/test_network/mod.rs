@@ -4,6 +4,7 @@ mod mistakes;
 mod planted_bugs;
 mod repeatability;
 mod schedules;
+mod server;
 mod service;
 mod sockets;
 mod stream_quirks;

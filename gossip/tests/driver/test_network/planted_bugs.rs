@@ -1,11 +1,13 @@
 //! The search finds each bug of the [service](super::service), and none where there is none.
+//! `gossip-shards` runs these tests with a server of its own.
 
 use std::cell::Cell;
 use std::time::Duration;
 
-use gossip::testing::{Failure, search};
+use gossip::testing::{Failure, FaultKind, Network, Outcome, search};
 
-use super::service::{Bug, check, explore};
+use super::server::{SEARCHES, TestedServer};
+use super::service::{Bug, check};
 
 /// Each bug, with a part of the message that shows it.
 const BUGS: [(Bug, &str); 5] = [
@@ -15,6 +17,12 @@ const BUGS: [(Bug, &str); 5] = [
     (Bug::ForwardingWithoutTimeout, "no answer to"),
     (Bug::EarlyAcknowledgement, "is lost"),
 ];
+
+/// Checks the service under the default search.
+async fn explore(network: &Network, bug: Option<Bug>) -> Outcome {
+    let faults = network.explore(FaultKind::ALL, Duration::from_secs(30));
+    check::<TestedServer>(network, bug, faults).await
+}
 
 /// Finds a bug within twenty seeds, and checks that the faults of the report repeat it.
 async fn find((bug, symptom): (Bug, &str), first_seed: u64) -> Failure {
@@ -26,7 +34,7 @@ async fn find((bug, symptom): (Bug, &str), first_seed: u64) -> Failure {
 
     let repeated = search([failure.seed], async |network| {
         let faults = network.play(Duration::from_secs(30), failure.faults.clone());
-        check(network, Some(bug), faults).await
+        check::<TestedServer>(network, Some(bug), faults).await
     });
     assert_eq!(repeated.await.expect_err("it fails again").timeline, failure.timeline);
     failure
@@ -74,7 +82,7 @@ async fn the_correct_service_passes() -> Result<(), Failure> {
 async fn each_bug_is_found_within_twenty_seeds_from_any_first_one() {
     for bug in BUGS {
         let (mut seeds, mut faults) = (Vec::new(), Vec::new());
-        for first_seed in (0..20).map(|round| 1000 * round) {
+        for first_seed in (0..SEARCHES).map(|round| 1000 * round) {
             let failure = find(bug, first_seed).await;
             seeds.push(failure.seed - first_seed + 1);
             faults.push(failure.faults.len());

@@ -1,25 +1,24 @@
-//! A small replicated service, with bugs that can be switched on.
+//! A small service, with bugs that can be switched on. The tests of `gossip-shards` use it too.
 //!
-//! Clients send numbered requests to any of three servers. A server forwards them to the leader,
-//! which holds a lease and appends each request to a log on a storage host. Every message is a line
-//! on a stream.
+//! Clients send numbered requests to any of three servers. A server forwards each to the owner of
+//! its log, which appends it to that log on a storage host. Every message is a line on a stream.
+//! A [`Server`] decides who owns a log.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::pin::pin;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use gossip::Lease;
-use gossip::lease::HolderWatch;
-use gossip::testing::{FaultKind, Host, Network, Outcome, TcpStream};
+use gossip::Node;
+use gossip::testing::{Host, Network, Outcome, TcpStream};
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{sleep, timeout};
 
 const SERVERS: [&str; 3] = ["n1", "n2", "n3"];
 const PORT: u16 = 80;
-/// For how long a server waits for the leader, and the leader for the storage.
+/// For how long a server waits for the owner, and the owner for the storage.
 const TIMEOUT: Duration = Duration::from_millis(500);
 /// The service promises an answer within this time of the server's, if only "busy".
 const ANSWER_SECONDS_MAX: u32 = 4;
@@ -28,37 +27,57 @@ const ANSWER_SECONDS_MAX: u32 = 4;
 pub(super) enum Bug {
     /// The storage ignores the tokens.
     NoFencing,
-    /// A new leader reads the log, and presents its token only with its first write.
+    /// A new owner reads the log, and presents its token only with its first write.
     ReadBeforeFence,
-    /// The leader appends a request that the client has repeated.
+    /// The owner appends a request that the client has repeated.
     NoDeduplication,
-    /// A server waits for the leader for as long as it takes.
+    /// A server waits for the owner for as long as it takes.
     ForwardingWithoutTimeout,
-    /// The leader answers first, and then writes.
+    /// The owner answers first, and then writes.
     EarlyAcknowledgement,
 }
 
 /// What survives crashes: the storage's disk, and what the clients were told.
 #[derive(Default)]
 struct Durable {
-    fence: u64,
-    log: Vec<u64>,
+    logs: BTreeMap<u64, Stored>,
     last_request: u64,
     acknowledged: Vec<u64>,
 }
 
+#[derive(Default)]
+struct Stored {
+    fence: u64,
+    log: Vec<u64>,
+}
+
+/// How the servers agree on the owners of the logs.
+pub(super) trait Server {
+    /// Whether the faults wait until a first request is acknowledged.
+    const STARTS_WITHOUT_FAULTS: bool;
+
+    fn run(service: Service, node: Node) -> impl Future<Output = Outcome> + Send + 'static;
+}
+
+/// The service on one host.
 #[derive(Clone)]
-struct Service {
-    host: Host,
+pub(super) struct Service {
+    pub(super) host: Host,
     bug: Option<Bug>,
     durable: Arc<Mutex<Durable>>,
 }
 
-/// A request for the leader's task, and the channel for its success.
-type Job = (u64, oneshot::Sender<()>);
+/// A request for the owner's task, and the channel for its success.
+pub(super) type Job = (u64, oneshot::Sender<()>);
 
-/// Runs the service while `faults` are played, and checks its log.
-pub(super) async fn check(
+/// Where a server sends a request.
+pub(super) enum Owner {
+    Local(mpsc::Sender<Job>),
+    Remote(String),
+}
+
+/// Runs the service while `faults` are played, and checks its logs.
+pub(super) async fn check<S: Server + 'static>(
     network: &Network,
     bug: Option<Bug>,
     faults: impl Future<Output = ()>,
@@ -66,16 +85,20 @@ pub(super) async fn check(
     let durable = Arc::new(Mutex::new(Durable::default()));
     for name in SERVERS.into_iter().chain(["storage", "client1", "client2"]) {
         let service = Service { host: network.host(name), bug, durable: durable.clone() };
-        network.host(name).run(move |_| service.clone().run());
+        network.host(name).run(move |_| service.clone().run::<S>());
+    }
+    let acknowledged = || durable.lock().expect("not poisoned").acknowledged.clone();
+    while S::STARTS_WITHOUT_FAULTS && acknowledged().is_empty() {
+        sleep(Duration::from_millis(100)).await;
     }
     faults.await;
 
-    let acknowledged = || durable.lock().expect("not poisoned").acknowledged.clone();
     let before = acknowledged().len();
-    while acknowledged().len() < before + 5 {
+    while acknowledged().len() < before + 16 {
         sleep(Duration::from_millis(100)).await;
     }
-    let log = durable.lock().expect("not poisoned").log.clone();
+    let log: Vec<u64> =
+        durable.lock().expect("not poisoned").logs.values().flat_map(|it| it.log.clone()).collect();
     for request in acknowledged() {
         match log.iter().filter(|&&logged| logged == request).count() {
             0 => return Err(format!("request {request} is lost").into()),
@@ -86,16 +109,14 @@ pub(super) async fn check(
     Ok(())
 }
 
-/// The same with the default search.
-pub(super) async fn explore(network: &Network, bug: Option<Bug>) -> Outcome {
-    check(network, bug, network.explore(FaultKind::ALL, Duration::from_secs(30))).await
-}
-
 impl Service {
-    async fn run(self) -> Outcome {
+    async fn run<S: Server>(self) -> Outcome {
         match self.host.name() {
             "storage" => self.store().await,
-            name if SERVERS.contains(&name) => self.serve().await,
+            name if SERVERS.contains(&name) => {
+                let node = self.host.builder().voters(SERVERS).data_dir("data").start().await?;
+                S::run(self, node).await
+            }
             _ => self.send_requests().await,
         }
     }
@@ -131,12 +152,12 @@ impl Service {
     async fn store(self) -> Outcome {
         let mut listener = self.host.tcp_listen(PORT)?;
         loop {
-            let mut leader = Connection(BufReader::new(listener.accept().await?.0));
+            let mut owner = Connection(BufReader::new(listener.accept().await?.0));
             let this = self.clone();
             self.host.spawn(async move {
-                while let Ok(request) = leader.receive().await {
+                while let Ok(request) = owner.receive().await {
                     let answer = this.apply(&request)?;
-                    _ = leader.send(&answer).await;
+                    _ = owner.send(&answer).await;
                 }
                 Ok(())
             });
@@ -144,8 +165,10 @@ impl Service {
     }
 
     fn apply(&self, request: &str) -> Result<String, String> {
-        let mut disk = self.durable();
         let numbers = numbers(request);
+        let (&log, numbers) = numbers.split_first().ok_or("a request names no log")?;
+        let mut durable = self.durable();
+        let disk = durable.logs.entry(log).or_default();
         if let Some(&token) = numbers.first() {
             if token < disk.fence && self.bug != Some(Bug::NoFencing) {
                 return Ok("fenced".to_owned());
@@ -165,28 +188,18 @@ impl Service {
 
 /// A server.
 impl Service {
-    async fn serve(self) -> Outcome {
-        let node = self.host.builder().voters(SERVERS).data_dir("data").start().await?;
-        let (jobs, mut queue) = mpsc::channel(16);
-        self.host.spawn(self.clone().accept(node.watch_holder("leader").await?, jobs));
-        loop {
-            let lease = node.acquire("leader").await?;
-            if let Err(error) = self.lead(&lease, &mut queue).await {
-                self.host.note(format_args!("steps down: {error}"));
-                sleep(Duration::from_millis(100)).await;
-            }
-        }
-    }
-
-    async fn accept(self, leader: HolderWatch, jobs: mpsc::Sender<Job>) -> Outcome {
+    pub(super) async fn accept(
+        self,
+        owner_of: impl Fn(u64) -> Option<Owner> + Send + Sync + 'static,
+    ) -> Outcome {
+        let owner_of = Arc::new(owner_of);
         let mut listener = self.host.tcp_listen(PORT)?;
         loop {
             let mut client = Connection(BufReader::new(listener.accept().await?.0));
-            let leader = leader.current().map(|holder| holder.id().to_string());
-            let (this, jobs) = (self.clone(), jobs.clone());
+            let (this, owner_of) = (self.clone(), owner_of.clone());
             self.host.spawn(async move {
                 let Ok(request) = client.receive().await else { return Ok(()) };
-                let mut work = pin!(this.handle(&request, leader, &jobs));
+                let mut work = pin!(this.handle(&request, &*owner_of));
                 // Counting seconds leaves out the pauses of this host.
                 for _ in 0..ANSWER_SECONDS_MAX {
                     if let Ok(is_done) = timeout(Duration::from_secs(1), &mut work).await {
@@ -199,53 +212,58 @@ impl Service {
         }
     }
 
-    async fn handle(
-        &self,
-        request: &str,
-        leader: Option<String>,
-        jobs: &mpsc::Sender<Job>,
-    ) -> bool {
-        let (Some(leader), [number]) = (leader, &numbers(request)[..]) else { return false };
-        if leader == self.host.name() {
-            let (done, is_done) = oneshot::channel();
-            return jobs.try_send((*number, done)).is_ok()
-                && timeout(TIMEOUT, is_done).await == Ok(Ok(()));
-        }
-        if request.starts_with("forwarded") {
-            return false;
-        }
+    async fn handle(&self, request: &str, owner_of: impl Fn(u64) -> Option<Owner>) -> bool {
+        let [number] = numbers(request)[..] else { return false };
+        let owner = match owner_of(number) {
+            Some(Owner::Local(jobs)) => {
+                let (done, is_done) = oneshot::channel();
+                return jobs.try_send((number, done)).is_ok()
+                    && timeout(TIMEOUT, is_done).await == Ok(Ok(()));
+            }
+            Some(Owner::Remote(owner)) if !request.starts_with("forwarded") => owner,
+            _ => return false,
+        };
         let limit =
             if self.bug == Some(Bug::ForwardingWithoutTimeout) { Duration::MAX } else { TIMEOUT };
-        let answer = timeout(limit, self.call(&leader, format!("forwarded {number}"))).await;
+        let answer = timeout(limit, self.call(&owner, format!("forwarded {number}"))).await;
         matches!(answer, Ok(Ok(answer)) if answer == "ok")
     }
 
-    async fn lead(&self, lease: &Lease, queue: &mut mpsc::Receiver<Job>) -> Outcome {
-        let token = lease.token();
+    /// Reads a log, as its new owner.
+    pub(super) async fn open(&self, log: usize, token: u64) -> io::Result<Writer> {
         let mut storage = timeout(TIMEOUT, Connection::open(&self.host, "storage")).await??;
         let read = match self.bug {
-            Some(Bug::ReadBeforeFence) => "read".to_owned(),
-            _ => format!("read {token}"),
+            Some(Bug::ReadBeforeFence) => format!("read {log}"),
+            _ => format!("read {log} {token}"),
         };
-        let log = numbers(&storage.expect_ok(&read).await?);
-        let (mut length, mut logged) = (log.len(), BTreeSet::from_iter(log));
-        loop {
-            let (request, done) = tokio::select! {
-                biased;
-                expired = lease.expired() => return Err(expired.into()),
-                job = queue.recv() => job.ok_or("no more jobs")?,
-            };
-            let mut done = Some(done);
-            if logged.insert(request) || self.bug == Some(Bug::NoDeduplication) {
-                if self.bug == Some(Bug::EarlyAcknowledgement) {
-                    _ = done.take().map(|done| done.send(()));
-                }
-                let write = format!("append {} {length} {request}", lease.check()?.token());
-                storage.expect_ok(&write).await?;
-                length += 1;
+        let entries = numbers(&storage.expect_ok(&read).await?);
+        let (length, logged) = (entries.len(), BTreeSet::from_iter(entries));
+        Ok(Writer { storage, bug: self.bug, log, length, logged })
+    }
+}
+
+/// An owner's end of a log.
+pub(super) struct Writer {
+    storage: Connection,
+    bug: Option<Bug>,
+    log: usize,
+    length: usize,
+    logged: BTreeSet<u64>,
+}
+
+impl Writer {
+    pub(super) async fn append(&mut self, (request, done): Job, token: u64) -> io::Result<()> {
+        let mut done = Some(done);
+        if self.logged.insert(request) || self.bug == Some(Bug::NoDeduplication) {
+            if self.bug == Some(Bug::EarlyAcknowledgement) {
+                _ = done.take().map(|done| done.send(()));
             }
-            _ = done.map(|done| done.send(()));
+            let write = format!("append {} {token} {} {request}", self.log, self.length);
+            self.storage.expect_ok(&write).await?;
+            self.length += 1;
         }
+        _ = done.map(|done| done.send(()));
+        Ok(())
     }
 }
 
