@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::process::{Process, soon};
+
 /// Far longer than anything here takes, even on a busy machine.
 const SOON: &str = "60s";
 
@@ -25,10 +27,30 @@ pub(crate) fn gossipd() -> Command {
     command
 }
 
+/// The same, for a command to the agent at this socket.
+pub(crate) fn gossipd_at(socket: &Path) -> Command {
+    let mut command = gossipd();
+    command.arg("--socket").arg(socket);
+    command
+}
+
+/// Waits until the agent at this socket knows of voters.
+pub(crate) async fn founded(socket: &Path) {
+    let has_lease_length = async || {
+        let mut stream = UnixStream::connect(socket).ok()?;
+        stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a time");
+        stream.write_all(b"GET /v1/leases HTTP/1.0\r\nHost: localhost\r\n\r\n").expect("it reads");
+        let answer = std::io::read_to_string(stream).expect("it answers");
+        body(&answer)["length"].as_f64()
+    };
+    soon("the founding", has_lease_length).await;
+}
+
 /// A running agent. It is killed when this is dropped.
 pub(crate) struct Agent {
-    pub(crate) process: Child,
+    pub(crate) process: Process,
     pub(crate) socket: PathBuf,
+    run: Command,
     dir: TempDir,
 }
 
@@ -43,10 +65,34 @@ impl Agent {
     pub(crate) fn launch(name: &str, seed: Option<&Self>, more: &[&str]) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let socket = dir.path().join("api.sock");
-        let process = Self::command_to_run(dir.path(), name, seed, more)
-            .spawn()
-            .expect("gossipd can be started");
-        Self { process, socket, dir }
+        let mut run = Self::command_to_run(dir.path(), name, seed, more);
+        Self { process: Process::spawn(&mut run), socket, run, dir }
+    }
+
+    /// Starts the only voter of a cluster, and waits until it can grant leases.
+    pub(crate) async fn only_voter(lease_length: &str) -> Self {
+        let agent = Self::launch("n1", None, &["--voters", "n1", "--lease-length", lease_length]);
+        founded(&agent.socket).await;
+        agent
+    }
+
+    /// The same with another program. Later processes run today's.
+    pub(crate) async fn only_voter_of(program: &Path, lease_length: &str) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let socket = dir.path().join("api.sock");
+        let options = ["--voters", "n1", "--lease-length", lease_length];
+        let run = Self::command_to_run(dir.path(), "n1", None, &options);
+        let process =
+            Process::spawn(Command::new(program).args(run.get_args()).stderr(Stdio::null()));
+        founded(&socket).await;
+        Self { process, socket, run, dir }
+    }
+
+    /// Starts a voter again once it has ended.
+    pub(crate) async fn start_again(&mut self) {
+        self.process.end().await;
+        self.process = Process::spawn(&mut self.run);
+        founded(&self.socket).await;
     }
 
     pub(crate) fn command_to_run(
@@ -55,8 +101,7 @@ impl Agent {
         seed: Option<&Self>,
         more: &[&str],
     ) -> Command {
-        let mut run = gossipd();
-        run.arg("--socket").arg(dir.join("api.sock"));
+        let mut run = gossipd_at(&dir.join("api.sock"));
         run.args(["run", "--cluster", "test", "--bind", "127.0.0.1:0", "--name", name]);
         if !more.contains(&"--store") {
             run.arg("--data").arg(dir.join("data"));
@@ -74,17 +119,14 @@ impl Agent {
     }
 
     pub(crate) fn kill(&mut self) {
-        // It may have ended by itself.
-        _ = self.process.kill();
-        _ = self.process.wait();
+        self.process.kill();
     }
 
     /// Kills the agent, and starts it with the same directory and no seed.
     pub(crate) fn restart(&mut self, name: &str, more: &[&str]) {
         self.kill();
-        self.process = Self::command_to_run(self.dir(), name, None, more)
-            .spawn()
-            .expect("gossipd can be started");
+        self.run = Self::command_to_run(self.dir(), name, None, more);
+        self.process = Process::spawn(&mut self.run);
         self.ask(&["wait", "ready", "--timeout", SOON]);
     }
 
@@ -121,9 +163,14 @@ impl Agent {
     }
 
     pub(crate) fn command(&self, args: &[&str]) -> Command {
-        let mut command = gossipd();
-        command.arg("--socket").arg(&self.socket).args(args);
+        let mut command = gossipd_at(&self.socket);
+        command.args(args);
         command
+    }
+
+    /// `gossipd lease …`
+    pub(crate) fn lease(&self, args: &[&str]) -> Command {
+        self.command(&[&["lease"], args].concat())
     }
 
     pub(crate) fn run(&self, args: &[&str]) -> Output {
@@ -167,7 +214,7 @@ impl Agent {
 
     /// The id of the process.
     pub(crate) fn pid(&self) -> u32 {
-        self.process.id()
+        self.process.0.id()
     }
 
     /// What the agent answers to a GET that has to succeed.
@@ -225,10 +272,4 @@ pub(crate) fn lines_of(process: &mut Child) -> impl Iterator<Item = String> + us
 pub(crate) fn body(answer: &str) -> Value {
     let (_, body) = answer.split_once("\r\n\r\n").unwrap_or_else(|| panic!("no body: {answer}"));
     serde_json::from_str(body).unwrap_or_else(|error| panic!("{error}: {answer}"))
-}
-
-impl Drop for Agent {
-    fn drop(&mut self) {
-        self.kill();
-    }
 }

@@ -52,16 +52,16 @@ fn three_agents_are_asked_changed_and_left() {
 
     // A service manager, and a person.
     assert_eq!(n3.ask(&["leave"]), "n3 has left\n");
-    assert!(n3.process.wait().expect("it ends").success());
+    assert!(n3.process.0.wait().expect("it ends").success());
     n1.ask(&["wait", "gone", "n3", "--timeout", "60s"]);
     // Its leave message may arrive before the decision.
     assert!(lines.any(|line| line.contains("n3, incarnation 1: left (view")));
     assert!(n1.ask(&["why", "n3"]).starts_with("n3 is left, as the voters have decided in view"));
-    let pid = rustix::process::Pid::from_child(&n1.process);
+    let pid = n1.process.pid();
     rustix::process::kill_process(pid, rustix::process::Signal::HUP).expect("it runs");
     n1.ask(&["members"]);
     rustix::process::kill_process(pid, rustix::process::Signal::TERM).expect("it runs");
-    assert!(n1.process.wait().expect("it ends").success());
+    assert!(n1.process.0.wait().expect("it ends").success());
     assert!(!n1.socket.exists());
     assert!(lines.last().is_some_and(|line| line.ends_with("this node has stopped: left")));
     assert!(watch.wait().expect("it ends").success());

@@ -5,7 +5,7 @@ use std::io::{Read as _, Write as _};
 use std::os::unix::net::UnixListener;
 use std::time::{Duration, Instant};
 
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Signal, kill_process};
 
 use crate::agents::{Agent, gossipd};
 
@@ -21,7 +21,7 @@ fn a_timeout_of_zero_checks_once() {
 #[test]
 fn commands_end_although_the_agent_hangs() {
     let agent = Agent::start("n1", None, &[]);
-    kill_process(Pid::from_child(&agent.process), Signal::STOP).expect("the agent runs");
+    kill_process(agent.process.pid(), Signal::STOP).expect("the agent runs");
     std::thread::scope(|scope| {
         for (args, status, seconds) in
             [(&["wait", "ready", "--timeout", "1s"][..], 75, 1..6), (&["members"], 69, 10..20)]

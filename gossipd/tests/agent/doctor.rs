@@ -110,7 +110,7 @@ fn send_errors_reach_the_counters_the_metrics_and_the_doctor() {
 #[cfg(target_os = "linux")]
 #[test]
 fn voters_without_file_descriptors_are_named_and_recover() {
-    use rustix::process::{Pid, Resource, Rlimit, getrlimit, prlimit};
+    use rustix::process::{Resource, Rlimit, getrlimit, prlimit};
 
     use crate::agents::eventually;
 
@@ -118,7 +118,7 @@ fn voters_without_file_descriptors_are_named_and_recover() {
     let usual = getrlimit(Resource::Nofile);
     let set_limits = |limit| {
         for agent in [&first, &second] {
-            prlimit(Some(Pid::from_child(&agent.process)), Resource::Nofile, limit).expect("ours");
+            prlimit(Some(agent.process.pid()), Resource::Nofile, limit).expect("ours");
         }
     };
     set_limits(Rlimit { current: Some(3), ..usual });

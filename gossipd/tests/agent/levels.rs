@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gossip::testing::{Network, Outcome};
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Signal, kill_process};
 use serde_json::Value;
 use tokio::time::{sleep, timeout};
 
@@ -77,7 +77,7 @@ fn the_level_of_a_silent_member_passes_the_threshold() {
         let member = listed(&n1, "n2");
         member["phi"] == 0.0 && member["timeout"].as_f64() < Some(2.0)
     });
-    kill_process(Pid::from_child(&n2.process), Signal::STOP).expect("it runs");
+    kill_process(n2.process.pid(), Signal::STOP).expect("it runs");
     eventually("the level is high", || listed(&n1, "n2")["phi"].as_f64() >= Some(5.0));
     assert!(samples(&scrape(&n1), PHI)["n2"] >= 5.0);
 }

@@ -3,7 +3,7 @@
 use gossip::Node;
 use gossip::faults::{Direction, Fault, LinkFaults};
 
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Signal, kill_process};
 
 use crate::agents::{Agent, eventually};
 
@@ -39,7 +39,7 @@ fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
     let second = Agent::start("second", Some(&first), &[]);
     let frozen = Agent::start("frozen", Some(&first), &["--meta", "role=db"]);
     let pool_size = |agent: &Agent| agent.json(&["pool"])["members"].as_array().map(Vec::len);
-    let signal = |signal| kill_process(Pid::from_child(&frozen.process), signal).expect("it runs");
+    let signal = |signal| kill_process(frozen.process.pid(), signal).expect("it runs");
     let heartbeats = || {
         let text = frozen.send(b"GET /metrics HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n");
         let count = text.lines().find_map(|line| line.strip_prefix("gossip_heartbeats_total "));

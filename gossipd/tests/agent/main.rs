@@ -21,6 +21,7 @@ mod openapi;
 mod openapi_schemas;
 mod page;
 mod pool;
+mod process;
 mod proxies;
 mod recipes;
 mod released;

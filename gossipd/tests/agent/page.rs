@@ -7,7 +7,7 @@ use browser::Browser;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, Node};
 
-use crate::leases::process::Process;
+use crate::process::Process;
 
 #[tokio::test]
 async fn a_new_visitor_of_the_page_sees_earlier_events() {

@@ -1,7 +1,7 @@
 //! The system's resolver, in a network namespace that has no name server.
 
 use crate::agents::lines_of;
-use crate::leases::process::{Process, unshare};
+use crate::process::{Process, unshare};
 
 #[test]
 fn the_log_has_the_resolvers_error_for_a_seed() {

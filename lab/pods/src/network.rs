@@ -5,31 +5,22 @@ use std::process::Command;
 use std::sync::atomic::{AtomicU16, Ordering};
 
 use anyhow::Result;
+use fleet::netns::{Bridge, ip, set_address};
 use servers::output;
 
 /// The addresses of the control planes.
 pub(crate) const SERVERS: [Ipv4Addr; 2] =
     [Ipv4Addr::new(10, 77, 0, 1), Ipv4Addr::new(10, 77, 0, 2)];
 
-fn ip(commands: &str) -> Result<()> {
-    output(Command::new("ip").args(["-batch", "-"]), commands).map(drop)
-}
+const BRIDGE: Bridge<'_> = Bridge { namespace: None };
 
 /// Call it only in private network and mount namespaces.
 pub(crate) fn create_bridge() -> Result<()> {
     // `ip netns` keeps its files there.
     output(Command::new("mount").args(["-n", "-t", "tmpfs", "tmpfs", "/run"]), "")?;
-    let [first, second] = SERVERS;
-    // Without an address of its own, a bridge takes that of a port, and changes it when the port
-    // goes.
-    let commands = format!(
-        "link set lo up
-         link add name br0 address 02:00:00:00:00:01 type bridge
-         addr add {first}/16 dev br0
-         addr add {second}/16 dev br0
-         link set br0 up\n"
-    );
-    ip(&commands)
+    BRIDGE.create()?;
+    ip(None, "link set lo up\n")?;
+    SERVERS.iter().try_for_each(|addr| ip(None, &format!("addr add {addr}/16 dev br0\n")))
 }
 
 /// A network namespace with an address that no other has had.
@@ -46,25 +37,9 @@ impl Host {
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         let [high, low] = number.to_be_bytes();
         let (name, addr) = (format!("pod{number}"), Ipv4Addr::new(10, 77, high, low));
-        let outside = format!(
-            "netns add {name}
-             link add name {name} type veth peer name eth0 netns {name}
-             link set {name} addrgenmode none
-             link set {name} master br0 up\n"
-        );
-        ip(&outside)?;
-        let inside = format!(
-            "link set lo up
-             link set eth0 addrgenmode none
-             addr add {addr}/16 dev eth0
-             link set eth0 up\n"
-        );
-        output(
-            Command::new("nsenter")
-                .arg(format!("--net=/run/netns/{name}"))
-                .args(["ip", "-batch", "-"]),
-            &inside,
-        )?;
+        ip(None, &format!("netns add {name}\n"))?;
+        BRIDGE.connect(&name, &name)?;
+        set_address(&name, addr.into())?;
         Ok(Self { name, ip: addr })
     }
 
@@ -75,13 +50,13 @@ impl Host {
 
     /// Drops all packets from and to this host. Its link stays up, so neither side gets an error.
     pub(crate) fn silence(&self) -> Result<()> {
-        ip(&format!("link set {} nomaster\n", self.name))
+        ip(None, &format!("link set {} nomaster\n", self.name))
     }
 }
 
 impl Drop for Host {
     fn drop(&mut self) {
         // At the latest, it goes when this program ends.
-        _ = ip(&format!("netns del {}\n", self.name));
+        _ = ip(None, &format!("netns del {}\n", self.name));
     }
 }

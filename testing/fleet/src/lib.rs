@@ -11,6 +11,7 @@
 
 mod fleet;
 pub mod interrupt;
+pub mod netns;
 mod parent;
 mod process;
 #[cfg(all(test, unix))]

@@ -28,7 +28,7 @@ use net::Net;
 use pod::{PROGRAM, Pod};
 use tempfile::TempDir;
 
-use crate::leases::process::Process;
+use crate::process::Process;
 
 const VOTERS: &str = include_str!("../../../deploy/voters.yaml");
 const SIDECAR: &str = include_str!("../../../deploy/sidecar.yaml");

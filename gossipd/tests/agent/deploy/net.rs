@@ -8,6 +8,8 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicU8, Ordering};
 
+use fleet::netns::{Bridge, ip, set_address};
+
 #[derive(Debug)]
 pub(crate) struct Net {
     /// What the names of the namespaces begin with, if there are any.
@@ -19,9 +21,8 @@ pub(crate) struct Net {
     names: BTreeMap<String, Vec<IpAddr>>,
 }
 
-fn ip(args: &str) {
-    let status = Command::new("ip").args(args.split(' ')).status().expect("iproute2 is installed");
-    assert!(status.success(), "ip {args}: {status}");
+fn add_namespace(name: &str) {
+    ip(None, &format!("netns add {name}\n")).unwrap();
 }
 
 impl Net {
@@ -37,9 +38,9 @@ impl Net {
     /// Network namespaces around a bridge. Needs root.
     pub(crate) fn namespaces() -> Self {
         let prefix = format!("gossipd{}", std::process::id());
-        ip(&format!("netns add {prefix}-sw"));
-        ip(&format!("-n {prefix}-sw link add name br0 type bridge"));
-        ip(&format!("-n {prefix}-sw link set br0 up"));
+        let switch = format!("{prefix}-sw");
+        add_namespace(&switch);
+        Bridge { namespace: Some(&switch) }.create().unwrap();
         Self { prefix: Some(prefix), part: [10, 77, 1], last: 0, names: BTreeMap::new() }
     }
 
@@ -57,16 +58,10 @@ impl Net {
             let (space, switch, port) =
                 (format!("{prefix}-{pod}"), format!("{prefix}-sw"), format!("h{}", self.last));
             if old.is_none() {
-                ip(&format!("netns add {space}"));
-                ip(&format!(
-                    "-n {space} link add name eth0 type veth peer name {port} netns {switch}"
-                ));
-                ip(&format!("-n {switch} link set {port} master br0 up"));
-                ip(&format!("-n {space} link set lo up"));
+                add_namespace(&space);
+                Bridge { namespace: Some(&switch) }.connect(&space, &port).unwrap();
             }
-            ip(&format!("-n {space} addr flush dev eth0"));
-            ip(&format!("-n {space} addr add {addr}/24 dev eth0"));
-            ip(&format!("-n {space} link set eth0 up"));
+            set_address(&space, addr).unwrap();
             self.publish_names();
         }
         addr

@@ -3,14 +3,15 @@
 use std::fs::{self, File};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::Signal;
 
 use crate::deploy::manifest::{Container, Source};
 use crate::deploy::net::Net;
+use crate::process::{Process, signal};
 
 /// How long anything may take, on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(40);
@@ -27,7 +28,7 @@ pub(crate) struct Pod {
     /// The file with the keys, which all share.
     ring: PathBuf,
     addr: Option<IpAddr>,
-    process: Option<Child>,
+    process: Option<Process>,
 }
 
 impl Pod {
@@ -64,7 +65,7 @@ impl Pod {
         let mut command = net.command(&self.name, PROGRAM);
         command.args(&self.container.args).env_clear().envs(self.env(net));
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
-        self.process = Some(command.spawn().unwrap());
+        self.process = Some(Process::spawn(&mut command));
     }
 
     /// The environment, in which paths lead to its volumes.
@@ -161,9 +162,9 @@ impl Pod {
 
     /// Ends it as an engine does, and waits until it has gone.
     pub(crate) fn stop(&mut self) {
-        self.signal(Signal::TERM);
         let (process, until) = (self.process.as_mut().unwrap(), Instant::now() + TIMEOUT);
-        while process.try_wait().unwrap().is_none() {
+        signal(process.pid(), Signal::TERM);
+        while !process.has_ended() {
             assert!(Instant::now() < until, "{} does not end", self.name);
             sleep(Duration::from_millis(20));
         }
@@ -172,24 +173,10 @@ impl Pod {
 
     /// Kills it, as the end of its host does.
     pub(crate) fn kill(&mut self) {
-        self.signal(Signal::KILL);
-        self.process.take().unwrap().wait().unwrap();
-    }
-
-    fn signal(&self, signal: Signal) {
-        let id = self.process.as_ref().expect("it runs").id();
-        kill_process(Pid::from_raw(i32::try_from(id).unwrap()).unwrap(), signal).unwrap();
+        self.process.take().expect("it runs").kill();
     }
 
     fn log(&self) -> String {
         fs::read_to_string(self.dir.join("log")).unwrap_or_default()
-    }
-}
-
-impl Drop for Pod {
-    fn drop(&mut self) {
-        if self.process.is_some() {
-            self.kill();
-        }
     }
 }

@@ -3,9 +3,9 @@
 
 use std::process::{Command, Output};
 
-use crate::leases::cluster::{Agent, soon};
+use crate::agents::Agent;
 use crate::leases::commands::{said, status, text};
-use crate::leases::process::{Process, run};
+use crate::process::{Process, run, soon};
 
 const LENGTHS: [&str; 2] = ["1s", "5s"];
 const AFTER_A_CHECK: &str = "the command has ended after a failed check";
@@ -22,7 +22,7 @@ fn hold(agent: &Agent, options: &[&str], script: &str) -> Command {
     let mut hold = agent.lease(&["hold", "db"]);
     hold.args(options).args(["--", "sh", "-c", &format!("{FUNCTIONS}{script}")]);
     hold.env("GOSSIPD", env!("CARGO_BIN_EXE_gossipd"));
-    hold.env("AGENT", agent.process.0.id().to_string()).current_dir(agent.dir.path());
+    hold.env("AGENT", agent.process.0.id().to_string()).current_dir(agent.dir());
     hold
 }
 
@@ -32,13 +32,14 @@ fn assert_ends(output: &Output, expected: i32, stdout: &str) {
 }
 
 async fn the_leader_of_the_manual_returns_after_a_restart_of_its_agent(length: &'static str) {
-    let mut agent = Agent::with_leases_of(length).await;
+    let mut agent = Agent::only_voter(length).await;
     let script = "while check; do echo $GOSSIP_TOKEN >> tokens; sleep 0.05; done";
     let mut hold = Process::start(&mut hold(&agent, &["--again"], script));
-    let file = agent.dir.path().join("tokens");
+    let file = agent.dir().join("tokens");
     let latest = async || said(&file).await.lines().last().map(str::to_owned);
     let before = latest().await;
-    agent.restart().await;
+    agent.kill();
+    agent.start_again().await;
     soon("the next run", async || {
         assert!(!hold.has_ended());
         (latest().await != before).then_some(())
@@ -59,11 +60,12 @@ async fn a_leader_returns_with_leases_of_five_seconds() {
 #[tokio::test]
 async fn a_check_that_the_next_agent_denies_is_a_loss() {
     // So long that the guard sends no signal.
-    let mut agent = Agent::with_leases_of("600s").await;
+    let mut agent = Agent::only_voter("600s").await;
     let script = "echo > started; while check; do sleep 0.05; done";
     let mut hold = Process::start(&mut hold(&agent, &[], script));
-    said(&agent.dir.path().join("started")).await;
-    agent.restart().await;
+    said(&agent.dir().join("started")).await;
+    agent.kill();
+    agent.start_again().await;
     assert_eq!(hold.end().await, Some(124));
 }
 
@@ -71,7 +73,7 @@ async fn a_check_that_the_next_agent_denies_is_a_loss() {
 async fn a_check_that_finds_no_agent_is_a_loss_whether_or_not_it_waits() {
     for length in LENGTHS {
         for script in ["kill_agent; check_nowhere; exit 0", "kill_agent; while check; do :; done"] {
-            let agent = Agent::with_leases_of(length).await;
+            let agent = Agent::only_voter(length).await;
             assert_ends(&run(&mut hold(&agent, &[], script)), 124, "");
         }
     }
@@ -81,7 +83,7 @@ async fn a_check_that_finds_no_agent_is_a_loss_whether_or_not_it_waits() {
 async fn a_job_that_ends_after_its_agent_keeps_its_status_and_runs_once() {
     for length in LENGTHS {
         for (script, expected) in [("kill_agent; exit 0", 0), ("check; kill_agent; exit 7", 7)] {
-            let agent = Agent::with_leases_of(length).await;
+            let agent = Agent::only_voter(length).await;
             let output = run(&mut hold(&agent, &["--again"], &format!("echo ran; {script}")));
             assert_ends(&output, expected, "ran");
         }
@@ -91,7 +93,7 @@ async fn a_job_that_ends_after_its_agent_keeps_its_status_and_runs_once() {
 #[tokio::test]
 async fn only_the_last_check_of_the_commands_own_grant_counts() {
     for length in LENGTHS {
-        let agent = Agent::with_leases_of(length).await;
+        let agent = Agent::only_voter(length).await;
         for (script, expected) in [
             ("check; check_nowhere", 124),
             ("check_nowhere; check", 7),
@@ -110,7 +112,7 @@ async fn only_the_last_check_of_the_commands_own_grant_counts() {
 
 #[tokio::test]
 async fn a_check_after_the_end_of_the_command_changes_nothing() {
-    let agent = Agent::with_leases_of("30s").await;
+    let agent = Agent::only_voter("30s").await;
     // The process that is left behind has the grace period for its check.
     let later = |check: &str| {
         format!("trap '' TERM; (while kill -0 $$; do sleep 0.01; done; {check}; echo $?) & exit 7")
@@ -122,7 +124,7 @@ async fn a_check_after_the_end_of_the_command_changes_nothing() {
 
 #[tokio::test]
 async fn a_result_without_the_secret_is_ignored() {
-    let agent = Agent::with_leases_of("30s").await;
+    let agent = Agent::only_voter("30s").await;
     // No confirmation comes, so this check never returns.
     let script = r#"
         export GOSSIPD_LEASE_CHECKS="${GOSSIPD_LEASE_CHECKS% *} wrong" GOSSIPD_LEASE_LENGTH=0

@@ -6,8 +6,8 @@ use std::process::{Command, Output};
 
 use rustix::process::{Pid, Signal, test_kill_process};
 
-use crate::leases::cluster::{Agent, soon};
-use crate::leases::process::{Process, env_sets_signals, run, signal};
+use crate::agents::Agent;
+use crate::process::{Process, env_sets_signals, run, signal, soon};
 
 pub(crate) fn status(output: &Output) -> i32 {
     output.status.code().expect("it was not killed")
@@ -25,7 +25,7 @@ pub(crate) async fn said(path: &Path) -> String {
 
 #[tokio::test]
 async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     let hold = |args: &[&str]| run(agent.lease(&["hold", "orders/leader"]).args(args));
     let script = r#"echo "$GOSSIP_LEASE $GOSSIP_TOKEN $GOSSIP_GENESIS $GOSSIP_SOCKET"; exit 7"#;
     let output = hold(&["--wait", "10s", "--", "sh", "-c", script]);
@@ -60,8 +60,8 @@ async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
 
 #[tokio::test]
 async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
-    let agent = Agent::start().await;
-    let (first, second) = (agent.dir.path().join("first"), agent.dir.path().join("second"));
+    let agent = Agent::only_voter("1s").await;
+    let (first, second) = (agent.dir().join("first"), agent.dir().join("second"));
     let holds = |file: &Path| {
         let script = r#"trap 'sleep 0.3; echo ended >> "$0"; exit' TERM; echo "$GOSSIP_TOKEN" > "$0"; while :; do sleep 0.05; done"#;
         Process::start(agent.lease(&["hold", "leader", "--", "sh", "-c", script]).arg(file))
@@ -106,7 +106,7 @@ async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
 
 #[tokio::test]
 async fn a_command_that_waits_for_a_lease_survives_a_restart_of_the_agent() {
-    let mut agent = Agent::start().await;
+    let mut agent = Agent::only_voter("1s").await;
     let holder = Process::start(&mut agent.lease(&["hold", "a", "--", "sleep", "60"]));
     soon("the grant", async || {
         (status(&run(&mut agent.lease(&["check", "a"]))) == 0).then_some(())
@@ -124,14 +124,15 @@ async fn a_command_that_waits_for_a_lease_survives_a_restart_of_the_agent() {
     soon("the end of the checks", async || (sockets() == 2).then_some(())).await;
     let mut waits = Process::start(&mut agent.lease(&["hold", "a", "--", "true"]));
     soon("its question", async || (sockets() >= 3).then_some(())).await;
-    agent.restart().await;
+    agent.kill();
+    agent.start_again().await;
     assert_eq!(waits.end().await, Some(0));
     drop(holder);
 }
 
 #[tokio::test]
 async fn leases_get_another_length() {
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     let length = |args: &[&str]| run(agent.lease(&["length"]).args(args));
     assert_eq!(text(&length(&[]).stdout), "1s");
     assert_eq!(status(&length(&["1500ms"])), 0);
@@ -143,7 +144,7 @@ async fn leases_get_another_length() {
 
 #[tokio::test]
 async fn what_a_command_leaves_behind_ends_with_it() {
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     let script = "setsid sh -c 'trap \"\" TERM; echo $$; exec >&- 2>&-; while :; do sleep 0.05; \
                   done' & sleep 0.2; exit 3";
     let output = run(&mut agent.lease(&["hold", "a", "--", "sh", "-c", script]));
@@ -157,8 +158,8 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
     if !env_sets_signals() {
         return;
     }
-    let agent = Agent::start().await;
-    let file = agent.dir.path().join("file");
+    let agent = Agent::only_voter("1s").await;
+    let file = agent.dir().join("file");
     let script = r#"trap 'echo reload >> "$0"' HUP; trap 'echo bye >> "$0"; exit 5' TERM; echo up > "$0"; while :; do sleep 0.05; done"#;
     // The tests themselves may run under nohup.
     let mut listening = Command::new("env");
@@ -189,9 +190,9 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
     // Who waits for a lease starts nothing after a signal.
     let holder = Process::start(agent.lease(&["hold", "a", "--", "sh", "-c", script]).arg(&file));
     soon("the grant", async || said(&file).await.ends_with("up").then_some(())).await;
-    let never = agent.dir.path().join("never");
+    let never = agent.dir().join("never");
     let mut waits = Process::start(agent.lease(&["hold", "a", "--", "touch"]).arg(&never));
-    soon("its question", async || crate::leases::process::child_of(waits.pid())).await;
+    soon("its question", async || crate::process::child_of(waits.pid())).await;
     signal(waits.pid(), Signal::TERM);
     assert_eq!(waits.end().await, Some(128 + 15));
     drop(holder);
@@ -200,11 +201,11 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
 
 #[tokio::test]
 async fn with_again_a_command_returns_after_a_loss_but_not_after_its_own_end_or_a_signal() {
-    let mut agent = Agent::start().await;
+    let mut agent = Agent::only_voter("1s").await;
     let own_end = run(&mut agent.lease(&["hold", "db", "--again", "--", "sh", "-c", "exit 124"]));
     assert_eq!(status(&own_end), 124);
 
-    let file = agent.dir.path().join("tokens");
+    let file = agent.dir().join("tokens");
     let script = r#"trap "" TERM; echo "$GOSSIP_TOKEN" >> "$0"; exec sleep 600"#;
     let mut hold = Process::start(
         agent.lease(&["hold", "db", "--again", "--", "sh", "-c", script]).arg(&file),
@@ -214,9 +215,11 @@ async fn with_again_a_command_returns_after_a_loss_but_not_after_its_own_end_or_
             .await;
     };
     runs(1).await;
-    agent.restart().await;
+    agent.kill();
+    agent.start_again().await;
     runs(2).await;
     signal(hold.pid(), Signal::TERM);
-    agent.restart().await;
+    agent.kill();
+    agent.start_again().await;
     assert_eq!(hold.end().await, Some(124));
 }

@@ -4,9 +4,10 @@ use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
 
-use crate::leases::cluster::{Agent, Cluster, gossipd, soon};
+use crate::agents::{Agent, gossipd_at};
+use crate::leases::cluster::Cluster;
 use crate::leases::commands::{status, text};
-use crate::leases::process::{Process, run, signal};
+use crate::process::{Process, run, signal, soon};
 
 /// Much more than the commands take, and much less than the leases here or the timeout of a request
 /// without `--wait`.
@@ -19,7 +20,7 @@ const WAITING: [&[&str]; 3] = [
 
 #[tokio::test]
 async fn a_stopped_or_missing_agent_is_status_69_at_the_deadline() {
-    let mut agent = Agent::with_leases_of("30s").await;
+    let mut agent = Agent::only_voter("30s").await;
     for fault in [Signal::STOP, Signal::KILL] {
         signal(agent.process.pid(), fault);
         let begun = Instant::now();
@@ -42,7 +43,7 @@ async fn without_a_majority_the_wait_ends_at_the_deadline_and_not_after_a_lease(
     cluster.cut();
     for args in [WAITING[0], WAITING[2]] {
         let begun = Instant::now();
-        let output = run(gossipd(&cluster.socket).arg("lease").args(args));
+        let output = run(gossipd_at(&cluster.socket).arg("lease").args(args));
         assert_eq!(status(&output), 75, "{}", text(&output.stderr));
         assert!(begun.elapsed() < SOON, "{:?}", begun.elapsed());
     }
@@ -50,10 +51,10 @@ async fn without_a_majority_the_wait_ends_at_the_deadline_and_not_after_a_lease(
 
 #[tokio::test]
 async fn a_time_limit_covers_an_agent_that_starts_later() {
-    let mut agent = Agent::with_leases_of("30s").await;
+    let mut agent = Agent::only_voter("30s").await;
     signal(agent.process.pid(), Signal::TERM);
     agent.process.end().await;
-    let log = agent.dir.path().join("log");
+    let log = agent.dir().join("log");
     let mut hold = agent.lease(&["hold", "a", "--wait", "50s", "--", "true"]);
     let mut hold = hold
         .stderr(std::fs::File::create(&log).expect("writable"))

@@ -13,10 +13,10 @@ use rustix::process::{PidfdFlags, Signal, pidfd_open};
 use serde_json::Value;
 
 use crate::agents::lines_of;
-use crate::leases::cluster::{Agent, gossipd, soon};
+use crate::agents::{Agent, gossipd_at};
 use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
-use crate::leases::process::{Process, child_of, env_sets_signals, run, signal};
+use crate::process::{Process, child_of, env_sets_signals, run, signal, soon};
 
 const LEASE: Duration = Duration::from_secs(600);
 const KEY: &str = "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -184,8 +184,8 @@ fn the_program_gets_the_sockets_that_were_passed_to_the_pidfd_of_its_wrapper() {
 /// With musl, this needs the agent's own fallback to the shell.
 #[tokio::test]
 async fn a_script_without_an_interpreter_line_is_run_by_the_shell() {
-    let agent = Agent::start().await;
-    let script = agent.dir.path().join("script");
+    let agent = Agent::only_voter("1s").await;
+    let script = agent.dir().join("script");
     run(Command::new("sh").args(["-c", r#"echo 'exit $1' > "$0"; chmod +x "$0""#]).arg(&script));
     for mut command in [wrap(), agent.lease(&["hold", "a", "--"])] {
         assert_eq!(status(&run(command.arg(&script).arg("7"))), 7);
@@ -194,8 +194,8 @@ async fn a_script_without_an_interpreter_line_is_run_by_the_shell() {
 
 #[tokio::test]
 async fn the_exit_of_an_agent_frees_no_lease_that_it_has_promised() {
-    let mut agent = Agent::with_leases_of("600s").await;
-    let data = agent.dir.path().join("n1");
+    let mut agent = Agent::only_voter("600s").await;
+    let data = agent.dir().join("data");
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
     let token = line(&mut held)["token"].clone();
     signal(agent.process.pid(), Signal::KILL);
@@ -211,11 +211,11 @@ async fn the_exit_of_an_agent_frees_no_lease_that_it_has_promised() {
 
 #[tokio::test]
 async fn a_handover_is_no_exit_and_its_successor_frees_no_lease() {
-    let mut agent = Agent::with_leases_of("600s").await;
-    let data = agent.dir.path().join("n1");
+    let mut agent = Agent::only_voter("600s").await;
+    let data = agent.dir().join("data");
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
     line(&mut held);
-    assert_eq!(status(&run(gossipd(&agent.socket).arg("handover"))), 0);
+    assert_eq!(status(&run(gossipd_at(&agent.socket).arg("handover"))), 0);
     agent.process.end().await;
     assert_eq!(notify(&data), ("no_crash".to_owned(), 0));
     agent.start_again().await;
@@ -243,15 +243,15 @@ fn cgroup() -> Option<PathBuf> {
 #[tokio::test]
 async fn a_lease_is_released_once_the_cgroup_of_its_holder_is_empty_and_no_sooner() {
     let Some(group) = cgroup() else { return };
-    let agent = Agent::with_leases_of("600s").await;
+    let agent = Agent::only_voter("600s").await;
     let mut hold = Command::new("sh");
     hold.args(["-c", r#"echo $$ > "$0"/cgroup.procs && exec "$@""#])
         .arg(&group)
-        .current_dir(agent.dir.path());
+        .current_dir(agent.dir());
     hold.arg(env!("CARGO_BIN_EXE_gossipd")).arg("--socket").arg(&agent.socket);
     hold.args(["lease", "hold", "db", "--", "sh", "-c", "sleep 60 & echo $! > daemon; wait"]);
     let relay = Process::start(&mut hold);
-    let daemon = said(&agent.dir.path().join("daemon"))
+    let daemon = said(&agent.dir().join("daemon"))
         .await
         .parse()
         .ok()
@@ -262,7 +262,7 @@ async fn a_lease_is_released_once_the_cgroup_of_its_holder_is_empty_and_no_soone
     let guards = [relay.pid(), outer, child_of(outer).expect("it runs")];
     for guard in guards {
         signal(guard, Signal::STOP);
-        soon("the stop", async || crate::leases::process::is_stopped(guard).then_some(())).await;
+        soon("the stop", async || crate::process::is_stopped(guard).then_some(())).await;
     }
     guards.into_iter().rev().for_each(|guard| signal(guard, Signal::KILL));
     assert_eq!(

@@ -7,10 +7,11 @@ use std::time::Duration;
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::leases::cluster::{Agent, Cluster, gossipd, soon};
+use crate::agents::{Agent, gossipd_at};
+use crate::leases::cluster::Cluster;
 use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
-use crate::leases::process::{Process, run, signal};
+use crate::process::{Process, run, signal, soon};
 
 #[tokio::test]
 async fn a_command_keeps_its_lease_and_token_while_the_agent_is_replaced() {
@@ -18,7 +19,7 @@ async fn a_command_keeps_its_lease_and_token_while_the_agent_is_replaced() {
     let mut cluster = Cluster::start(LEASE_SECONDS).await;
     let file = cluster.dir.path().join("token");
     let script = r#"echo "$GOSSIP_TOKEN" > "$0"; while "$1" lease check db; do sleep 0.05; done"#;
-    let mut hold = gossipd(&cluster.socket);
+    let mut hold = gossipd_at(&cluster.socket);
     hold.args(["lease", "hold", "db", "--", "sh", "-c", script])
         .arg(&file)
         .arg(env!("CARGO_BIN_EXE_gossipd"));
@@ -27,7 +28,7 @@ async fn a_command_keeps_its_lease_and_token_while_the_agent_is_replaced() {
     let rival = cluster.others[0].clone();
     let rival = tokio::spawn(async move { rival.acquire("db").await });
 
-    let output = run(gossipd(&cluster.socket).arg("handover"));
+    let output = run(gossipd_at(&cluster.socket).arg("handover"));
     assert_eq!(status(&output), 0, "{}", text(&output.stderr));
     assert_eq!(cluster.agent.end().await, Some(0));
     cluster.start_again(&["--meta", "release=next"]).await;
@@ -35,16 +36,16 @@ async fn a_command_keeps_its_lease_and_token_while_the_agent_is_replaced() {
     tokio::time::sleep(Duration::from_secs(LEASE_SECONDS)).await;
     assert!(!hold.has_ended() && !rival.is_finished());
     assert_eq!(read(&cluster.socket, "GET /v1/leases/db").1["token"], token);
-    assert!(text(&run(gossipd(&cluster.socket).arg("members")).stdout).contains("release=next"));
+    assert!(text(&run(gossipd_at(&cluster.socket).arg("members")).stdout).contains("release=next"));
 
-    assert_eq!(status(&run(gossipd(&cluster.socket).args(["lease", "release", "db"]))), 0);
+    assert_eq!(status(&run(gossipd_at(&cluster.socket).args(["lease", "release", "db"]))), 0);
     assert_eq!(hold.end().await, Some(124));
     assert!(rival.await.expect("no panic").expect("granted").token().get() > token);
 }
 
 #[tokio::test]
 async fn a_client_resumes_with_its_id_and_is_promised_nothing_new_until_then() {
-    let mut agent = Agent::with_leases_of("30s").await;
+    let mut agent = Agent::only_voter("30s").await;
     let until = |line: &Value| line["until"]["boot"].as_f64().expect("a time");
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
     let grant = line(&mut held);
@@ -77,7 +78,7 @@ async fn a_handover_that_is_damaged_or_not_private_is_ignored_and_without_leases
         |file| fs::set_permissions(file, fs::Permissions::from_mode(0o666)).expect("it is ours"),
     ];
     for fault in faults {
-        let mut agent = Agent::with_leases_of("30s").await;
+        let mut agent = Agent::only_voter("30s").await;
         let file = agent.socket.with_added_extension("handover");
         let (_, _held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
         signal(agent.process.pid(), Signal::USR2);

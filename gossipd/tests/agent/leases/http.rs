@@ -7,7 +7,8 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use crate::leases::cluster::{Agent, soon};
+use crate::agents::Agent;
+use crate::process::soon;
 
 /// Sends a request, and returns the status and the connection with the rest of the answer.
 pub(crate) fn ask(socket: &Path, request: &str) -> (u16, BufReader<UnixStream>) {
@@ -47,7 +48,7 @@ pub(crate) fn line(answer: &mut BufReader<UnixStream>) -> Value {
 
 #[tokio::test]
 async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     let socket = agent.socket.as_path();
     let (status, mut held) = ask(socket, "POST /v1/leases/orders/leader?id=my-word");
     let grant = line(&mut held);
@@ -95,7 +96,7 @@ async fn a_lease_lasts_as_long_as_its_connection_and_what_was_promised() {
 
 #[tokio::test]
 async fn a_reader_of_renewals_gets_four_in_each_lease_length() {
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     let begun = Instant::now();
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/a?renewals");
     let until = |word: &Value| word["until"]["boot"].as_f64().expect("a time");
@@ -107,7 +108,7 @@ async fn a_reader_of_renewals_gets_four_in_each_lease_length() {
 
 #[tokio::test]
 async fn what_makes_no_sense_is_refused_with_what_to_write() {
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     for (request, status, error) in [
         ("POST /v1/leases/a?wait=10", 400, "write for instance 10ms or 10s"),
         ("POST /v1/leases/a?renewals=maybe", 400, "true"),

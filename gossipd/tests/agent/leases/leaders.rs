@@ -8,8 +8,8 @@ use std::process::Command;
 use rustix::process::Signal;
 use servers::installed;
 
-use crate::leases::cluster::Agent;
-use crate::leases::process::{Process, run, signal};
+use crate::agents::Agent;
+use crate::process::{Process, run, signal};
 
 const PAGES: [&str; 2] = [
     include_str!("../../../../docs/how-to/run-under-a-lease.md"),
@@ -51,8 +51,8 @@ fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
 
 #[tokio::test]
 async fn in_the_shell() {
-    let agent = Agent::start().await;
-    let script = program("sh", agent.dir.path());
+    let agent = Agent::only_voter("1s").await;
+    let script = program("sh", agent.dir());
     let bin = Path::new(env!("CARGO_BIN_EXE_gossipd")).parent().expect("a directory");
     let path = format!("{}:{}", bin.display(), std::env::var("PATH").expect("there is one"));
     leads_and_steps_down(
@@ -64,19 +64,16 @@ async fn in_the_shell() {
 #[tokio::test]
 async fn in_python() {
     if installed("the leader in Python", &["python3"]) {
-        let agent = Agent::start().await;
-        leads_and_steps_down(
-            &agent,
-            Command::new("python3").arg(program("python", agent.dir.path())),
-        );
+        let agent = Agent::only_voter("1s").await;
+        leads_and_steps_down(&agent, Command::new("python3").arg(program("python", agent.dir())));
     }
 }
 
 #[tokio::test]
 async fn in_go() {
     if installed("the leader in Go", &["go"]) {
-        let agent = Agent::start().await;
-        let program = program("go", agent.dir.path());
+        let agent = Agent::only_voter("1s").await;
+        let program = program("go", agent.dir());
         leads_and_steps_down(&agent, Command::new("go").arg("run").arg(program));
     }
 }

@@ -9,7 +9,6 @@ mod gate;
 mod handover;
 mod http;
 mod leaders;
-pub(crate) mod process;
 mod process_tree;
 mod round;
 mod rounds;

@@ -6,10 +6,11 @@ use std::time::{Duration, Instant};
 
 use rustix::process::{Pid, Signal, kill_process_group};
 
-use crate::leases::cluster::{Cluster, gossipd, soon};
+use crate::agents::gossipd_at;
+use crate::leases::cluster::Cluster;
 use crate::leases::gate::{LEASE, Storage};
-use crate::leases::process::{Process, child_of, is_stopped, signal};
 use crate::leases::writer;
+use crate::process::{Process, child_of, is_stopped, signal, soon};
 
 /// What happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -101,7 +102,7 @@ pub(crate) async fn play(failure: Failure) -> Option<Duration> {
     // processes that it has started.
     let alone = failure == Failure::BothGuardsKilled;
     let hold = || {
-        let mut guard = gossipd(&socket);
+        let mut guard = gossipd_at(&socket);
         guard.args(["lease", "hold", LEASE, "--"]).process_group(0);
         writer::append(&mut guard, &storage.path, alone);
         Process::start(&mut guard)

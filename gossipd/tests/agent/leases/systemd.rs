@@ -3,7 +3,7 @@
 use std::os::unix::net::UnixDatagram;
 use std::time::Duration;
 
-use crate::leases::process::{Process, unshare};
+use crate::process::{Process, unshare};
 
 #[test]
 fn an_agent_that_waits_for_dns_feeds_the_watchdog_once_it_has_reported_its_start() {

@@ -9,10 +9,10 @@ use rustix::fs::{Mode, OFlags, open};
 use rustix::process::{Pid, Signal};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 
-use crate::leases::cluster::{Agent, soon};
+use crate::agents::Agent;
 use crate::leases::commands::{said, status};
 use crate::leases::http::{ask, read};
-use crate::leases::process::{child_of, env_sets_signals, is_stopped, run, signal};
+use crate::process::{child_of, env_sets_signals, is_stopped, run, signal, soon};
 
 /// Starts a command with a new terminal as its standard streams, and returns the other end.
 fn on_terminal(mut command: Command) -> (File, Child) {
@@ -37,7 +37,7 @@ async fn a_command_reads_from_its_terminal_and_is_interrupted_once() {
     if !has_tools() {
         return;
     }
-    let agent = Agent::start().await;
+    let agent = Agent::only_voter("1s").await;
     // The tests themselves may run with SIGINT ignored.
     let mut command = Command::new("env");
     command.args([
@@ -71,7 +71,7 @@ struct Shell {
 
 impl Shell {
     async fn start() -> Self {
-        let agent = Agent::with_leases_of("30s").await;
+        let agent = Agent::only_voter("30s").await;
         let mut bash = Command::new("env");
         bash.args([
             "--default-signal",
@@ -83,9 +83,9 @@ impl Shell {
             "--noediting",
             "-i",
         ]);
-        bash.current_dir(agent.dir.path()).env("HISTFILE", "").env("GOSSIP_SOCKET", &agent.socket);
+        bash.current_dir(agent.dir()).env("HISTFILE", "").env("GOSSIP_SOCKET", &agent.socket);
         // The shell splits `$HOLD` at spaces, which the program's own path may have.
-        symlink(env!("CARGO_BIN_EXE_gossipd"), agent.dir.path().join("gossipd")).expect("a link");
+        symlink(env!("CARGO_BIN_EXE_gossipd"), agent.dir().join("gossipd")).expect("a link");
         bash.env("HOLD", "./gossipd lease hold a --").env_remove("PROMPT_COMMAND");
         let (keyboard, process) = on_terminal(bash);
         Self { keyboard, process, agent }
@@ -96,7 +96,7 @@ impl Shell {
     }
 
     async fn file(&self, name: &str) -> String {
-        said(&self.agent.dir.path().join(name)).await
+        said(&self.agent.dir().join(name)).await
     }
 
     /// Waits for the process id that a command writes to this file.
@@ -114,7 +114,7 @@ impl Shell {
         soon("the prompt", async || in_front().then_some(())).await;
         self.press("echo $? > status\n");
         let status = self.file("status").await;
-        std::fs::remove_file(self.agent.dir.path().join("status")).expect("it is there");
+        std::fs::remove_file(self.agent.dir().join("status")).expect("it is there");
         status
     }
 }
@@ -158,7 +158,7 @@ async fn sigint_ends_the_command_and_ctrl_c_also_the_loop_around_it() {
     shell.pid("second").await;
     shell.press("\x03");
     assert_eq!(shell.status().await, "130");
-    assert!(!shell.agent.dir.path().join("third").exists());
+    assert!(!shell.agent.dir().join("third").exists());
 }
 
 #[tokio::test]
@@ -179,7 +179,7 @@ async fn ctrl_z_and_fg_work_while_the_lease_is_waited_for_and_while_it_is_held()
         status(&run(&mut shell.agent.lease(&["hold", "a", "--wait", "20s", "--", "true"]))),
         0
     );
-    assert!(!shell.agent.dir.path().join("pid").exists(), "a stopped job takes no lease");
+    assert!(!shell.agent.dir().join("pid").exists(), "a stopped job takes no lease");
 
     shell.press("fg\n");
     let command = shell.pid("pid").await;

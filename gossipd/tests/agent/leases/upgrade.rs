@@ -6,9 +6,9 @@ use std::{env, fs};
 
 use rustix::process::Signal;
 
-use super::cluster::Agent;
 use super::http::{ask, line};
-use super::process::signal;
+use crate::agents::Agent;
+use crate::process::signal;
 
 #[tokio::test]
 #[ignore = "needs the programs of the releases: run .ci/upgrade"]
@@ -21,7 +21,7 @@ async fn a_client_keeps_its_lease_when_the_agent_of_a_release_hands_over() {
         releases.map(|folder| folder.join("gossipd")).filter(|it| it.exists()).collect();
     assert!(!agents.is_empty(), "no release has an agent");
     for released in agents {
-        let mut agent = Agent::of_program(&released, "30s").await;
+        let mut agent = Agent::only_voter_of(&released, "30s").await;
         let (_, mut held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
         let grant = line(&mut held);
         signal(agent.process.pid(), Signal::USR2);

@@ -5,10 +5,10 @@ use std::time::{Duration, Instant};
 use rustix::process::{Pid, Signal, test_kill_process};
 use serde_json::Value;
 
-use crate::leases::cluster::{Agent, soon};
+use crate::agents::Agent;
 use crate::leases::commands::{said, status, text};
 use crate::leases::http::{ask, line, read};
-use crate::leases::process::{Process, run, signal};
+use crate::process::{Process, run, signal, soon};
 
 fn until(line: &Value) -> f64 {
     line["until"]["boot"].as_f64().expect("a time")
@@ -16,8 +16,8 @@ fn until(line: &Value) -> f64 {
 
 #[tokio::test]
 async fn a_hung_command_is_killed_before_the_next_one_starts_however_long_leases_are() {
-    let agent = Agent::with_leases_of("30s").await;
-    let file = agent.dir.path().join("pid");
+    let agent = Agent::only_voter("30s").await;
+    let file = agent.dir().join("pid");
     let script = r#"trap '' TERM; echo $$ > "$0"; exec sleep 600"#;
     let mut hold = agent.lease(&["hold", "a", "--watchdog", "1s", "--grace", "100ms", "--"]);
     let mut hold = Process::start(hold.args(["sh", "-c", script]).arg(&file));
@@ -32,8 +32,8 @@ async fn a_hung_command_is_killed_before_the_next_one_starts_however_long_leases
 
 #[tokio::test]
 async fn only_the_commands_own_checks_count_and_with_again_it_runs_anew() {
-    let agent = Agent::with_leases_of("30s").await;
-    let (file, checked) = (agent.dir.path().join("pid"), agent.dir.path().join("checked"));
+    let agent = Agent::only_voter("30s").await;
+    let (file, checked) = (agent.dir().join("pid"), agent.dir().join("checked"));
     // The first run checks for longer than the watchdog's time, and hangs. The second one ends.
     let script = r#"
         [ -e "$1" ] && exit 7
@@ -54,7 +54,7 @@ async fn only_the_commands_own_checks_count_and_with_again_it_runs_anew() {
 
 #[tokio::test]
 async fn a_hung_client_is_promised_nothing_more_and_keeps_what_it_was_promised() {
-    let agent = Agent::with_leases_of("2s").await;
+    let agent = Agent::only_voter("2s").await;
     let socket = agent.socket.as_path();
     assert_eq!(read(socket, "POST /v1/leases/a?watchdog=0").0, 400);
     let (_, mut held) = ask(socket, "POST /v1/leases/a?watchdog=300ms");
@@ -73,7 +73,7 @@ async fn a_hung_client_is_promised_nothing_more_and_keeps_what_it_was_promised()
 
 #[tokio::test]
 async fn a_handover_keeps_the_watchdog_and_revives_none() {
-    let mut agent = Agent::with_leases_of("30s").await;
+    let mut agent = Agent::only_voter("30s").await;
     let (_, mut hung) = ask(&agent.socket, "POST /v1/leases/hung?id=me&watchdog=300ms");
     let grant = line(&mut hung);
     assert_eq!(line(&mut hung)["watchdog_expired"], true);

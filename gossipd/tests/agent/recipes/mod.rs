@@ -10,7 +10,7 @@ use std::{env, fs, thread};
 
 use servers::installed;
 
-use crate::leases::process::unshare;
+use crate::process::unshare;
 
 /// The pages have fixed ports and paths, and leave processes running.
 const NAMESPACES: [&str; 6] =

@@ -4,9 +4,9 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::process::{Command, Stdio};
 
 use anyhow::Context;
+use fleet::netns::{feed, ip, set_address};
 
 use super::PORT;
-use super::fed::feed;
 use super::mac::Mac;
 
 /// The namespaces of all nodes. Dropping this removes them with everything in them.
@@ -51,7 +51,7 @@ impl Hosts {
     /// removed if the rest fails.
     fn made(self) -> anyhow::Result<Self> {
         let commands: String = self.names().map(|name| format!("netns add {name}\n")).collect();
-        feed(&["ip", "-batch", "-"], &commands).context("cannot make network namespaces")?;
+        ip(None, &commands).context("cannot make network namespaces")?;
         Ok(self)
     }
 
@@ -83,10 +83,8 @@ impl Hosts {
 
     /// Gives the `eth0` in a node's namespace its address, and tells it about all other nodes.
     pub(super) fn settle(&self, node: usize) -> anyhow::Result<()> {
-        let ip = self.addr(node).ip();
-        let mut commands = format!("addr add {ip}/16 dev eth0\nlink set lo up\nlink set eth0 up\n");
-        commands += &self.neighbours(node);
-        feed(&["ip", "-n", &self.name(node), "-batch", "-"], &commands)
+        set_address(&self.name(node), self.addr(node).ip())?;
+        ip(Some(&self.name(node)), &self.neighbours(node))
     }
 
     /// The commands that permanently tell a node the Ethernet addresses of all others. The kernel's

@@ -7,7 +7,6 @@
 //! between the namespaces can do the others ([`relay`]).
 
 mod emulator;
-mod fed;
 mod hosts;
 mod links;
 mod mac;

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use anyhow::Context;
+use fleet::netns::{Bridge, feed, ip};
 
-use super::fed::feed;
 use super::hosts::Hosts;
 use super::mac::Mac;
 use super::meter::port;
@@ -27,16 +27,15 @@ pub(crate) struct Namespaces {
 impl Namespaces {
     pub(super) fn new(nodes: usize) -> anyhow::Result<Self> {
         let hosts = Hosts::with_hub(nodes)?;
-        let mut commands = String::from("link add bridge type bridge\nlink set bridge up\n");
+        let hub = hosts.hub();
+        let bridge = Bridge { namespace: Some(&hub) };
+        bridge.create()?;
         for node in 0..nodes {
-            let (name, mac, port) = (hosts.name(node), Mac::of(node), port(node));
-            commands +=
-                &format!("link add {port} type veth peer name eth0 address {mac} netns {name}\n");
-            commands += &format!("link set {port} master bridge up\n");
+            let name = hosts.name(node);
+            bridge.connect(&name, &port(node)).context("cannot join network namespaces")?;
+            ip(Some(&name), &format!("link set eth0 address {}\n", Mac::of(node)))?;
+            hosts.settle(node)?;
         }
-        feed(&["ip", "-n", &hosts.hub(), "-batch", "-"], &commands)
-            .context("cannot join network namespaces")?;
-        (0..nodes).try_for_each(|node| hosts.settle(node))?;
         Ok(Self { hosts })
     }
 

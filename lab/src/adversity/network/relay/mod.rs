@@ -17,9 +17,9 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use anyhow::{Context, ensure};
+use fleet::netns::feed;
 
 use super::Links;
-use super::fed::feed;
 use super::hosts::{self, Hosts};
 use super::mac::Mac;
 use pump::Lost;

@@ -7,8 +7,20 @@ use std::thread;
 use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process};
+use tokio::time::{sleep, timeout};
 
-use crate::leases::cluster::soon;
+/// Waits until there is something, for much longer than anything here takes.
+pub(crate) async fn soon<T>(what: &str, mut look: impl AsyncFnMut() -> Option<T>) -> T {
+    let wait = async {
+        loop {
+            if let Some(found) = look().await {
+                return found;
+            }
+            sleep(Duration::from_millis(2)).await;
+        }
+    };
+    timeout(Duration::from_secs(60), wait).await.unwrap_or_else(|_| panic!("{what} took 60 s"))
+}
 
 /// A child that does not outlive its test. Unlike a process of `fleet`, it has an exit status, and
 /// stays in the process group that its command gives it.
@@ -34,6 +46,12 @@ impl Process {
         self.0.try_wait().expect("a child").is_some()
     }
 
+    /// Kills it, unless it has ended, and waits for it.
+    pub(crate) fn kill(&mut self) {
+        _ = self.0.kill();
+        _ = self.0.wait();
+    }
+
     /// Waits until it has ended, and returns its exit status.
     pub(crate) async fn end(&mut self) -> Option<i32> {
         soon("the end of a process", async || self.0.try_wait().expect("a child")).await.code()
@@ -42,8 +60,7 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        _ = self.0.kill();
-        _ = self.0.wait();
+        self.kill();
     }
 }
 
