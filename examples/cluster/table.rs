@@ -347,7 +347,7 @@ fn dim(text: &str) -> Vec<Piece> {
 }
 
 fn level(phi: f64) -> String {
-    if phi < 10.0 { format!("{phi:.1}") } else { format!("{:.0}", phi.min(999.0)) }
+    if phi < 9.95 { format!("{phi:.1}") } else { format!("{:.0}", phi.min(999.0)) }
 }
 
 /// The key help, wrapped to this width.
