@@ -75,7 +75,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: Members of {{ $labels.job }} suspect each other again and again.
-      description: "`gossipd why NAME` says who suspects whom: mend that link, or raise the threshold."
+      description: "`gossipd why NAME` says who suspects whom: repair that link, or raise the threshold."
   # Without voters, only the older members list one that has crashed, so it must not count. In a
   # rollout the counts change between scrapes, so only a lasting difference counts.
   - alert: GossipMembersDiffer
