@@ -42,6 +42,8 @@ const NORMAL_BURST_MIN: f64 = 256.0;
 /// The probes of link tests in one interval. A rate limiter can drop a longer burst and spare the
 /// heartbeats. That gives no sign of congestion, and looks like broken links, so the tests go on.
 const LINK_TESTS_MAX: f64 = 32.0;
+/// That limit applies beyond this size. Up to it, the tests decide the pools and need their pace.
+const LINK_TESTS_MEMBERS: f64 = 128.0;
 
 /// Traffic beyond this multiple of the idle rate is an excess. That is remembered up to so many
 /// intervals' worth of idle traffic.
@@ -160,7 +162,7 @@ impl Budget {
 
     fn burst(&self, work: Work) -> f64 {
         match (self.overload, work) {
-            (None, Work::LinkTests) => LINK_TESTS_MAX,
+            (None, Work::LinkTests) if self.members > LINK_TESTS_MEMBERS => LINK_TESTS_MAX,
             (None, _) if work.has_own_pace() => f64::INFINITY,
             (None, _) => (NORMAL_BURST_INTERVALS * self.normal_rate()).max(NORMAL_BURST_MIN),
             (Some(_), _) if work.is_urgent() => URGENT_BURST_INTERVALS * self.idle,
