@@ -26,6 +26,9 @@ const HEARD_INTERVALS: Nanos = 60;
 /// The intervals after the last fault or rejoin in which all levels must be low again.
 const RECOVERY_INTERVALS: Nanos = 100;
 
+/// With more members in doubt, accusations may raise a level an interval late.
+const DOUBTED_AT_ONCE_MAX: usize = 64;
+
 /// The level that the application on `host` reads for `target`.
 pub fn level(world: &World, host: usize, target: usize) -> Option<SuspicionLevel> {
     let (node, id) = (world.hosts[host].node.as_ref()?, &world.hosts[target].id);
@@ -58,6 +61,8 @@ struct Reader {
     instances: BTreeMap<usize, InstanceId>,
     /// The hosts that were running when their level last reached the threshold.
     mistaken: BTreeSet<usize>,
+    /// Since when each host has had two accusers.
+    accused_since: BTreeMap<usize, Nanos>,
     /// Whether it has read any. The node of an earlier release has no levels.
     has_levels: bool,
 }
@@ -91,6 +96,11 @@ impl Check for Levels {
             reader.has_levels |= level.is_some();
             if let Some(member) = &member {
                 reader.instances.insert(target, member.record.identity.instance_id());
+            }
+            if member.as_ref().is_some_and(|member| member.accusers >= 2) {
+                reader.accused_since.entry(target).or_insert(world.now);
+            } else {
+                reader.accused_since.remove(&target);
             }
             let last_sign =
                 reader.instances.get(&target).map_or(0, |&of| world.last_sign(host, of));
@@ -144,7 +154,7 @@ impl Reading<'_> {
         };
         ensure(level.value.is_finite() && level.value >= 0.0, "accrues: the level is invalid")?;
         if level.value < THRESHOLD {
-            ensure(!self.has_failed(), "agrees: the level is low")?;
+            ensure(!self.has_failed(reader), "agrees: the level is low")?;
         } else {
             ensure(!self.is_heard(), "lowered: the member is heard")?;
             ensure(!self.has_recovered(), "lowered: all faults are long over")?;
@@ -165,7 +175,7 @@ impl Reading<'_> {
         self.world.hosts[self.target].node.is_none() && self.last_sign < time
     }
 
-    fn has_failed(&self) -> bool {
+    fn has_failed(&self, reader: &Reader) -> bool {
         let Some(member) = &self.member else { return true };
         let (world, id) = (self.world, &member.record.identity.id);
         let host = &world.hosts[self.host];
@@ -175,7 +185,11 @@ impl Reading<'_> {
             Some(opinions.iter().find(|it| it.observer == host.id)?.opinion)
         };
         let suspects = member.link.is_some() && own_opinion() == Some(Opinion::Suspect);
-        let is_accused = member.accusers >= 2
+        let is_due = |&since: &Nanos| {
+            world.hosts.len() <= DOUBTED_AT_ONCE_MAX
+                || world.awake_since(self.host, since) > world.interval()
+        };
+        let is_accused = reader.accused_since.get(&self.target).is_some_and(is_due)
             || matches!(self.verdict, Verdict::Suspended { .. })
             || host.suspicions.is_unreachable(id);
         // A neighbour counts as heard while it is trusted, and probes take their time.

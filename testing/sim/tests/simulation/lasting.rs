@@ -165,8 +165,19 @@ fn the_rules_for_pools_hold_in_the_economy_profile() {
 #[ignore = "slow: .ci/slow runs it"]
 fn the_rules_for_pools_hold_in_large_clusters() {
     pool_rules_hold(&[4, 6, 9, 20], SecondEvent::ALL.len() as u64, false);
-    pool_rules_hold(&[40, 100], 1, false);
     pool_rules_hold(&[12, 40], 1, true);
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn the_rules_for_pools_hold_among_forty_nodes() {
+    pool_rules_hold(&[40], 1, false);
+}
+
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn the_rules_for_pools_hold_among_a_hundred_nodes() {
+    pool_rules_hold(&[100], 1, false);
 }
 
 #[test]
