@@ -2,6 +2,7 @@
 
 use std::io::Write as _;
 use std::net::IpAddr;
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
@@ -26,9 +27,10 @@ impl Bridge<'_> {
 
     /// Gives the namespace `host` an interface `eth0`, which leads to a new port.
     pub fn connect(self, host: &str, port: &str) -> Result<()> {
+        let without_ipv6 = without_ipv6(port);
         let commands = format!(
             "link add name {port} type veth peer name eth0 netns {host}
-             link set {port} addrgenmode none
+             {without_ipv6}
              link set {port} master br0 up\n"
         );
         ip(self.namespace, &commands)
@@ -37,14 +39,24 @@ impl Bridge<'_> {
 
 /// Makes this the only address of `eth0` in the namespace `host`, in a network of 16 bits.
 pub fn set_address(host: &str, addr: IpAddr) -> Result<()> {
+    let without_ipv6 = without_ipv6("eth0");
     let commands = format!(
         "link set lo up
-         link set eth0 addrgenmode none
+         {without_ipv6}
          addr flush dev eth0
          addr add {addr}/16 dev eth0
          link set eth0 up\n"
     );
     ip(Some(host), &commands)
+}
+
+/// The command that keeps an interface from announcing an IPv6 address, if the kernel has IPv6.
+fn without_ipv6(interface: &str) -> String {
+    if Path::new("/proc/net/if_inet6").exists() {
+        format!("link set {interface} addrgenmode none")
+    } else {
+        String::new()
+    }
 }
 
 /// Runs commands of `ip`, one in each line, in a namespace or in that of this process.
