@@ -35,6 +35,9 @@ const REPLY_VALID_INTERVALS: u32 = 10;
 /// The time between two examinations of a doubted neighbour. It equals the gap between its probes,
 /// and nothing changes in between.
 const REEXAMINE_INTERVALS: u32 = 4;
+/// A silence of this length restarts a recovery even if the detector has learnt to expect it. It is
+/// an outage, and not the stall of a slow machine.
+const RECOVERY_SILENCE_INTERVALS: u32 = 10;
 /// The most examinations of one peer in an interval. Time must advance between two, and each wakes
 /// the process.
 const EXAMINATIONS_PER_INTERVAL: u32 = 16;
@@ -152,7 +155,8 @@ impl Detection {
             return Duration::MAX;
         }
         // A slow machine is always late. What is excused in a trusted peer must not keep it doubted.
-        if now >= self.overdue_at(cx, peer, &peer.silence.detector).min(limit) {
+        let excused_until = peer.silence.reaches(RECOVERY_SILENCE_INTERVALS * interval).min(limit);
+        if now >= self.overdue_at(cx, peer, &peer.silence.detector).min(excused_until) {
             self.peers[at].judgement.interrupt_recovery(now);
         }
 
