@@ -288,9 +288,7 @@ impl PoolRules {
     /// Names a pool that has changed since it had these [`changes`](Self::changes).
     pub fn has_changed(&self, world: &World, changes: &[u32]) -> Option<String> {
         let changed = self.pools.iter().zip(changes).find(|(pool, before)| {
-            // A partially connected node takes back two members a second, as its relay reaches them.
-            let has_had_time = self.hosts.len() <= 20 || pool.is_judged(world);
-            is_active(&world.hosts[pool.host]) && has_had_time && pool.keeper.changes() != **before
+            is_active(&world.hosts[pool.host]) && pool.keeper.changes() != **before
         });
         changed.map(|(pool, _)| format!("the pool of n{} still changes", pool.host))
     }

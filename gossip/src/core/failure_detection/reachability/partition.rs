@@ -109,6 +109,10 @@ impl ReachabilityTracker {
         }
         self.probe_directly(cx, known, lacks_capacity);
         self.probe_indirectly(cx, known, is_evicted);
+        // An evicted node could not tell the replies of restarted members apart.
+        if is_out && !is_evicted {
+            self.probe_unconfirmed(cx, known);
+        }
     }
 
     /// Sends the first probes of a node that has just learnt of its eviction. It would otherwise

@@ -4,6 +4,7 @@
 //! | --- | --- | --- |
 //! | a member that is being *checked* | one in each interval, for a few | from the second on |
 //! | every member, while the links are tested | one in each round, or in each interval until it answers | two for each relay and round |
+//! | a member that no relay of a partially connected node has reached | the same | one more in each round |
 //! | a neighbour without a round trip | its heartbeats | one in each interval, for all of them |
 //!
 //! A node marks a member as unreachable, or as reachable again, when a check of its own says so.
@@ -257,6 +258,26 @@ impl ReachabilityTracker {
                     relay.requested = Some((round.unwrap_or(self.tick), target));
                     Prober::probe_through(cx, permit, route, target, NO_NONCE);
                 }
+            }
+        }
+    }
+
+    /// A partially connected node takes back only the members that a relay has reached. It asks
+    /// about each of the others once in a round, so that this takes no longer in a large cluster.
+    pub(super) fn probe_unconfirmed(&self, cx: &mut Context, known: Knowledge<'_>) {
+        let reached = self.table.iter().filter(|(_, entry)| entry.is_reached());
+        let relays = Vec::from_iter(reached.filter_map(|(&key, _)| known.route_to(key)));
+        if relays.is_empty() {
+            return;
+        }
+        for (&key, entry) in &self.table {
+            if entry.is_silent()
+                && entry.relayed.is_none()
+                && key.0 % ROUND_INTERVALS == self.tick % ROUND_INTERVALS
+                && let Some(permit) = Permit::for_round(cx, Work::LinkTests)
+            {
+                let relay = relays[cx.rng.below(relays.len())];
+                Prober::probe_through(cx, permit, relay, key, NO_NONCE);
             }
         }
     }
