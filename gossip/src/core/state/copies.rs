@@ -242,11 +242,7 @@ impl Store {
             return Need::Nothing;
         }
         let reachable = reachability(members, at.owner, at.run);
-        // The last writes of a member that has gone still reach the nodes that knew it, unless they
-        // have already dropped its state.
-        let is_known = reachable.is_some()
-            || have.is_some()
-            || (has_departed(members, at) && !self.dropped.has_run(at));
+        let is_known = reachable.is_some() || have.is_some() || self.has_missed(at, members);
         if !is_known || self.dropped.is_after(at) {
             return Need::Unknown;
         }
@@ -261,6 +257,15 @@ impl Store {
         let fits = size as usize <= self.member_max
             && (new <= old || self.cost - freed + new <= self.total_max);
         if fits { Need::After(have.unwrap_or(0)) } else { Need::TooLarge }
+    }
+
+    /// Whether `at` is from a process that has recently gone, and whose state this node never had.
+    /// It must not follow the state of a later process of that name.
+    fn has_missed(&self, at: Position, members: &impl Members) -> bool {
+        let has_had_any = self.copies.contains_key(&at.owner) || self.dropped.has_owner(at.owner);
+        has_departed(members, at)
+            && !self.dropped.has_run(at)
+            && (members.find(at.owner).is_none() || !has_had_any)
     }
 
     /// Notes that a member has a state that does not fit.
@@ -500,10 +505,9 @@ fn reachability(members: &impl Members, owner: Key, run: u64) -> Option<bool> {
     (run_of(identity) == run).then_some(reachable)
 }
 
-/// Whether the process that wrote `at` has recently gone, and no other has taken its name.
+/// Whether the process that wrote `at` has recently gone.
 fn has_departed(members: &impl Members, at: Position) -> bool {
-    members.find(at.owner).is_none()
-        && members.departed(at.owner).is_some_and(|identity| run_of(identity) == at.run)
+    members.departed(at.owner).is_some_and(|identity| run_of(identity) == at.run)
 }
 
 /// Whether the process that wrote `at` is a reachable member.

@@ -313,6 +313,30 @@ fn leavers_hand_over(clusters: &[(usize, usize)]) {
     }
 }
 
+/// The majority learns of the writer's next process before the only copy reaches it.
+#[test]
+fn a_first_write_crosses_a_healed_partition_after_its_writer_has_restarted() {
+    for writes_again in [false, true] {
+        let mut world = formed(5, 3);
+        world.network.rules.push((0, Rule::Partition(vec![3, 4])));
+        world.run_for(Duration::from_secs(7));
+        write(&mut world, 3, 8);
+        world.run_for(Duration::from_secs(1));
+        world.crash(3);
+        world.network.rules = vec![(0, Rule::Partition(vec![4]))];
+        world.start(3, 2);
+        if writes_again {
+            write(&mut world, 3, 16);
+        }
+        world.drain(3);
+        world.run_for(Duration::from_secs(3));
+        world.network.rules.clear();
+        world.run_for(Duration::from_secs(10));
+        let expected = if writes_again { (Status::Live, 16) } else { (Status::Gone, 8) };
+        assert_eq!([0, 1, 2, 4].map(|host| copy_of(&world, host, 3)), [Some(expected); 4]);
+    }
+}
+
 #[test]
 fn a_leaver_that_cannot_hand_over_says_so_and_the_checker_notices_if_it_does_not() {
     leaver_cannot_hand_over(3);
