@@ -63,6 +63,10 @@ pub struct Args {
     /// (event pool)
     #[arg(long)]
     pub(crate) pool: bool,
+    /// Print the names of the other members that take work, whenever an event changes them (event
+    /// workers)
+    #[arg(long)]
+    pub(crate) workers: bool,
     /// Leave when standard input ends; on Linux, also die with the parent process. For programs
     /// that start nodes and must leave none behind
     #[arg(long)]

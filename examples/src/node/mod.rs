@@ -86,6 +86,7 @@ async fn run_node(args: &Args) -> anyhow::Result<()> {
         faults,
         printer,
         opinions: args.opinions,
+        workers: args.workers.then(Vec::new),
         write_to: args.write_to.clone(),
         writing: Arc::default(),
         error_sender,
@@ -106,6 +107,8 @@ struct Session {
     printer: Printer,
     /// Whether to print other nodes' opinions too.
     opinions: bool,
+    /// With `--workers`, the names that were last printed.
+    workers: Option<Vec<String>>,
     /// The socket to write to while this node holds a lease (`--write-to`).
     write_to: Option<PathBuf>,
     /// Locked while such a write is under way.
@@ -175,7 +178,10 @@ impl Session {
     async fn step(&mut self, inputs: &mut Inputs, leaving: bool) -> Next {
         tokio::select! {
             event = inputs.events.next() => match event {
-                Some(event) => self.on_event(event).await,
+                Some(event) => {
+                    self.on_event(event).await;
+                    self.report_workers().await;
+                }
                 None => return Next::Stop,
             },
             line = inputs.commands.recv(), if inputs.commands_open => match line {
@@ -190,7 +196,7 @@ impl Session {
                 }
             },
             Some(names) = async { inputs.pool.as_mut()?.next().await } => {
-                self.printer.print_pool(names);
+                self.printer.print_names("pool", names);
             }
             Some(message) = self.errors.recv() => self.printer.print(Report::error(message)),
             // If the output is closed, the node leaves, as any filter in a pipe would end.
@@ -372,6 +378,16 @@ impl Session {
                     self.printer.print(report);
                 }
             }
+        }
+    }
+
+    async fn report_workers(&mut self) {
+        let Some(printed) = &mut self.workers else { return };
+        let Ok(workers) = self.node.workers().await else { return };
+        let names = Vec::from_iter(workers.iter().map(|it| it.record.identity.id.to_string()));
+        if *printed != names {
+            printed.clone_from(&names);
+            self.printer.print_names("workers", names);
         }
     }
 

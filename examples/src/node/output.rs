@@ -1,5 +1,5 @@
-//! The node's output: JSON Lines, as `gossip::report` defines them, the event `pool` and the
-//! answers `levels` and `detector`.
+//! The node's output: JSON Lines, as `gossip::report` defines them, the events `pool` and `workers`
+//! and the answers `levels` and `detector`.
 
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -21,7 +21,7 @@ const FINISH_MAX: Duration = Duration::from_secs(5);
 /// A line that waits to be written.
 enum Output {
     Report(Line),
-    Pool { at: Duration, members: Vec<String> },
+    Names { at: Duration, event: &'static str, members: Vec<String> },
     Levels { at: Duration, levels: BTreeMap<NodeId, f64> },
     Detector { at: Duration, target: NodeId, level: Option<f64>, reading: Option<DetectorReading> },
 }
@@ -51,8 +51,8 @@ impl Printer {
         self.send(|at| Output::Report(Line::new(at, report)));
     }
 
-    pub(crate) fn print_pool(&mut self, members: Vec<String>) {
-        self.send(|at| Output::Pool { at, members });
+    pub(crate) fn print_names(&mut self, event: &'static str, members: Vec<String>) {
+        self.send(|at| Output::Names { at, event, members });
     }
 
     pub(crate) fn print_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
@@ -113,9 +113,9 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
         while let Some(line) = next {
             match line {
                 Output::Report(line) => serde_json::to_writer(&mut out, &line)?,
-                Output::Pool { at, members } => {
+                Output::Names { at, event, members } => {
                     let t = at.as_secs_f64();
-                    write!(out, r#"{{"t":{t:.6},"event":"pool","members":"#)?;
+                    write!(out, r#"{{"t":{t:.6},"event":"{event}","members":"#)?;
                     serde_json::to_writer(&mut out, &members)?;
                     out.write_all(b"}")?;
                 }

@@ -38,6 +38,7 @@ fn session(node: Node) -> Session {
         faults: LinkFaults::new(1),
         printer: Printer::start(io::sink()),
         opinions: false,
+        workers: None,
         write_to: None,
         writing: Arc::default(),
         error_sender,

@@ -240,12 +240,8 @@ fn play_all(
     let mut parts = Vec::new();
     for repeat in 1..=arguments.repeat {
         for scenario in scenarios {
-            let settings = |system: &System| match scenario.settings {
-                true => system.settings(),
-                false => vec![system.clone()],
-            };
-            parts
-                .extend(systems.iter().flat_map(settings).map(|system| (repeat, scenario, system)));
+            let settings = systems.iter().flat_map(scenario.settings);
+            parts.extend(settings.map(|system| (repeat, scenario, system)));
         }
     }
     let progress = progress_bar(parts.len() as u64);

@@ -122,6 +122,7 @@ impl Run {
             scenario.needs.iter().all(|need| match need {
                 Need::Network(impairment) => backend.can(*impairment),
                 Need::Namespaces => **backend == Backend::Namespaces,
+                Need::Relay => **backend == Backend::Relay,
                 _ => true,
             })
         };
@@ -204,6 +205,10 @@ impl Run {
             ),
             Need::Namespaces if backend != Backend::Namespaces => Some(
                 "needs network namespaces, and so root, ip and nft, and a run that is not quick"
+                    .into(),
+            ),
+            Need::Relay if backend != Backend::Relay => Some(
+                "needs the relay, and so root, ip, nft and /dev/net/tun, and a run that is not quick"
                     .into(),
             ),
             Need::Verdicts if !system.has_verdicts() => {

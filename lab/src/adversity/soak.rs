@@ -45,7 +45,7 @@ pub(crate) fn scenario() -> Scenario {
         quick: false,
         long: true,
         economy: false,
-        settings: false,
+        settings: |system| vec![system.clone()],
         peers: false,
         contested: false,
         launch: |_| {},

@@ -34,6 +34,7 @@ enum Kind {
 
 /// The settings of a peer that can be tuned, as quarters of its tuned times.
 const QUARTERS: [u8; 3] = [2, 4, 16];
+const SLOWER_QUARTERS: [u8; 3] = [4, 8, 16];
 
 impl System {
     /// Our own node.
@@ -59,21 +60,32 @@ impl System {
                 let fast = Self { label: "gossip, fast".into(), kind: Kind::Fast, ..self.clone() };
                 vec![fast, self.clone(), self.in_economy()]
             }
-            Kind::Peer(peer, "tuned") if peer.can_be_tuned() => {
-                let stretched = |quarters: u8| match quarters {
-                    4 => self.clone(),
-                    _ => Self {
-                        label: format!("{} × {}", self.label, f64::from(quarters) / 4.0),
-                        kind: Kind::Stretched(peer, "tuned", quarters),
-                        ..self.clone()
-                    },
-                };
-                QUARTERS.into_iter().map(stretched).collect()
-            }
             // Among the settings above already.
             Kind::Economy => Vec::new(),
-            _ => vec![self.clone()],
+            _ => self.stretched(QUARTERS),
         }
+    }
+
+    /// The settings for a network with loss or delay. Our node keeps its own.
+    pub(crate) fn slower_settings(&self) -> Vec<Self> {
+        self.stretched(SLOWER_QUARTERS)
+    }
+
+    /// A tuned peer with its times multiplied. Any other system stays as it is.
+    fn stretched(&self, quarters: [u8; 3]) -> Vec<Self> {
+        let peer = match self.kind {
+            Kind::Peer(peer, "tuned") if peer.can_be_tuned() => peer,
+            _ => return vec![self.clone()],
+        };
+        let setting = |quarters: u8| match quarters {
+            4 => self.clone(),
+            _ => Self {
+                label: format!("{} × {}", self.label, f64::from(quarters) / 4.0),
+                kind: Kind::Stretched(peer, "tuned", quarters),
+                ..self.clone()
+            },
+        };
+        quarters.map(setting).into()
     }
 
     /// How long a detector needs before it knows its peer. Until then it is slow on purpose, which

@@ -49,7 +49,7 @@ fn words(impairment: Impairment) -> String {
     match impairment {
         // `fault cut` requires a peer. This has the same effect for all.
         Impairment::Cut | Impairment::Reject => "loss 1".into(),
-        Impairment::Loss(p) => format!("loss {p}"),
+        Impairment::Loss(p) | Impairment::LossAndDelay { loss: p, .. } => format!("loss {p}"),
         Impairment::Burst { loss, length } => format!("burst {loss} {length}"),
         Impairment::Delay(delay) => format!("delay {}ms", delay.as_millis()),
         Impairment::Duplicate(p) => format!("duplicate {p}"),

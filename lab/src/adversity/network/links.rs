@@ -16,6 +16,8 @@ pub(crate) enum Impairment {
     Burst { loss: f64, length: f64 },
     /// Each datagram is delayed by this time.
     Delay(Duration),
+    /// Both loss and delay. Only the relay can cause it.
+    LossAndDelay { loss: f64, delay: Duration },
     /// Each datagram arrives twice with this probability.
     Duplicate(f64),
     /// Each datagram is delayed by this time, and every `every`th one overtakes the one before.

@@ -22,7 +22,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 
 use emulator::Emulated;
 use hosts::Hosts;
-use namespaces::Namespaces;
+use namespaces::{Namespaces, drop_kernel_replies_at_hosts};
 use relay::Relayed;
 
 /// The port of every node. Nodes differ in their addresses.
@@ -67,6 +67,7 @@ impl Backend {
         match impairment {
             Impairment::Cut | Impairment::Loss(_) => true,
             Impairment::Reject => self == Self::Namespaces,
+            Impairment::LossAndDelay { .. } => self == Self::Relay,
             _ => self != Self::Namespaces,
         }
     }
@@ -169,7 +170,8 @@ impl Network {
     pub(crate) fn silence_dead_hosts(&self) -> anyhow::Result<()> {
         match self {
             Self::Namespaces(namespaces) => namespaces.drop_kernel_replies(),
-            _ => anyhow::bail!("only the packet filter can silence a host"),
+            Self::Relayed(relayed) => drop_kernel_replies_at_hosts(relayed.hosts()),
+            Self::Emulated(_) => anyhow::bail!("only the packet filter can silence a host"),
         }
     }
 

@@ -45,10 +45,7 @@ impl Namespaces {
 
     /// Drops what a kernel sends for a process that has ended: ICMP errors and TCP resets.
     pub(super) fn drop_kernel_replies(&self) -> anyhow::Result<()> {
-        let rules = "table bridge silence {\n  chain passing {\n    type filter hook forward \
-                     priority 0;\n    ip protocol icmp drop\n    tcp flags & rst != 0 drop\n  \
-                     }\n}\n";
-        apply(&self.hosts.hub(), rules)
+        apply(&self.hosts.hub(), &silence("bridge", "forward"))
     }
 
     /// Makes every host reject the datagrams that the bridge marks.
@@ -68,6 +65,18 @@ impl Namespaces {
         });
         apply(&self.hosts.hub(), &rules(faults)?)
     }
+}
+
+/// As [`Namespaces::drop_kernel_replies`], for hosts without a bridge.
+pub(super) fn drop_kernel_replies_at_hosts(hosts: &Hosts) -> anyhow::Result<()> {
+    (0..hosts.nodes()).try_for_each(|node| apply(&hosts.name(node), &silence("ip", "output")))
+}
+
+fn silence(family: &str, hook: &str) -> String {
+    format!(
+        "table {family} silence {{\n  chain passing {{\n    type filter hook {hook} priority 0;\n    \
+         ip protocol icmp drop\n    tcp flags & rst != 0 drop\n  }}\n}}\n"
+    )
 }
 
 fn apply(namespace: &str, rules: &str) -> anyhow::Result<()> {

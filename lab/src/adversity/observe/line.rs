@@ -28,6 +28,8 @@ pub(crate) enum Line {
     ToldOf(usize),
     /// The pool of the process has changed, and now has these members.
     Pool(Vec<usize>),
+    /// The other members for which `Member::takes_work` is now true.
+    Workers(Vec<usize>),
     /// The process did not run for this long.
     Paused {
         seconds: f64,
@@ -123,7 +125,7 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
         Report::Unobserved { node, .. } => about(&node, Line::Unobserved),
         Report::Opinion { node, opinion: Opinion::Suspect, .. }
         | Report::Unreachable { node, .. } => about(&node, Line::ToldOf),
-        Report::Unknown => parse_pool(text, nodes).unwrap_or(Line::Other),
+        Report::Unknown => parse_names(text, nodes).unwrap_or(Line::Other),
         Report::Paused { seconds, .. } => Line::Paused { seconds },
         Report::Counters(report::Counters { sent_bytes, sent, rejected, paused_us, .. }) => {
             Line::Counters { sent_bytes, sent, rejected, paused_us }
@@ -160,11 +162,16 @@ pub(crate) fn parse(text: &str, nodes: usize) -> Line {
     }
 }
 
-/// Reads the event `pool`, which the `node` example adds to those of the library.
-fn parse_pool(text: &str, nodes: usize) -> Option<Line> {
-    let value = serde_json::from_str::<Value>(text).ok().filter(|line| line["event"] == "pool")?;
+/// Reads the events `pool` and `workers`, which the `node` example adds to those of the library.
+fn parse_names(text: &str, nodes: usize) -> Option<Line> {
+    let value = serde_json::from_str::<Value>(text).ok()?;
+    let line = match value["event"].as_str()? {
+        "pool" => Line::Pool,
+        "workers" => Line::Workers,
+        _ => return None,
+    };
     let names = value["members"].as_array()?.iter().filter_map(Value::as_str);
-    Some(Line::Pool(names.filter_map(|name| index(name, nodes)).collect()))
+    Some(line(names.filter_map(|name| index(name, nodes)).collect()))
 }
 
 /// Reads a line of a peer's agent (`lab/peers/agent`). It has the same form, but of an event it

@@ -5,6 +5,7 @@
 //! claim catches what it should.
 
 mod belief;
+mod exclusion;
 mod lease;
 mod line;
 mod log;
@@ -21,6 +22,7 @@ pub(crate) mod synthetic;
 mod traffic;
 
 pub(crate) use belief::{Beliefs, Held};
+pub(crate) use exclusion::{List, exclusions};
 pub(crate) use lease::holder;
 pub(crate) use line::{LeaseState, Line, View, parse, parse_of_peer, parse_write};
 pub(crate) use log::{

@@ -2,8 +2,8 @@
 
 use crate::adversity::claim::{median, quantile};
 use crate::adversity::observe::{
-    Cost, DeathReports, Log, LossyJoin, Pools, Removals, SickMember, Traffic, accusations, costs,
-    death_reports, detections, known_by_all, mistakes, notices, recoveries,
+    Cost, DeathReports, List, Log, LossyJoin, Pools, Removals, SickMember, Traffic, accusations,
+    costs, death_reports, detections, exclusions, known_by_all, mistakes, notices, recoveries,
     survivors_declared_dead,
 };
 
@@ -35,6 +35,17 @@ pub(super) fn of(log: &Log) -> Vec<Figure> {
     push("known by all median", median(&mut known), "s");
     push("known by all worst", known.last().copied(), "s");
     push("not detected", (!detections.is_empty()).then_some(blind as f64), "observers");
+
+    for (list, [middle, worst, missing]) in [
+        (List::for_work(log), ["no work median", "no work worst", "still takes work"]),
+        (List::Pool, ["out of pools median", "out of pools worst", "still in pools"]),
+    ] {
+        let all = exclusions(log, list);
+        let mut seconds: Vec<f64> = all.iter().flatten().copied().collect();
+        push(middle, median(&mut seconds), "s");
+        push(worst, seconds.last().copied(), "s");
+        push(missing, (!all.is_empty()).then_some((all.len() - seconds.len()) as f64), "times");
+    }
 
     if log.has_verdicts() {
         let death_reports = death_reports(log, 0.0);

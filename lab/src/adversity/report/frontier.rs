@@ -21,8 +21,8 @@ const LEGEND: u32 = 190;
 struct Choice {
     /// What a node sends while nothing happens, with all headers, in kB/s.
     cost: f64,
-    /// After how many seconds all know of a kill: for half of the kills, and for the worst of them.
-    known: (f64, f64),
+    /// After how many seconds a killed node takes no work: for half of the kills, and for the worst.
+    excluded: (f64, f64),
 }
 
 /// Draws the choices of all systems. `None` if there are none.
@@ -33,8 +33,9 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
         return Ok(None);
     }
     let costs = Decades::plain(decades(choices().map(|choice| choice.cost)));
-    let times =
-        Decades::plain(decades(choices().flat_map(|choice| [choice.known.0, choice.known.1])));
+    let times = Decades::plain(decades(
+        choices().flat_map(|choice| [choice.excluded.0, choice.excluded.1]),
+    ));
     let mut svg = String::new();
     {
         let area = SVGBackend::with_string(&mut svg, (SIZE.0, SIZE.1 + frame::TITLE_HEIGHT))
@@ -43,7 +44,7 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
                        Lower and further left is better.";
         let sheet = frame::sheet(
             &area,
-            "How soon all suspect a silent host, and what that costs",
+            "How soon no node sends work to a silent host, and what that costs",
             reading,
         )?;
         let (left, right) = sheet.split_horizontally(SIZE.0 - LEGEND);
@@ -54,17 +55,20 @@ pub(super) fn draw(systems: &[(String, Figures)]) -> Drawn<Option<String>> {
             .build_cartesian_2d(costs, times)?;
         frame::mesh(&mut chart, 13)
             .x_desc("sent by a node, kB/s")
-            .y_desc("seconds until all suspect it")
+            .y_desc("seconds until it takes no work")
             .draw()?;
         for (system, line) in &lines {
             let style = style(system, &lines);
-            let point = |choice: &Choice| (choice.cost, choice.known.0);
+            let point = |choice: &Choice| (choice.cost, choice.excluded.0);
             chart.draw_series(std::iter::once(PathElement::new(
                 line.iter().map(point).collect::<Vec<_>>(),
                 style.line(),
             )))?;
             let worst = |choice: &Choice| {
-                PathElement::new(vec![point(choice), (choice.cost, choice.known.1)], style.thin())
+                PathElement::new(
+                    vec![point(choice), (choice.cost, choice.excluded.1)],
+                    style.thin(),
+                )
             };
             chart.draw_series(line.iter().map(worst))?;
             chart.draw_series(line.iter().map(|choice| style.marker(point(choice))))?;
@@ -83,10 +87,10 @@ fn by_system(systems: &[(String, Figures)]) -> BTreeMap<String, Vec<Choice>> {
     for (label, figures) in systems {
         let figure = |name: &str| figures.get(name).copied().filter(|value| *value > 0.0);
         if let (Some(wire), Some(median), Some(worst)) =
-            (figure("wire mean"), figure("known by all median"), figure("known by all worst"))
+            (figure("wire mean"), figure("no work median"), figure("no work worst"))
         {
             let system = label.split(',').next().unwrap_or(label);
-            let choice = Choice { cost: wire / 1e3, known: (median, worst) };
+            let choice = Choice { cost: wire / 1e3, excluded: (median, worst) };
             lines.entry(system.to_owned()).or_default().push(choice);
         }
     }
@@ -105,11 +109,11 @@ mod tests {
 
     #[test]
     fn the_settings_of_a_system_are_one_line_from_cheap_to_dear() {
-        let setting = |label: &str, wire: f64, known: f64| {
+        let setting = |label: &str, wire: f64, excluded: f64| {
             let figures = [
                 ("wire mean", wire),
-                ("known by all median", known),
-                ("known by all worst", 2.0 * known),
+                ("no work median", excluded),
+                ("no work worst", 2.0 * excluded),
             ];
             (label.to_owned(), figures.map(|(name, value)| (name.to_owned(), value)).into())
         };
@@ -126,7 +130,7 @@ mod tests {
         );
         assert_eq!(lines.keys().collect::<Vec<_>>(), ["foca", "gossip"], "serf noticed nothing");
         let svg = draw(&systems).unwrap().expect("a picture");
-        assert!(svg.contains("foca") && svg.contains("seconds until all suspect it"));
+        assert!(svg.contains("foca") && svg.contains("seconds until it takes no work"));
         assert_eq!(draw(&[]).unwrap(), None);
     }
 }

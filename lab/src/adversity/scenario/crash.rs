@@ -12,7 +12,7 @@ const AWAY_S: f64 = 2.0;
 /// How long to wait until all have noticed it.
 const NOTICED_MAX_S: f64 = 10.0;
 /// The same where the time is compared between systems, of which some need much longer.
-pub(super) const TIMED_NOTICED_MAX_S: f64 = 60.0;
+const TIMED_NOTICED_MAX_S: f64 = 60.0;
 /// The default for `ADVERSITY_KILLS`.
 const TIMED_KILLS: usize = 30;
 /// How long after a restart, beyond what `settle` waits, the node's links still run at the full
@@ -54,8 +54,9 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             // Up to an interval passes until a neighbour sends the process a datagram, and up to
             // another while it waits for the reports of its relays.
             Claim::all_know_within_ms(50.0, 200.0),
-            |stage| timed_kills(stage, FULL_RATE_S, Stage::kill),
+            |stage| timed_kills(stage, FULL_RATE_S, kill_until_dead),
         )
+        .with_lists()
         // The slowest of 30 measured kills took 79 ms.
         .regression_bound(Claim::all_usually_know_within_ms(120.0)),
         timed(
@@ -127,6 +128,17 @@ pub(super) fn timed_kills(
         stage.start(victim)?;
         stage.settle()?;
     }
+    Ok(())
+}
+
+/// Kills a node, and waits until all have noticed, and have the verdict if the system has one.
+pub(super) fn kill_until_dead(stage: &mut Stage, victim: usize) -> anyhow::Result<()> {
+    let since = stage.now();
+    stage.kill(victim)?;
+    stage.wait_until(TIMED_NOTICED_MAX_S, |stage| match stage.has_verdicts() {
+        true => stage.all_report_dead(victim, since),
+        false => stage.all_suspect(victim),
+    });
     Ok(())
 }
 

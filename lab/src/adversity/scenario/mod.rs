@@ -29,6 +29,7 @@ mod zone;
 pub(crate) use stage::{Setting, Stage};
 
 use super::claim::Claim;
+use super::fleet::System;
 use super::network::Impairment;
 
 /// How long a node may use its lease after it has lost the majority. Vouchers last ten intervals of
@@ -63,8 +64,8 @@ pub(crate) struct Scenario {
     pub(crate) peers: bool,
     /// Whether our nodes use their economy profile.
     pub(crate) economy: bool,
-    /// Whether each system plays with several settings.
-    pub(crate) settings: bool,
+    /// The settings with which a system plays.
+    pub(crate) settings: fn(&System) -> Vec<System>,
     /// Whether three nodes compete for a lease all the time, if the system has leases.
     pub(crate) contested: bool,
     /// Changes how nodes are started, if this scenario needs it.
@@ -79,6 +80,8 @@ pub(crate) enum Need {
     Network(Impairment),
     /// A kernel network stack for each node, with its packet filter and its limits on ICMP.
     Namespaces,
+    /// The same, connected by the relay.
+    Relay,
     /// Nodes whose quorum decides.
     Verdicts,
     /// Root privileges, to mount a file system.
@@ -105,7 +108,7 @@ impl Scenario {
             long: false,
             peers: true,
             economy: false,
-            settings: false,
+            settings: |system| vec![system.clone()],
             contested: true,
             launch: |_| {},
             play,
@@ -128,8 +131,13 @@ impl Scenario {
         Self { economy: true, ..self }
     }
 
-    fn with_settings(self) -> Self {
-        Self { settings: true, ..self }
+    fn with_settings(self, settings: fn(&System) -> Vec<System>) -> Self {
+        Self { settings, ..self }
+    }
+
+    /// Our nodes also print the lists from which an application chooses a member.
+    fn with_lists(self) -> Self {
+        self.launched(|launch| launch.options = &["--opinions", "--workers", "--pool"])
     }
 
     /// Only the script asks for a lease.
@@ -256,6 +264,8 @@ mod tests {
             "idle-50",
             "economy",
             "frontier",
+            "silent-lossy",
+            "silent-distant",
             "zone",
             "zone-silent",
             "zone-no-voters",

@@ -24,6 +24,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             |stage| split(stage, &[3, 2], stage.length(20.0, 10.0)),
         )
         .quick()
+        .with_lists()
         .needs(needs),
         Scenario::new(
             "partition-2-2-1",

@@ -19,7 +19,8 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             "SIGSTOP for a random node, 2 s, SIGCONT; three times",
             claims(),
             |stage| pauses(stage, 3, 2.0),
-        ),
+        )
+        .with_lists(),
         Scenario::new(
             "pause-5",
             "SIGSTOP for a random node, 5 s, SIGCONT; three times (once in a quick run)",

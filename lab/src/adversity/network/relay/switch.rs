@@ -120,6 +120,7 @@ fn fault(impairment: Impairment) -> Fault {
         Impairment::Loss(loss) => Fault { loss, ..none },
         Impairment::Burst { loss, length } => Fault { loss, burst: length, ..none },
         Impairment::Delay(delay) => Fault { delay, ..none },
+        Impairment::LossAndDelay { loss, delay } => Fault { loss, delay, ..none },
         Impairment::Duplicate(duplicate) => Fault { duplicate, ..none },
         Impairment::Reorder { every, delay } => Fault { overtake: every, delay, ..none },
     }
