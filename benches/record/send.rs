@@ -64,9 +64,9 @@ pub(crate) fn send(
         if let Err(error) = result
             && reported.insert(error.kind().to_string())
         {
-            let advice = match error.kind() {
-                REFUSED => "no listener there; start `record listen` on that host",
-                _ => "this heartbeat counts as lost, sending continues",
+            let advice = match is_refusal(&error) {
+                true => "no listener there; start `record listen` on that host",
+                false => "this heartbeat counts as lost, sending continues",
             };
             notify(&format!("heartbeat {seq}: {error}: {advice}"));
         }
@@ -108,16 +108,17 @@ impl Refusals {
     ) {
         let quiet_max = Self::QUIET_MAX.max(2 * interval);
         self.no_listener &= now - self.last <= quiet_max;
-        if matches!(answer, Err(error) if error.kind() == REFUSED) {
+        if answer.as_ref().is_err_and(is_refusal) {
             self.last = now;
             self.refused |= heartbeat;
         }
     }
 }
 
-/// How the system reports an ICMP "port unreachable".
-const REFUSED: ErrorKind =
-    if cfg!(windows) { ErrorKind::ConnectionReset } else { ErrorKind::ConnectionRefused };
+/// Whether this is an ICMP "port unreachable". Windows calls it a reset.
+fn is_refusal(error: &std::io::Error) -> bool {
+    matches!(error.kind(), ErrorKind::ConnectionRefused | ErrorKind::ConnectionReset)
+}
 
 /// Sends the datagram. If an earlier one was refused, the kernel reports that instead of sending
 /// this one, so this retries once: otherwise the refusal would cost a second heartbeat.
@@ -125,7 +126,7 @@ fn send_with_retry(socket: &UdpSocket, datagram: Datagram) -> std::io::Result<()
     let bytes = datagram.encode();
     let first = socket.send(&bytes);
     match first {
-        Err(error) if error.kind() == REFUSED => socket.send(&bytes).and(Err(error)),
+        Err(error) if is_refusal(&error) => socket.send(&bytes).and(Err(error)),
         other => other.map(drop),
     }
 }

@@ -26,7 +26,7 @@ pub fn command_line(program: &str, arguments: impl Iterator<Item = String>) -> S
         text.push_str(if place == 0 { " -- " } else { " " });
         let path = Path::new(&argument);
         match path.file_name() {
-            Some(name) if path.is_absolute() => {
+            Some(name) if path.has_root() => {
                 text.push_str(&format!("…/{}", shell_word(&name.to_string_lossy())));
             }
             _ => text.push_str(&shell_word(&argument)),

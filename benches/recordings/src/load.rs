@@ -191,6 +191,8 @@ mod tests {
         let file = File::open(path).unwrap();
         check_size(&file, 100_000).unwrap();
         assert_eq!(check_size(&file, 99_999).unwrap_err().kind(), ErrorKind::FileTooLarge);
+        // Windows does not remove an open file.
+        drop(file);
         std::fs::remove_dir_all(dir).unwrap();
     }
 

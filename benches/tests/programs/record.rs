@@ -57,12 +57,6 @@ fn is_held(seq: u64) -> bool {
     seq % 100 == 70
 }
 
-fn scratch(name: &str) -> PathBuf {
-    let directory = std::env::temp_dir().join(format!("record-{}-{name}", std::process::id()));
-    std::fs::create_dir_all(&directory).unwrap();
-    directory
-}
-
 fn loopback() -> UdpSocket {
     let socket = UdpSocket::bind("127.0.0.1:0").unwrap();
     socket.set_read_timeout(Some(Duration::from_millis(20))).unwrap();
@@ -159,7 +153,8 @@ fn assert_is_what_was_sent(trace: &Trace) {
 
 #[test]
 fn a_recording_with_loss_duplicates_and_strangers_is_a_trace() {
-    let directory = scratch("trace");
+    let scratch = tempfile::tempdir().unwrap();
+    let directory = scratch.path();
     let output = Output::parse(directory.join("mine.csv.gz").to_str().unwrap()).unwrap();
     let part = output.log_path();
     let mut log = Log::create(&part).unwrap();
@@ -185,12 +180,12 @@ fn a_recording_with_loss_duplicates_and_strangers_is_a_trace() {
     plain.write(&log::read(&part).unwrap()).unwrap();
     let again = trace::file(&directory.join("again.csv")).unwrap();
     assert_eq!(again.rows, trace.rows);
-    std::fs::remove_dir_all(directory).unwrap();
 }
 
 #[test]
 fn a_listener_ends_when_it_has_enough_or_is_told_to() {
-    let directory = scratch("limits");
+    let scratch = tempfile::tempdir().unwrap();
+    let directory = scratch.path();
     let (listener, sender) = (loopback(), loopback());
     sender.connect(listener.local_addr().unwrap()).unwrap();
     // Waiting in the socket before the recorder listens: no timing is involved.
@@ -209,7 +204,6 @@ fn a_listener_ends_when_it_has_enough_or_is_told_to() {
     stop.raise();
     let nothing = listen(&listener, LIMITS, &mut log, &stop, &Counts::default(), |_| ()).unwrap();
     assert_eq!(nothing.len(), 0);
-    std::fs::remove_dir_all(directory).unwrap();
 }
 
 #[test]
@@ -217,6 +211,11 @@ fn a_sender_knows_if_nobody_listens() {
     let (listener, closed) = (loopback(), loopback());
     let (open, free) = (listener.local_addr().unwrap(), closed.local_addr().unwrap());
     drop(closed);
+    let probe = loopback();
+    probe.connect(free).unwrap();
+    if (0..1_000).all(|_| probe.send(&[0]).is_ok()) {
+        return skip::missing("refused-sends", "This system reports no closed port to a sender.");
+    }
     for (address, no_listener) in [(open, false), (free, true)] {
         let sender = loopback();
         sender.connect(address).unwrap();

@@ -97,6 +97,9 @@ async fn a_swap_goes_to_the_next_endpoint_only_if_it_was_not_sent() {
 
 #[tokio::test]
 async fn a_dropped_request_moves_on_to_the_next_endpoint() {
+    if !skip::kernel::has_half_close_events() {
+        return;
+    }
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let good = Mock::answering("200 OK", SWAPPED).await;
     let mut store =

@@ -37,6 +37,10 @@ fn sealed_heartbeats_allocate_nothing() {
 }
 
 fn check(keys: Option<&str>) {
+    // Without timestamps, the headers for receiving cannot be reused.
+    if !skip::kernel::has_timestamps() {
+        return;
+    }
     // Everything runs in this thread, since only its allocations are counted.
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");

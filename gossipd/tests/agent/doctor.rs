@@ -114,6 +114,9 @@ fn voters_without_file_descriptors_are_named_and_recover() {
 
     use crate::agents::eventually;
 
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let [first, second, third] = Agent::three();
     let usual = getrlimit(Resource::Nofile);
     let set_limits = |limit| {

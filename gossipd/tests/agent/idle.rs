@@ -21,6 +21,9 @@ fn wakeups(agent: &Agent) -> u64 {
 
 #[test]
 fn an_idle_agent_has_no_timer_of_its_own() {
+    if !skip::kernel::has_wakeup_counts() {
+        return;
+    }
     let [n1, n2, n3] = Agent::three();
     for agent in [&n1, &n2, &n3] {
         assert!(wakeups(agent) > 0, "it has just answered");
@@ -61,6 +64,9 @@ fn an_idle_agent_needs_little_memory() {
     /// A regression bound. `docs/measured.md` has the measured value.
     const MAX_KB: u64 = 2_500;
 
+    if !skip::kernel::has_huge_page_control() {
+        return;
+    }
     // The agents inherit this. Some hosts would otherwise give each stack a page of 2 MB.
     rustix::thread::disable_transparent_huge_pages(true).expect("Linux 3.15 or later");
     let used = Agent::three().each_ref().map(heap_and_stacks_kb);

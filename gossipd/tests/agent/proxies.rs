@@ -16,6 +16,9 @@ const HTTP: [&str; 2] = ["--http", "127.0.0.1:0"];
 
 #[test]
 fn probes_answer_any_host_and_a_client_that_half_closes() {
+    if !skip::kernel::has_half_close_events() {
+        return;
+    }
     let agent = Agent::start("n1", None, &HTTP);
     let addr = agent.http_addr();
     let ask = |request: &str| {

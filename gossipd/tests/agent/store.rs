@@ -41,6 +41,9 @@ fn headline(agent: &Agent) -> String {
 
 #[test]
 fn an_operator_initialises_etcd_and_takes_over_from_a_lost_voter() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     if !installed("the test of gossipd with etcd", EtcdCluster::PROGRAMS) {
         return;
     }
@@ -134,6 +137,9 @@ fn with_auto_voters_one_initial_voter_becomes_three() {
 
 #[test]
 fn a_killed_sole_voter_leads_again_without_a_grace_period() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     if !installed("the test of a restart with etcd", EtcdCluster::PROGRAMS) {
         return;
     }

@@ -2,10 +2,12 @@
 //! code, and calls [`missing`] if it is absent.
 
 use std::io;
-use std::net::UdpSocket;
+use std::net::{Shutdown, TcpListener, TcpStream, UdpSocket};
 use std::time::Duration;
 
 use nix::sys::socket::{getsockopt, setsockopt, sockopt};
+use rustix::event::{PollFd, PollFlags, Timespec, poll};
+use rustix::process::{PidfdFlags, child_subreaper, getpid, pidfd_open};
 use socket2::{Domain, Socket, Type};
 
 use crate::missing;
@@ -65,6 +67,49 @@ pub fn has_datagram_overhead() -> bool {
             socket.send_to(&[0], socket.local_addr()?)?;
         }
         Ok(std::iter::from_fn(|| socket.recv(&mut [0]).ok()).count() < 1000)
+    })
+}
+
+/// Whether it reports that the other side of a connection has finished writing. Without that, tokio
+/// can miss an end that arrives together with data.
+#[must_use]
+pub fn has_half_close_events() -> bool {
+    has("POLLRDHUP", || {
+        let listener = TcpListener::bind(LOOPBACK)?;
+        let client = TcpStream::connect(listener.local_addr()?)?;
+        let (server, _) = listener.accept()?;
+        client.shutdown(Shutdown::Write)?;
+        let timeout = Timespec { tv_sec: 5, tv_nsec: 0 };
+        Ok(poll(&mut [PollFd::new(&server, PollFlags::RDHUP)], Some(&timeout))? == 1)
+    })
+}
+
+/// Whether a process can adopt its orphaned descendants, as `gossipd lease hold` must.
+#[must_use]
+pub fn has_subreapers() -> bool {
+    has("PR_SET_CHILD_SUBREAPER", || Ok(child_subreaper().is_ok()))
+}
+
+/// Whether a file descriptor can name a process.
+#[must_use]
+pub fn has_pidfds() -> bool {
+    has("pidfd_open", || Ok(pidfd_open(getpid(), PidfdFlags::empty()).is_ok()))
+}
+
+/// Whether a process can turn huge pages off.
+#[must_use]
+pub fn has_huge_page_control() -> bool {
+    has("PR_SET_THP_DISABLE", || Ok(rustix::thread::transparent_huge_pages_are_disabled().is_ok()))
+}
+
+/// Whether it counts how often a thread has slept.
+#[must_use]
+pub fn has_wakeup_counts() -> bool {
+    has("voluntary_ctxt_switches", || {
+        std::thread::sleep(Duration::from_millis(10));
+        let status = std::fs::read_to_string("/proc/thread-self/status")?;
+        let count = status.lines().find_map(|line| line.strip_prefix("voluntary_ctxt_switches:"));
+        Ok(count.is_some_and(|count| count.trim() != "0"))
     })
 }
 

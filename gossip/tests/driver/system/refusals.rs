@@ -27,6 +27,9 @@ async fn three(adjust: impl Fn(Builder) -> Builder) -> Vec<Node> {
 
 #[tokio::test]
 async fn a_closed_port_is_the_reason_for_a_suspicion_with_and_without_encryption() {
+    if !skip::kernel::has_refusals() {
+        return;
+    }
     let dir = tempfile::tempdir().expect("a directory");
     let keys = dir.path().join("keys");
     std::fs::write(&keys, KEY).expect("writable");

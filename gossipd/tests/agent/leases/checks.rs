@@ -49,16 +49,25 @@ async fn the_leader_of_the_manual_returns_after_a_restart_of_its_agent(length: &
 
 #[tokio::test]
 async fn a_leader_returns_with_leases_of_one_second() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     the_leader_of_the_manual_returns_after_a_restart_of_its_agent("1s").await;
 }
 
 #[tokio::test]
 async fn a_leader_returns_with_leases_of_five_seconds() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     the_leader_of_the_manual_returns_after_a_restart_of_its_agent("5s").await;
 }
 
 #[tokio::test]
 async fn a_check_that_the_next_agent_denies_is_a_loss() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     // So long that the guard sends no signal.
     let mut agent = Agent::only_voter("600s").await;
     let script = "echo > started; while check; do sleep 0.05; done";
@@ -71,6 +80,9 @@ async fn a_check_that_the_next_agent_denies_is_a_loss() {
 
 #[tokio::test]
 async fn a_check_that_finds_no_agent_is_a_loss_whether_or_not_it_waits() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     for length in LENGTHS {
         for script in ["kill_agent; check_nowhere; exit 0", "kill_agent; while check; do :; done"] {
             let agent = Agent::only_voter(length).await;
@@ -81,6 +93,9 @@ async fn a_check_that_finds_no_agent_is_a_loss_whether_or_not_it_waits() {
 
 #[tokio::test]
 async fn a_job_that_ends_after_its_agent_keeps_its_status_and_runs_once() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     for length in LENGTHS {
         for (script, expected) in [("kill_agent; exit 0", 0), ("check; kill_agent; exit 7", 7)] {
             let agent = Agent::only_voter(length).await;
@@ -92,6 +107,9 @@ async fn a_job_that_ends_after_its_agent_keeps_its_status_and_runs_once() {
 
 #[tokio::test]
 async fn only_the_last_check_of_the_commands_own_grant_counts() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     for length in LENGTHS {
         let agent = Agent::only_voter(length).await;
         for (script, expected) in [
@@ -112,6 +130,9 @@ async fn only_the_last_check_of_the_commands_own_grant_counts() {
 
 #[tokio::test]
 async fn a_check_after_the_end_of_the_command_changes_nothing() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("30s").await;
     // The process that is left behind has the grace period for its check.
     let later = |check: &str| {
@@ -124,6 +145,9 @@ async fn a_check_after_the_end_of_the_command_changes_nothing() {
 
 #[tokio::test]
 async fn a_result_without_the_secret_is_ignored() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("30s").await;
     // No confirmation comes, so this check never returns.
     let script = r#"

@@ -25,6 +25,9 @@ pub(crate) async fn said(path: &Path) -> String {
 
 #[tokio::test]
 async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("1s").await;
     let hold = |args: &[&str]| run(agent.lease(&["hold", "orders/leader"]).args(args));
     let script = r#"echo "$GOSSIP_LEASE $GOSSIP_TOKEN $GOSSIP_GENESIS $GOSSIP_SOCKET"; exit 7"#;
@@ -60,6 +63,9 @@ async fn a_command_knows_its_grant_and_its_end_is_passed_on() {
 
 #[tokio::test]
 async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("1s").await;
     let (first, second) = (agent.dir().join("first"), agent.dir().join("second"));
     let holds = |file: &Path| {
@@ -106,6 +112,9 @@ async fn programs_of_one_host_take_turns_and_give_a_lease_back_when_asked() {
 
 #[tokio::test]
 async fn a_command_that_waits_for_a_lease_survives_a_restart_of_the_agent() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let mut agent = Agent::only_voter("1s").await;
     let holder = Process::start(&mut agent.lease(&["hold", "a", "--", "sleep", "60"]));
     soon("the grant", async || {
@@ -144,6 +153,9 @@ async fn leases_get_another_length() {
 
 #[tokio::test]
 async fn what_a_command_leaves_behind_ends_with_it() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("1s").await;
     let script = "setsid sh -c 'trap \"\" TERM; echo $$; exec >&- 2>&-; while :; do sleep 0.05; \
                   done' & sleep 0.2; exit 3";
@@ -155,6 +167,9 @@ async fn what_a_command_leaves_behind_ends_with_it() {
 
 #[tokio::test]
 async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     if !env_sets_signals() {
         return;
     }
@@ -201,6 +216,9 @@ async fn signals_reach_the_command_unless_they_were_ignored_from_the_start() {
 
 #[tokio::test]
 async fn with_again_a_command_returns_after_a_loss_but_not_after_its_own_end_or_a_signal() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let mut agent = Agent::only_voter("1s").await;
     let own_end = run(&mut agent.lease(&["hold", "db", "--again", "--", "sh", "-c", "exit 124"]));
     assert_eq!(status(&own_end), 124);

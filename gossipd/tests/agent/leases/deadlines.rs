@@ -20,6 +20,9 @@ const WAITING: [&[&str]; 3] = [
 
 #[tokio::test]
 async fn a_stopped_or_missing_agent_is_status_69_at_the_deadline() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let mut agent = Agent::only_voter("30s").await;
     for fault in [Signal::STOP, Signal::KILL] {
         signal(agent.process.pid(), fault);
@@ -39,6 +42,9 @@ async fn a_stopped_or_missing_agent_is_status_69_at_the_deadline() {
 
 #[tokio::test]
 async fn without_a_majority_the_wait_ends_at_the_deadline_and_not_after_a_lease() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let cluster = Cluster::start(30).await;
     cluster.cut();
     for args in [WAITING[0], WAITING[2]] {
@@ -51,6 +57,9 @@ async fn without_a_majority_the_wait_ends_at_the_deadline_and_not_after_a_lease(
 
 #[tokio::test]
 async fn a_time_limit_covers_an_agent_that_starts_later() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let mut agent = Agent::only_voter("30s").await;
     signal(agent.process.pid(), Signal::TERM);
     agent.process.end().await;

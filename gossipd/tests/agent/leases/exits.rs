@@ -84,6 +84,9 @@ fn wrap() -> Command {
 #[tokio::test]
 async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is_stopped_does_not()
 {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let dir = tempfile::tempdir().expect("a directory");
     let (voter, mut wrapper) = with_holder(dir.path(), wrap()).await;
     let holder = child_of(wrapper.pid()).expect("it runs");
@@ -101,6 +104,9 @@ async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is
 
 #[tokio::test]
 async fn a_restart_frees_the_lease_of_the_previous_process() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let dir = tempfile::tempdir().expect("a directory");
     let (voter, process) = with_holder(dir.path(), Command::new("env")).await;
     drop(process);
@@ -161,6 +167,9 @@ fn the_program_gets_the_watchdog_and_the_sockets_of_its_wrapper_and_no_others() 
 
 #[test]
 fn the_program_gets_the_sockets_that_were_passed_to_the_pidfd_of_its_wrapper() {
+    if !skip::kernel::has_pidfds() {
+        return;
+    }
     let id = |pid| {
         let pidfd = pidfd_open(pid, PidfdFlags::empty()).expect("Linux 5.3 or later");
         rustix::fs::fstat(pidfd).expect("it is open").st_ino.to_string()
@@ -184,6 +193,9 @@ fn the_program_gets_the_sockets_that_were_passed_to_the_pidfd_of_its_wrapper() {
 /// With musl, this needs the agent's own fallback to the shell.
 #[tokio::test]
 async fn a_script_without_an_interpreter_line_is_run_by_the_shell() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("1s").await;
     let script = agent.dir().join("script");
     run(Command::new("sh").args(["-c", r#"echo 'exit $1' > "$0"; chmod +x "$0""#]).arg(&script));
@@ -194,6 +206,9 @@ async fn a_script_without_an_interpreter_line_is_run_by_the_shell() {
 
 #[tokio::test]
 async fn the_exit_of_an_agent_frees_no_lease_that_it_has_promised() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let mut agent = Agent::only_voter("600s").await;
     let data = agent.dir().join("data");
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/db?id=me");
@@ -211,6 +226,9 @@ async fn the_exit_of_an_agent_frees_no_lease_that_it_has_promised() {
 
 #[tokio::test]
 async fn a_handover_is_no_exit_and_its_successor_frees_no_lease() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     let mut agent = Agent::only_voter("600s").await;
     let data = agent.dir().join("data");
     let (_, mut held) = ask(&agent.socket, "POST /v1/leases/db?id=me");

@@ -16,6 +16,9 @@ use crate::process::{Process, run, signal, soon};
 #[tokio::test]
 async fn a_command_keeps_its_lease_and_token_while_the_agent_is_replaced() {
     const LEASE_SECONDS: u64 = 6;
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let mut cluster = Cluster::start(LEASE_SECONDS).await;
     let file = cluster.dir.path().join("token");
     let script = r#"echo "$GOSSIP_TOKEN" > "$0"; while "$1" lease check db; do sleep 0.05; done"#;

@@ -51,6 +51,9 @@ fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
 
 #[tokio::test]
 async fn in_the_shell() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("1s").await;
     let script = program("sh", agent.dir());
     let bin = Path::new(env!("CARGO_BIN_EXE_gossipd")).parent().expect("a directory");

@@ -21,6 +21,9 @@ fn pid(text: &str) -> Pid {
 
 #[tokio::test]
 async fn inherited_children_and_their_orphans_are_neither_killed_nor_waited_for() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("30s").await;
     // The second one becomes an orphan while the command runs.
     let entry_point = r#"exec >/dev/null 2>&1
@@ -38,6 +41,9 @@ async fn inherited_children_and_their_orphans_are_neither_killed_nor_waited_for(
 
 #[tokio::test]
 async fn a_signal_arrives_once_whether_it_goes_to_the_process_or_to_its_group() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     // The second command starts a session of its own, so that only the guard can reach it.
     for prefix in [&[][..], &["setsid"]] {
         let agent = Agent::only_voter("30s").await;
@@ -63,6 +69,9 @@ async fn a_signal_arrives_once_whether_it_goes_to_the_process_or_to_its_group() 
 
 #[tokio::test]
 async fn the_process_is_stopped_while_the_command_is() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("30s").await;
     let mut hold = agent.lease(&["hold", "a", "--"]);
     let mut hold = Process::start(script(&mut hold, &agent, "echo $$ > pid; exec sleep 60"));

@@ -13,6 +13,9 @@ const AT_ONCE: usize = 7;
 /// `HOLD_ROUNDS` says how many rounds there are.
 #[test]
 fn no_command_writes_after_the_next_grant() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let rounds = env::var("HOLD_ROUNDS")
         .map_or(Failure::ALL.len(), |rounds| rounds.parse().expect("HOLD_ROUNDS is a number"));
     let mut gaps: Vec<(Duration, Failure)> = Vec::new();

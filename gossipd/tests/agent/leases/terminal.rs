@@ -29,7 +29,9 @@ fn on_terminal(mut command: Command) -> (File, Child) {
 }
 
 fn has_tools() -> bool {
-    servers::installed("the test at a terminal", &["bash", "setsid"]) && env_sets_signals()
+    servers::installed("the test at a terminal", &["bash", "setsid"])
+        && env_sets_signals()
+        && skip::kernel::has_subreapers()
 }
 
 #[tokio::test]

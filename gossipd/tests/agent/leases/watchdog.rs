@@ -16,6 +16,9 @@ fn until(line: &Value) -> f64 {
 
 #[tokio::test]
 async fn a_hung_command_is_killed_before_the_next_one_starts_however_long_leases_are() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("30s").await;
     let file = agent.dir().join("pid");
     let script = r#"trap '' TERM; echo $$ > "$0"; exec sleep 600"#;
@@ -32,6 +35,9 @@ async fn a_hung_command_is_killed_before_the_next_one_starts_however_long_leases
 
 #[tokio::test]
 async fn only_the_commands_own_checks_count_and_with_again_it_runs_anew() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     let agent = Agent::only_voter("30s").await;
     let (file, checked) = (agent.dir().join("pid"), agent.dir().join("checked"));
     // The first run checks for longer than the watchdog's time, and hangs. The second one ends.

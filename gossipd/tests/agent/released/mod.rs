@@ -48,6 +48,9 @@ fn newest_release() -> PathBuf {
 
 #[test]
 fn the_session_with_the_newest_release_gives_the_same_answers_today() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     replay(&newest_release().join("gossipd.txt"));
 }
 
@@ -59,6 +62,9 @@ fn sessions_with_releases_give_the_same_answers_today() {
 
 #[test]
 fn sessions_with_releases_on_etcd_give_the_same_answers_today() {
+    if !skip::kernel::has_subreapers() {
+        return;
+    }
     if installed("the released session with etcd", EtcdCluster::PROGRAMS) {
         replay_all("gossipd-etcd.txt");
     }
