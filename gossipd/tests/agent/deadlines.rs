@@ -20,6 +20,9 @@ fn a_timeout_of_zero_checks_once() {
 
 #[test]
 fn commands_end_although_the_agent_hangs() {
+    if !skip::kernel::has_job_control() {
+        return;
+    }
     let agent = Agent::start("n1", None, &[]);
     kill_process(agent.process.pid(), Signal::STOP).expect("the agent runs");
     std::thread::scope(|scope| {

@@ -68,6 +68,9 @@ fn only_an_observed_member_has_a_level_and_the_table_shows_it_on_request() {
 
 #[test]
 fn the_level_of_a_silent_member_passes_the_threshold() {
+    if !skip::kernel::has_job_control() {
+        return;
+    }
     // One voter of two cannot evict the other, so it keeps observing it.
     let voters = ["--voters", "n1,n2", "--lease-length", "3s"];
     let n1 = Agent::start("n1", None, &voters);

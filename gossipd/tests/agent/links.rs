@@ -35,6 +35,9 @@ async fn an_agent_that_one_member_reaches_is_not_ready_and_says_why() {
 
 #[test]
 fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
+    if !skip::kernel::has_job_control() {
+        return;
+    }
     let first = Agent::start("first", None, &[]);
     let second = Agent::start("second", Some(&first), &[]);
     let frozen = Agent::start("frozen", Some(&first), &["--meta", "role=db"]);

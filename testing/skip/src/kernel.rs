@@ -3,6 +3,7 @@
 
 use std::io;
 use std::net::{Shutdown, TcpListener, TcpStream, UdpSocket};
+use std::process::Command;
 use std::time::Duration;
 
 use nix::sys::socket::{getsockopt, setsockopt, sockopt};
@@ -88,6 +89,16 @@ pub fn has_half_close_events() -> bool {
 #[must_use]
 pub fn has_subreapers() -> bool {
     has("PR_SET_CHILD_SUBREAPER", || Ok(child_subreaper().is_ok()))
+}
+
+/// Whether a test can stop a process of its own group. gVisor then sends SIGHUP to the whole group
+/// as soon as another process ends, if the group is orphaned.
+#[must_use]
+pub fn has_job_control() -> bool {
+    has("SIGSTOP", || {
+        let script = "sleep 9 & kill -STOP $!; sleep 0.2; kill -KILL $!";
+        Ok(Command::new("setsid").args(["sh", "-c", script]).status()?.success())
+    })
 }
 
 /// Whether a file descriptor can name a process.

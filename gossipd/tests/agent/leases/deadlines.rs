@@ -20,7 +20,7 @@ const WAITING: [&[&str]; 3] = [
 
 #[tokio::test]
 async fn a_stopped_or_missing_agent_is_status_69_at_the_deadline() {
-    if !skip::kernel::has_subreapers() {
+    if !skip::kernel::has_job_control() || !skip::kernel::has_subreapers() {
         return;
     }
     let mut agent = Agent::only_voter("30s").await;

@@ -84,7 +84,7 @@ fn wrap() -> Command {
 #[tokio::test]
 async fn a_wrapped_holder_that_is_killed_loses_its_lease_at_once_and_one_that_is_stopped_does_not()
 {
-    if !skip::kernel::has_boot_id() {
+    if !skip::kernel::has_job_control() || !skip::kernel::has_boot_id() {
         return;
     }
     let dir = tempfile::tempdir().expect("a directory");
@@ -260,6 +260,9 @@ fn cgroup() -> Option<PathBuf> {
 
 #[tokio::test]
 async fn a_lease_is_released_once_the_cgroup_of_its_holder_is_empty_and_no_sooner() {
+    if !skip::kernel::has_job_control() {
+        return;
+    }
     let Some(group) = cgroup() else { return };
     let agent = Agent::only_voter("600s").await;
     let mut hold = Command::new("sh");

@@ -51,7 +51,7 @@ fn leads_and_steps_down(agent: &Agent, command: &mut Command) {
 
 #[tokio::test]
 async fn in_the_shell() {
-    if !skip::kernel::has_subreapers() {
+    if !skip::kernel::has_job_control() || !skip::kernel::has_subreapers() {
         return;
     }
     let agent = Agent::only_voter("1s").await;
@@ -66,6 +66,9 @@ async fn in_the_shell() {
 
 #[tokio::test]
 async fn in_python() {
+    if !skip::kernel::has_job_control() {
+        return;
+    }
     if installed("the leader in Python", &["python3"]) {
         let agent = Agent::only_voter("1s").await;
         leads_and_steps_down(&agent, Command::new("python3").arg(program("python", agent.dir())));
@@ -74,6 +77,9 @@ async fn in_python() {
 
 #[tokio::test]
 async fn in_go() {
+    if !skip::kernel::has_job_control() {
+        return;
+    }
     if installed("the leader in Go", &["go"]) {
         let agent = Agent::only_voter("1s").await;
         let program = program("go", agent.dir());

@@ -41,7 +41,7 @@ async fn inherited_children_and_their_orphans_are_neither_killed_nor_waited_for(
 
 #[tokio::test]
 async fn a_signal_arrives_once_whether_it_goes_to_the_process_or_to_its_group() {
-    if !skip::kernel::has_subreapers() {
+    if !skip::kernel::has_job_control() || !skip::kernel::has_subreapers() {
         return;
     }
     // The second command starts a session of its own, so that only the guard can reach it.
@@ -69,7 +69,7 @@ async fn a_signal_arrives_once_whether_it_goes_to_the_process_or_to_its_group() 
 
 #[tokio::test]
 async fn the_process_is_stopped_while_the_command_is() {
-    if !skip::kernel::has_subreapers() {
+    if !skip::kernel::has_job_control() || !skip::kernel::has_subreapers() {
         return;
     }
     let agent = Agent::only_voter("30s").await;

@@ -13,7 +13,7 @@ const AT_ONCE: usize = 7;
 /// `HOLD_ROUNDS` says how many rounds there are.
 #[test]
 fn no_command_writes_after_the_next_grant() {
-    if !skip::kernel::has_subreapers() {
+    if !skip::kernel::has_job_control() || !skip::kernel::has_subreapers() {
         return;
     }
     let rounds = env::var("HOLD_ROUNDS")
