@@ -36,6 +36,9 @@ fn move_here(file: &Path) {
 
 #[tokio::test]
 async fn exit_files_give_their_notice_and_keep_their_names() {
+    if !skip::kernel::has_boot_id() {
+        return;
+    }
     for folder in in_releases("agent") {
         let values = json(&folder.join("exit.json"));
         let value = |name: &str| values[name].as_str().expect("a text");
