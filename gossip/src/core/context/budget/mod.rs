@@ -36,14 +36,17 @@ const IDLE_GROWTH_MAX: f64 = 1.01;
 /// noticed.
 const NORMAL_PER_IDLE: f64 = 10.0;
 const NORMAL_PER_MEMBER: f64 = 0.25;
-/// The normal burst of each kind of work. The least one covers the most checks that can be open.
+/// The normal burst of each kind of work.
 const NORMAL_BURST_INTERVALS: f64 = 4.0;
 const NORMAL_BURST_MIN: f64 = 256.0;
-/// The probes of link tests in one interval. A rate limiter can drop a longer burst and spare the
-/// heartbeats. That gives no sign of congestion, and looks like broken links, so the tests go on.
+/// Up to this size, a node may probe all members at once, as its pools wait for that. A rate limiter
+/// can drop a longer burst and spare the heartbeats. That gives no sign of congestion, and looks like
+/// broken links, so the probes go on.
+const LARGE_ABOVE_MEMBERS: f64 = 128.0;
+/// About the probes of a failed check. When most members crash, a survivor checks them all.
+const CHECK_PROBES: f64 = 8.0;
+/// The probes of link tests in one interval, in a large cluster.
 const LINK_TESTS_MAX: f64 = 32.0;
-/// That limit applies beyond this size. Up to it, the tests decide the pools and need their pace.
-const LINK_TESTS_MEMBERS: f64 = 128.0;
 
 /// Traffic beyond this multiple of the idle rate is an excess. That is remembered up to so many
 /// intervals' worth of idle traffic.
@@ -161,10 +164,13 @@ impl Budget {
     }
 
     fn burst(&self, work: Work) -> f64 {
+        let is_large = self.members > LARGE_ABOVE_MEMBERS;
+        let normal = (NORMAL_BURST_INTERVALS * self.normal_rate()).max(NORMAL_BURST_MIN);
         match (self.overload, work) {
-            (None, Work::LinkTests) if self.members > LINK_TESTS_MEMBERS => LINK_TESTS_MAX,
+            (None, Work::LinkTests) if is_large => LINK_TESTS_MAX,
             (None, _) if work.has_own_pace() => f64::INFINITY,
-            (None, _) => (NORMAL_BURST_INTERVALS * self.normal_rate()).max(NORMAL_BURST_MIN),
+            (None, Work::Checks) if !is_large => normal.max(CHECK_PROBES * self.members),
+            (None, _) => normal,
             (Some(_), _) if work.is_urgent() => URGENT_BURST_INTERVALS * self.idle,
             (Some(overload), Work::Sweep) => {
                 overload.rate.max(self.idle) + SWEEP_PER_MEMBER * self.members
