@@ -87,7 +87,8 @@ settings! {
     ///
     /// A killed process is then [suspected](crate::member::SuspicionReason::Refused) as soon as a
     /// neighbour sends it a datagram. Voters ignore such a suspicion until the node has also been
-    /// silent, so a firewall that rejects datagrams costs no more leases than one that drops them.
+    /// silent, but then wait no longer than a lease length. So on a good link, a firewall that
+    /// rejects datagrams costs no more leases than one that drops them.
     icmp: bool = true;
 
     /// Sets the largest number of members at which every node observes every other *(same on all)*.

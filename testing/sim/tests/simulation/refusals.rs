@@ -97,10 +97,9 @@ fn a_killed_process_is_evicted_neither_sooner_nor_later_than_a_silent_host() {
     }
 }
 
-/// The voters act only on silence, and their detectors have learnt to expect long silences. A soak
-/// test drew these faults.
+/// The detectors have learnt to expect long silences. A soak test drew these faults.
 #[test]
-fn after_outages_and_loss_an_eviction_takes_up_to_silence_max_for_a_while() {
+fn after_outages_and_loss_only_a_silent_host_is_evicted_late() {
     let mut healthy = cluster(config(100), 9, 1);
     for (rule, seconds) in
         [(Rule::LongBursts { share: 0.2, slots: 8.0 }, 16), (Rule::Loss(0.34), 8)]
@@ -120,10 +119,23 @@ fn after_outages_and_loss_an_eviction_takes_up_to_silence_max_for_a_while() {
             silent / MS
         );
         assert!(
-            expected.contains(&killed) && killed.abs_diff(silent) <= 150 * MS,
+            expected.contains(&silent) && (900 * MS..1_500 * MS).contains(&killed),
             "{killed} and {silent} ns"
         );
     }
+}
+
+#[test]
+fn an_overload_does_not_delay_the_eviction_of_a_killed_process() {
+    let mut world = cluster(config(100), 20, 1);
+    world.run_for(Duration::from_secs(15));
+    world.network.rules.push((0, Rule::Loss(0.35)));
+    world.run_for(Duration::from_secs(7));
+    world.network.rules.clear();
+    world.run_for(Duration::from_secs(2));
+    assert!(world.hosts[0].node.as_ref().expect("runs").is_overloaded());
+    let killed = time_to_eviction(&world, World::kill);
+    assert!((900 * MS..1_600 * MS).contains(&killed), "{killed} ns");
 }
 
 #[test]

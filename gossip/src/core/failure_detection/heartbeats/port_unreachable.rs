@@ -4,7 +4,7 @@
 //! through relays that report their own refusals. If the probes are refused and none is answered,
 //! it suspects the neighbour at once. Firewalls also refuse datagrams for live nodes, so the check
 //! has a nonce of its own and does not change [`Peer::opinion`]: the voters act only on silence.
-//! Its one effect on that is to end a skip of heartbeats, and links that carry vouchers have none.
+//! But it ends a skip of heartbeats, and limits the tolerated silence to a lease length.
 
 use std::net::SocketAddr;
 use std::time::Duration;

@@ -60,6 +60,16 @@ pub(crate) fn shortest_silence(interval: Duration) -> Duration {
     interval + (1 + ROUNDS_MIN) * read_delay_max(interval)
 }
 
+/// When a peer's silence is too long, whatever its level. Outages and congestion can explain a long
+/// silence, but not one in which the peer's host refuses datagrams.
+pub(super) fn silence_limit(cx: &Context, peer: &Peer) -> Duration {
+    let longest = match peer.judgement.reason() {
+        Some(_) => cx.config.lease.min(cx.config.silence_max),
+        None => cx.config.silence_max,
+    };
+    peer.silence.reaches(longest)
+}
+
 /// How soon a relay normally replies. Both the relay and the target may leave the datagram unread
 /// for a while.
 pub(super) fn relay_timeout(peer: &Peer, interval: Duration) -> Duration {

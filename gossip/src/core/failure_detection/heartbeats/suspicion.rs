@@ -13,6 +13,7 @@ use super::peer::Peer;
 use super::peer::probe_rounds::ProbeRounds;
 use super::silence_probes::{
     OVERLOAD_RELAY_ROUNDS, ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence,
+    silence_limit,
 };
 use super::{Detection, DetectorReading};
 use crate::core::context::Context;
@@ -68,7 +69,7 @@ impl Detection {
             } else if pause_end > Duration::ZERO {
                 peer.examine_at = pause_end;
             } else if peer.silence.began_by(recent) {
-                let limit = peer.silence.reaches(cx.config.silence_max);
+                let limit = silence_limit(cx, peer);
                 if now >= first_probe_at(peer, interval) {
                     peer.examine_at = peer.silence.detector.deadline(LATE_PHI).min(limit);
                 } else if limit <= next_tick {
@@ -133,7 +134,7 @@ impl Detection {
         }
 
         let peer = &self.peers[at];
-        let limit = peer.silence.reaches(cx.config.silence_max);
+        let limit = silence_limit(cx, peer);
         if cx.budget.is_overloaded() {
             let missed = (1 + OVERLOAD_HEARTBEATS * peer.rate.peer_period()) * interval;
             let mut probe_at = peer.silence.reaches(missed).min(limit);
@@ -239,7 +240,7 @@ impl Detection {
         let mut probed = peer.silence.detector.clone();
         let probe_at = first_probe_at(peer, cx.config.interval).max(probed.deadline(LATE_PHI));
         probed.on_probe_sent(probe_at);
-        let limit = peer.silence.reaches(cx.config.silence_max);
+        let limit = silence_limit(cx, peer);
         let pause_end = peer.silence.paused_until().unwrap_or_default();
         let due = self.overdue_at(cx, peer, &probed).min(limit).max(pause_end);
         let heard_at = peer.silence.last_contact();
