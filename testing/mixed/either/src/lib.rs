@@ -1,6 +1,8 @@
 //! `gossip` as the simulator sees it, in which a [`core::Node`] is one of today or one of a
 //! release.
 
+#![allow(clippy::duplicate_mod, reason = "each release compiles the same files with its own types")]
+
 pub mod mix;
 mod node;
 pub mod state;

@@ -45,7 +45,7 @@ impl Old {
     /// Whether the release can start from this disk.
     pub fn reads(durable: &Durable) -> bool {
         let level = durable.view.as_ref().map_or(0, |view| view.level().get());
-        level <= super::LEVEL_MAX
+        (0..=super::LEVEL_MAX).contains(&level)
             && released::wire::unpack::<released::core::quorum::Durable>(&today::wire::pack(
                 durable,
             ))
