@@ -57,6 +57,8 @@ fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
         let before = heartbeats();
         eventually("heartbeats flow", || heartbeats() >= before + 10);
         signal(Signal::STOP);
+        // The length from which the manual says that an outage always counts.
+        std::thread::sleep(std::time::Duration::from_millis(1_500));
         first.until(&["why", "frozen"], "it is unreachable");
         signal(Signal::CONT);
     }
