@@ -1,5 +1,8 @@
 //! Agents that pools keep out: one that only some members can reach, and one that flaps.
 
+use std::thread;
+use std::time::Duration;
+
 use gossip::Node;
 use gossip::faults::{Direction, Fault, LinkFaults};
 
@@ -58,7 +61,7 @@ fn an_agent_that_was_frozen_twice_is_in_no_pool_and_every_command_says_why() {
         eventually("heartbeats flow", || heartbeats() >= before + 10);
         signal(Signal::STOP);
         // The length from which the manual says that an outage always counts.
-        std::thread::sleep(std::time::Duration::from_millis(1_500));
+        thread::sleep(Duration::from_millis(1_500));
         first.until(&["why", "frozen"], "it is unreachable");
         signal(Signal::CONT);
     }
