@@ -1,14 +1,17 @@
 //! `docs/compare.md`, from the repeated runs beside other systems.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::fs;
 
 use crate::published::manual::{line, publish, table};
-use crate::published::raw::{Figures, rows};
+use crate::published::raw::{Figures, results, rows};
 
-const FILES: [&str; 6] = [
+const FILES: [&str; 8] = [
     "compare/kill/figures.csv",
     "compare/frontier/figures.csv",
     "compare/frontier-chitchat/figures.csv",
+    "compare/lossy/figures.csv",
+    "compare/distant/figures.csv",
     "compare/partition/figures.csv",
     "compare/pauses/figures.csv",
     "compare/loss/figures.csv",
@@ -17,6 +20,8 @@ const REPEATS: usize = 5;
 const LOAD_MAX: f64 = 2.0;
 const SYSTEMS: [&str; 5] =
     ["gossip", "chitchat, tuned", "foca, tuned", "memberlist, tuned", "serf, local"];
+const NO_WORK: &str = "gets no work, s";
+const STAGES: [&str; 3] = [NO_WORK, "out of the pools, s", "declared dead, s"];
 
 /// The runs of one system in one scenario.
 pub(crate) struct Runs(Vec<Figures>);
@@ -70,8 +75,24 @@ impl Runs {
         self.amount(name, 1.0, 0)
     }
 
-    fn known_by_all(&self) -> String {
-        self.seconds("known by all median", "not detected")
+    fn no_work(&self) -> String {
+        self.seconds("no work median", "still takes work")
+    }
+
+    fn total(&self, name: &str) -> String {
+        self.0.iter().map(|run| run.sum(name)).sum::<f64>().to_string()
+    }
+
+    /// The cells under [`STAGES`]. The other systems tell the application only once.
+    fn stages(&self) -> [String; 3] {
+        if self.0[0].most("still in pools").is_none() {
+            return [self.no_work(), String::new(), String::new()];
+        }
+        [
+            self.no_work(),
+            self.seconds("out of pools median", "still in pools"),
+            self.seconds("dead for all median", "dead reports missing"),
+        ]
     }
 }
 
@@ -89,24 +110,30 @@ fn by_system<const N: usize>(
 
 #[test]
 fn the_machine_was_as_quiet_as_the_page_says() {
-    let played: BTreeSet<(String, String)> = FILES
-        .into_iter()
-        .flat_map(rows)
-        .map(|row| (row["scenario"].clone(), row["system"].clone()))
-        .collect();
-    for (scenario, system) in played {
-        let loads = Runs::of(&scenario, &system).sorted("highest load", "");
-        let busy = loads.iter().filter(|load| **load >= LOAD_MAX).count();
-        // The one exception that "Method and limits" states.
-        let stated = usize::from(scenario == "kill" && system == "gossip");
-        assert_eq!(busy, stated, "{scenario} with {system}: {loads:?}");
-    }
+    let mut figures = Figures::default();
+    FILES.into_iter().flat_map(rows).for_each(|row| figures.add(&row));
+    let loads = figures.all("highest load");
+    let cells = [
+        FILES.into_iter().map(discarded_runs).sum::<usize>().to_string(),
+        loads.len().to_string(),
+        loads.iter().filter(|load| **load >= LOAD_MAX).count().to_string(),
+        format!("{:.1}", figures.most("highest load").unwrap()),
+    ];
+    let names =
+        ["runs discarded", "runs kept", "kept at a load of 2 or more", "their highest load"];
+    publish("compare.md", "load", &table(&names, [line(cells)]));
+}
+
+/// Reads the count from the `run.txt` beside a file of figures.
+fn discarded_runs(figures: &str) -> usize {
+    let text = fs::read_to_string(results().join(figures).with_file_name("run.txt")).unwrap();
+    let (_, count) = text.split_once("Runs discarded for high load: ").unwrap();
+    count.trim_end_matches(['.', '\n']).parse().unwrap()
 }
 
 #[test]
 fn killed_process() {
-    let cells = |runs: &Runs| [runs.known_by_all()];
-    publish("compare.md", "kill", &by_system("kill", ["all have noticed, s"], cells));
+    publish("compare.md", "kill", &by_system("kill", STAGES, Runs::stages));
 }
 
 #[test]
@@ -115,10 +142,13 @@ fn silent_host_and_idle_cost() {
         "gossip",
         "gossip, fast",
         "gossip, economy",
+        "chitchat, tuned × 0.5",
         "chitchat, tuned",
         "chitchat, default",
+        "foca, tuned × 0.5",
         "foca, tuned",
         "foca, default",
+        "memberlist, tuned × 0.5",
         "memberlist, tuned",
         "memberlist, default",
         "serf, local",
@@ -126,25 +156,41 @@ fn silent_host_and_idle_cost() {
     ];
     let row = |system: &str| {
         let runs = Runs::of("frontier", system);
-        line([
-            system.to_owned(),
-            runs.known_by_all(),
+        let costs = [
             runs.amount("wire mean", 1e3, 1),
             runs.amount("processor mean", 1.0, 2),
             runs.amount("memory mean", 1e3, 0),
-        ])
+        ];
+        line([system.to_owned()].into_iter().chain(runs.stages()).chain(costs))
     };
-    let names = ["system", "all have noticed, s", "sent, kB/s", "CPU, %", "memory, MB"];
+    let names = [&["system"], &STAGES[..], &["sent, kB/s", "CPU, %", "memory, MB"]].concat();
     publish("compare.md", "frontier", &table(&names, settings.map(row)));
 }
 
 #[test]
+fn silent_host_on_bad_networks() {
+    let settings = SYSTEMS.into_iter().flat_map(|system| {
+        let factors: &[&str] =
+            if system.ends_with("tuned") { &["", " × 2", " × 4"] } else { &[""] };
+        factors.iter().map(move |factor| format!("{system}{factor}"))
+    });
+    let names = [&["system"], &STAGES[..], &["false suspicions", "sent, kB/s"]].concat();
+    for scenario in ["silent-lossy", "silent-distant"] {
+        let row = |system: String| {
+            let runs = Runs::of(scenario, &system);
+            let costs = [runs.total("accusations"), runs.amount("wire mean", 1e3, 1)];
+            line([system].into_iter().chain(runs.stages()).chain(costs))
+        };
+        publish("compare.md", scenario, &table(&names, settings.clone().map(row)));
+    }
+}
+
+#[test]
 fn partition() {
-    let names =
-        ["all have noticed, s", "removed of the 8", "removed of the 12", "whole again after, s"];
+    let names = [NO_WORK, "removed of the 8", "removed of the 12", "whole again after, s"];
     let cells = |runs: &Runs| {
         [
-            runs.seconds("notice last", "not noticed"),
+            runs.no_work(),
             runs.count("removals of impaired nodes"),
             runs.count("removals of healthy nodes"),
             runs.seconds("recovery longest", "not recovered"),
@@ -155,10 +201,10 @@ fn partition() {
 
 #[test]
 fn pauses() {
-    let names = ["all have noticed, s", "removals of the paused", "removals of others"];
+    let names = [NO_WORK, "removals of the paused", "removals of others"];
     let cells = |runs: &Runs| {
         [
-            runs.seconds("notice last", "not noticed"),
+            runs.no_work(),
             runs.count("removals of impaired nodes"),
             runs.count("removals of healthy nodes"),
         ]

@@ -19,8 +19,10 @@ fn seconds(time: f64) -> String {
 fn headline_figures() {
     let (killed, silent) = (Runs::of("kill", "gossip"), Runs::of("frontier", "gossip"));
     let rows = [
-        ("all suspect a killed process", seconds(killed.median("known by all median"))),
-        ("all suspect a silent host", seconds(silent.median("known by all median"))),
+        ("a killed process gets work from no node", seconds(killed.median("no work median"))),
+        ("… and all know that it is dead", seconds(killed.median("dead for all median"))),
+        ("a silent host gets work from no node", seconds(silent.median("no work median"))),
+        ("… and all know that it is dead", seconds(silent.median("dead for all median"))),
         ("a killed process's lease passes on", seconds(failover("without an exit notice"))),
         ("… with an exit notice", seconds(failover("with an exit notice, lease of 1 s"))),
         ("an idle node sends", format!("{:.1} kB/s", silent.median("wire mean") / 1e3)),
