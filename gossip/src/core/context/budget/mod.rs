@@ -45,7 +45,7 @@ const NORMAL_BURST_MIN: f64 = 256.0;
 const LARGE_ABOVE_MEMBERS: f64 = 128.0;
 /// About the probes of a failed check. When most members crash, a survivor checks them all.
 const CHECK_PROBES: f64 = 8.0;
-/// The probes of link tests in one interval, in a large cluster.
+/// The probes of link tests in one interval, while bursts are limited.
 const LINK_TESTS_MAX: f64 = 32.0;
 
 /// Traffic beyond this multiple of the idle rate is an excess. That is remembered up to so many
@@ -79,6 +79,10 @@ const STALL_INTERVALS_MAX: u32 = 30;
 const URGENT_BURST_INTERVALS: f64 = 8.0;
 /// What the sweep gets on top of its share. It grows with the cluster, and only voters sweep.
 const SWEEP_PER_MEMBER: f64 = 0.01;
+/// Each member beyond a small cluster adds this. A verdict takes five probes, so those on a third of
+/// a large cluster take about 35 intervals. In a small one, more probes delay the recovery.
+const SWEEP_PER_FURTHER_MEMBER: f64 = 0.04;
+const SMALL_MEMBERS_MAX: f64 = 20.0;
 /// About so many times longer do updates and probes take in an overload.
 const SLOWDOWN: u32 = 5;
 /// For how long that holds after an overload, since those of other nodes may end later.
@@ -163,18 +167,23 @@ impl Budget {
         NORMAL_PER_IDLE * self.idle + NORMAL_PER_MEMBER * self.members
     }
 
+    /// What the sweep gets in an overload, on top of its share.
+    fn sweep_rate(&self) -> f64 {
+        let further_members = (self.members - SMALL_MEMBERS_MAX).max(0.0);
+        SWEEP_PER_MEMBER * self.members + SWEEP_PER_FURTHER_MEMBER * further_members
+    }
+
     fn burst(&self, work: Work) -> f64 {
-        let is_large = self.members > LARGE_ABOVE_MEMBERS;
+        // After an overload, a probe to every member at once would start the next one.
+        let is_limited = self.members > LARGE_ABOVE_MEMBERS || self.slow_for > 0;
         let normal = (NORMAL_BURST_INTERVALS * self.normal_rate()).max(NORMAL_BURST_MIN);
         match (self.overload, work) {
-            (None, Work::LinkTests) if is_large => LINK_TESTS_MAX,
+            (None, Work::LinkTests) if is_limited => LINK_TESTS_MAX,
             (None, _) if work.has_own_pace() => f64::INFINITY,
-            (None, Work::Checks) if !is_large => normal.max(CHECK_PROBES * self.members),
+            (None, Work::Checks) if !is_limited => normal.max(CHECK_PROBES * self.members),
             (None, _) => normal,
             (Some(_), _) if work.is_urgent() => URGENT_BURST_INTERVALS * self.idle,
-            (Some(overload), Work::Sweep) => {
-                overload.rate.max(self.idle) + SWEEP_PER_MEMBER * self.members
-            }
+            (Some(overload), Work::Sweep) => overload.rate.max(self.idle) + self.sweep_rate(),
             (Some(overload), _) => overload.rate.max(self.idle),
         }
     }
@@ -305,8 +314,8 @@ impl Budget {
             (self.essential_debt - self.idle).clamp(-self.idle, ESSENTIAL_INTERVALS_MAX * rate);
         let essential = self.essential_debt.clamp(0.0, ESSENTIAL_SHARE_MAX * rate);
         self.essential_debt -= essential;
-        let sweep = &mut self.debts[Work::Sweep as usize];
-        *sweep = (*sweep - SWEEP_PER_MEMBER * self.members).max(0.0);
+        let sweep = Work::Sweep as usize;
+        self.debts[sweep] = (self.debts[sweep] - self.sweep_rate()).max(0.0);
         self.divide(rate - essential);
     }
 

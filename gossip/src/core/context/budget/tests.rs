@@ -71,6 +71,17 @@ fn an_overload_ends_after_its_congestion_even_if_work_keeps_waiting() {
     assert!(!budget.is_overloaded());
 }
 
+#[test]
+fn link_tests_stay_limited_for_a_while_after_an_overload() {
+    let mut budget = overloaded();
+    let mut limited_for = 0;
+    for _ in 0..1_000 {
+        budget.tick(IDLE.into(), 100, Trouble::default());
+        limited_for += u32::from(!budget.is_overloaded() && budget.room(Work::LinkTests) < 100);
+    }
+    assert_eq!(limited_for, SLOW_INTERVALS - 1);
+}
+
 /// In how many of 6,000 intervals a node is overloaded that sends four times its idle traffic over
 /// queued links. Its neighbours are in trouble for the first few.
 fn overloaded_intervals(troubled_for: u32) -> u32 {
