@@ -229,3 +229,23 @@ fn link_tests_behind_a_rate_limiter_end() {
     let cluster = IdleCluster::new(Shape { nodes: 200, voters: 0, economy: true, seed: 1 });
     assert_eq!(cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Crash).check(), Ok(()));
 }
+
+/// With these seeds, the cluster relapses for minutes if nodes test all links right after an overload.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn a_hundred_nodes_behind_rate_limiters_do_not_keep_relapsing() {
+    for seed in [26, 46, 56] {
+        let cluster = IdleCluster::new(Shape { nodes: 100, voters: 0, economy: false, seed });
+        let recovery = cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Partition);
+        assert!(recovery.periods.is_some(), "{recovery}");
+    }
+}
+
+/// The cluster is calm only when the voters have probed the members of the other side.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn overloaded_voters_sweep_a_hundred_members_in_seconds() {
+    let cluster = IdleCluster::new(Shape { nodes: 100, voters: 3, economy: false, seed: 1 });
+    let recovery = cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Partition);
+    assert!(recovery.periods.is_some_and(|periods| periods <= 10), "{recovery}");
+}
