@@ -86,6 +86,11 @@ impl Unreachable {
         self.mark(key).or_else(|| self.tombstone(key))
     }
 
+    /// The keys of the unreachable members, in ascending order.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = Key> {
+        self.listed.by_key.keys().copied()
+    }
+
     /// The unreachable members, beginning with the one that has been silent longest.
     pub(crate) fn oldest_first(&self) -> impl Iterator<Item = &Mark> {
         self.listed.by_age.iter().filter_map(|(_, key)| self.mark(*key))

@@ -15,6 +15,7 @@
 mod evidence;
 mod ramp;
 mod reading;
+mod sorted_keys;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,6 +23,7 @@ use std::time::Duration;
 
 pub(crate) use self::evidence::Evidence;
 use self::ramp::Ramp;
+use self::sorted_keys::SortedKeys;
 use crate::core::context::Context;
 use crate::core::types::identity::{Incarnation, Key, NodeId};
 use crate::core::types::suspicion_level::LevelSource;
@@ -252,10 +254,22 @@ impl Levels {
         for &key in &reported {
             self.raise_unless_heard(evidence, key, LevelSource::Reports);
         }
-        for mark in known.members().unreachable().oldest_first() {
-            self.on_unreachable(evidence, mark.key);
+        // There may be thousands of unreachable members, so none of them costs a lookup.
+        let unreachable = known.members().unreachable();
+        let mut raised = SortedKeys::new(self.raised.keys().copied());
+        for key in Vec::from_iter(unreachable.keys().filter(|&key| !raised.advance_to(key))) {
+            self.on_unreachable(evidence, key);
         }
-        self.raised.retain(|key, entry| entry.tick(evidence, reported.contains(key), now));
+        let mut unreachable_keys = SortedKeys::new(unreachable.keys());
+        let mut reported_keys = SortedKeys::new(reported.iter().copied());
+        self.raised.retain(|&key, entry| {
+            let is_reported = reported_keys.advance_to(key);
+            if unreachable_keys.advance_to(key) && !is_reported {
+                entry.keep_rising(cx, now);
+                return true;
+            }
+            entry.tick(evidence, is_reported, now)
+        });
 
         // Unreachable members can stay for long, and cost nothing until the next change.
         let is_settled = self.heard.is_empty()
@@ -265,8 +279,7 @@ impl Levels {
                 .peers()
                 .neighbours()
                 .all(|peer| peer.is_trusted() || self.raised.contains_key(&peer.key))
-            && self.raised.len() == known.members().unreachable().len()
-            && self.raised.keys().all(|&key| known.membership.is_unreachable(key));
+            && self.raised.keys().copied().eq(unreachable.keys());
         self.ticked_at = is_settled.then_some(cx.revision());
     }
 }
@@ -291,6 +304,13 @@ impl Entry {
         self.cleared_for = if seems_cleared { self.cleared_for + 1 } else { 0 };
         self.cleared_for < CLEARED_INTERVALS
             || (self.cleared_for < CLEARED_INTERVALS_MAX && !evidence.is_up_to_date())
+    }
+
+    /// The tick of a member that is unreachable, and no longer reported.
+    fn keep_rising(&mut self, cx: &Context, now: Duration) {
+        self.source = LevelSource::Extrapolated;
+        self.ramp.set_held(false, now, cx.config.interval);
+        self.cleared_for = 0;
     }
 
     /// Whether it was raised less than `forget_after` ago.
