@@ -290,6 +290,11 @@ impl Node {
         split!(self, node => node.suspicion_level(id, now), None)
     }
 
+    /// The checkers allow no release the delays of an overload.
+    pub fn is_overloaded(&self) -> bool {
+        split!(self, node => node.is_overloaded(), false)
+    }
+
     pub fn verdict(&self, id: &NodeId) -> Verdict {
         either!(self, verdict(id))
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use gossip::core::Node;
 use gossip::{Event, Incarnation, NodeId};
 
 use super::check::Check;
@@ -10,8 +11,8 @@ use crate::world::World;
 
 /// A node never lists a crashed member that was forgotten well before the node started.
 ///
-/// Across a bad network, some nodes may not have noticed the crash yet. So only members count that
-/// were forgotten on a sound one.
+/// Across a bad network, and in the overload that can follow it, some nodes may not have noticed the
+/// crash yet. So only members count that were forgotten after both.
 #[derive(Debug, Clone, Default)]
 pub struct ForgottenStayOut {
     /// When each crashed incarnation was first forgotten.
@@ -25,7 +26,8 @@ impl ForgottenStayOut {
 
 impl Check for ForgottenStayOut {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
-        if !world.network.rules.is_empty() {
+        let is_overloaded = world.hosts[host].node.as_ref().is_some_and(Node::is_overloaded);
+        if !world.network.rules.is_empty() || is_overloaded {
             self.forgotten.clear();
             return Ok(());
         }

@@ -346,9 +346,13 @@ impl PoolRules {
     /// What keeps any pool from having all members that pass its filter and are not flapping.
     pub fn incomplete(&self, world: &World) -> Option<String> {
         for &host in &self.hosts {
-            let is_back = active(world).all(|(_, node)| {
-                matches!(node.verdict(&world.hosts[host].id), Verdict::Alive | Verdict::Undecided)
-            });
+            let is_back =
+                active(world).all(|(_, node)| match node.verdict(&world.hosts[host].id) {
+                    Verdict::Alive | Verdict::Undecided => true,
+                    // Only a majority of the voters can end a suspension.
+                    Verdict::Suspended { .. } => !world.can_decide(),
+                    _ => false,
+                });
             if !is_back || !is_active(&world.hosts[host]) {
                 return Some(format!("n{host} has not rejoined"));
             }

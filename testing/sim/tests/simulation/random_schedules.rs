@@ -23,6 +23,16 @@ fn seeds() {
     });
 }
 
+/// The checkers must allow for what these schedules leave behind: a member that is not ready (169,
+/// 344), overloaded nodes (263), and a suspension that a restart ends (319) or nothing can end (358).
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn rare_schedules_hold() {
+    for first in [169, 263, 319, 344, 358] {
+        hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });
+    }
+}
+
 /// Runs seeds, all of which must pass. Returns the number of writes at which there were crashes.
 fn hold(batch: Batch) -> u64 {
     let Batch { first, count, .. } = batch;

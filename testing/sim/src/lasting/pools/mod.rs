@@ -48,8 +48,8 @@ pub struct Stage<'a, 'b> {
 }
 
 impl<'a, 'b> Stage<'a, 'b> {
-    /// Gives the running hosts random roles and weights. Consecutive seeds have different second
-    /// events.
+    /// Makes the running hosts ready, and gives them random roles and weights. Consecutive seeds
+    /// have different second events.
     pub fn new(run: &'a mut Run<'b>, seed: u64) -> Result<Self, Failure> {
         let mut rng = Rng::new(seed.rotate_left(24));
         let all = &run.world.hosts;
@@ -60,6 +60,11 @@ impl<'a, 'b> Stage<'a, 'b> {
         let second_event = SecondEvent::ALL[seed as usize % SecondEvent::ALL.len()];
         let mut stage = Self { run, rules, hosts, rng, faults: Vec::new(), second_event, timing };
         for host in stage.hosts.clone() {
+            // A drain of the schedule goes on if its end came while the node was paused.
+            let node = stage.run.world.hosts[host].node.as_ref();
+            if node.is_some_and(|node| !node.record().metadata.is_ready()) {
+                stage.set(host, Metadata::READY, "true");
+            }
             if stage.rng.chance(0.5) {
                 stage.set(host, ROLE, "db");
             }

@@ -1,5 +1,7 @@
 //! A second event during a lasting fault, and the rules that it must not break.
 
+use gossip::NodeId;
+
 use super::{AGREE_TICKS, SETTLE_TICKS, Stage};
 use crate::fault::Fault;
 use crate::invariants::pool_rules::is_active;
@@ -45,6 +47,7 @@ impl Stage<'_, '_> {
         hosts.retain(|&host| Some(host) != bridge);
         let Some(&host) = hosts.first() else { return Ok(()) };
         let (active, before) = (self.active_hosts(), self.rules.clone());
+        let suspended = self.suspended();
         let starts: Vec<u64> = self.run.world.hosts.iter().map(|host| host.starts).collect();
         if event.passes() {
             self.rules.forbid_unreached(&self.run.world);
@@ -76,7 +79,7 @@ impl Stage<'_, '_> {
         self.await_calm()?;
 
         let world = &self.run.world;
-        if event.passes() && active == self.active_hosts() {
+        if event.passes() && active == self.active_hosts() && suspended == self.suspended() {
             self.rules.violate("order", self.rules.differs_from(world, &before));
         }
         if matches!(event, SecondEvent::Restart | SecondEvent::RollingUpdate) {
@@ -122,6 +125,13 @@ impl Stage<'_, '_> {
     fn active_hosts(&self) -> Vec<usize> {
         let hosts = self.hosts.iter().copied();
         hosts.filter(|&host| is_active(&self.run.world.hosts[host])).collect()
+    }
+
+    /// The members that the newest view suspends. A restart ends a suspension.
+    fn suspended(&self) -> Vec<NodeId> {
+        let views = self.hosts.iter().filter_map(|&host| self.run.world.view(host));
+        let Some(newest) = views.max_by_key(|view| view.epoch) else { return Vec::new() };
+        newest.suspended.iter().map(|(id, _)| id.clone()).collect()
     }
 
     /// Restarts a node, if it reaches a seed through which to join.
