@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use gossip::Config;
 use gossip_sim::network::Rule;
 use gossip_sim::world::{Step, World};
 use gossip_sim::{Nanos, SECOND};
@@ -67,5 +68,29 @@ fn a_partially_connected_node_takes_back_no_crashed_member() {
         end(&mut world, 6);
         world.run_for(Duration::from_secs(2));
         assert_stays_out(&mut world, 1, 6, 20 * SECOND);
+    }
+}
+
+/// Its link has worked until then, and its suspicions are void once it is unreachable. With long
+/// intervals, that happens before a check can fail.
+#[test]
+fn a_member_that_is_killed_in_a_partial_partition_stays_out() {
+    let config = Config::builder("sim").economy().build().expect("valid");
+    let interval = config.interval();
+    let mut cluster = World::new(config, 8, 1);
+    cluster.start_all();
+    cluster.run_for(50 * interval);
+    let (zone, other_zone) = (vec![0, 1, 2], vec![4, 5, 6, 7]);
+    cluster.network.rules.push((0, Rule::OneWay(zone.clone(), other_zone.clone())));
+    cluster.network.rules.push((1, Rule::OneWay(other_zone, zone)));
+    cluster.run_for(150 * interval);
+    // A link is tested once in ten intervals.
+    for _ in 0..10 {
+        cluster.run_for(interval);
+        let mut world = cluster.clone();
+        assert!(sends_work(&world, 0, 2) && !sends_work(&world, 0, 4));
+        world.kill(2);
+        world.run_for(4 * interval);
+        assert_stays_out(&mut world, 2, 2, 60 * SECOND);
     }
 }

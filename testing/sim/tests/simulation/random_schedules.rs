@@ -25,10 +25,11 @@ fn seeds() {
 
 /// The checkers must allow for what these schedules leave behind: a member that is not ready (169,
 /// 344), overloaded nodes (263), and a suspension that a restart ends (319) or nothing can end (358).
+/// In 446 and 524, a member is killed in a partial partition.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn rare_schedules_hold() {
-    for first in [169, 263, 319, 344, 358] {
+    for first in [169, 263, 319, 344, 358, 446, 524] {
         hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });
     }
 }

@@ -124,7 +124,7 @@ impl ReachabilityTracker {
                 && env.known.members().by_instance(instance) == Some(key)
                 && !entry.was_relayed(self.tick, CHECK_AFTER_INTERVALS.into())
             {
-                entry.link_works.take_if(|works| *works);
+                self.drop_link_result(key);
                 failures.push(Failure { key, forget: cause == Cause::ReportedForgotten });
             }
         }
@@ -290,6 +290,18 @@ impl ReachabilityTracker {
     pub(crate) fn clear(&mut self, cx: &mut Context, key: Key) {
         self.cancel_check(key);
         self.set_needs_reply(cx, key, false);
+    }
+
+    /// Whether the test of a member's link has shown that it works.
+    pub(crate) fn is_reached(&self, key: Key) -> bool {
+        self.table.get(&key).is_some_and(Entry::is_reached)
+    }
+
+    /// Forgets that a member's link has worked, since the member has failed after that reply.
+    pub(crate) fn drop_link_result(&mut self, key: Key) {
+        if let Some(entry) = self.table.get_mut(&key) {
+            entry.link_works.take_if(|works| *works);
+        }
     }
 
     fn set_needs_reply(&mut self, cx: &mut Context, key: Key, needs_reply: bool) {
