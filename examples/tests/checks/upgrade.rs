@@ -27,9 +27,10 @@ enum Release {
     V0_4,
     V0_5,
     V0_6,
+    V0_7,
     Today,
 }
-use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5, V0_6};
+use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5, V0_6, V0_7};
 
 struct Cluster {
     nodes: Nodes,
@@ -54,6 +55,7 @@ fn program(release: Release) -> PathBuf {
         V0_4 => released("0.4.0"),
         V0_5 => released("0.5.0"),
         V0_6 => released("0.6.0"),
+        V0_7 => released("0.7.0"),
         Today => current_program(),
     }
 }
@@ -265,6 +267,12 @@ fn a_cluster_of_0_5_is_upgraded_while_it_runs() {
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_6_is_upgraded_while_it_runs() {
     upgrade_within_cluster_version(V0_6);
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_7_is_upgraded_while_it_runs() {
+    upgrade_within_cluster_version(V0_7);
 }
 
 /// The release knows today's cluster version, so no node is ever outdated.

@@ -335,6 +335,11 @@ fn configurations_of_detectors_give_the_same_settings() {
         .fast_memory(200)
         .slow_memory(50_000);
     let learning = phi_detector::Config::learning();
+    for path in in_releases("detector.bincode") {
+        let saved = fs::read(&path).expect("a file");
+        assert_eq!(unpack(&saved), Ok([learning, fixed, full]), "{path:?}");
+        assert_eq!(pack(&[learning, fixed, full]), saved, "{path:?}");
+    }
     for path in in_releases("detector.json") {
         for (name, expected) in [("learning", learning), ("fixed", fixed), ("full", full)] {
             let saved = &json(&path)[name];

@@ -16,7 +16,9 @@ mod v0_3;
 mod v0_4;
 #[cfg(feature = "earlier")]
 mod v0_5;
+#[cfg(feature = "earlier")]
 mod v0_6;
+mod v0_7;
 
 pub use today::*;
 

@@ -18,7 +18,9 @@ pub enum Version {
     V0_4,
     #[cfg(feature = "earlier")]
     V0_5,
+    #[cfg(feature = "earlier")]
     V0_6,
+    V0_7,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.

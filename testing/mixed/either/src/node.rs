@@ -13,9 +13,9 @@ use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
 use crate::state::{Batch, Snapshot};
-use crate::v0_6;
+use crate::v0_7;
 #[cfg(feature = "earlier")]
-use crate::{v0_1, v0_2, v0_3, v0_4, v0_5};
+use crate::{v0_1, v0_2, v0_3, v0_4, v0_5, v0_6};
 
 /// A node of today, or one of a release.
 #[derive(Debug, Clone)]
@@ -31,7 +31,9 @@ pub enum Node {
     V0_4(Box<v0_4::Old>),
     #[cfg(feature = "earlier")]
     V0_5(Box<v0_5::Old>),
+    #[cfg(feature = "earlier")]
     V0_6(Box<v0_6::Old>),
+    V0_7(Box<v0_7::Old>),
 }
 
 /// Evaluates the first expression for a node of today, and the second for one of a release.
@@ -54,8 +56,11 @@ macro_rules! split {
             #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_5($node) => $old,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_6($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_7($node) => $old,
         }
     };
 }
@@ -71,7 +76,9 @@ macro_rules! since_0_3 {
             Node::V0_4($node) => $new,
             #[cfg(feature = "earlier")]
             Node::V0_5($node) => $new,
+            #[cfg(feature = "earlier")]
             Node::V0_6($node) => $new,
+            Node::V0_7($node) => $new,
             #[cfg(feature = "earlier")]
             Node::V0_1(_) | Node::V0_2(_) => $older,
         }
@@ -122,8 +129,12 @@ impl Node {
             Version::V0_5 if v0_5::Old::reads(&setup.durable) => {
                 Self::V0_5(Box::new(v0_5::Old::new(now, &setup)))
             }
+            #[cfg(feature = "earlier")]
             Version::V0_6 if v0_6::Old::reads(&setup.durable) => {
                 Self::V0_6(Box::new(v0_6::Old::new(now, &setup)))
+            }
+            Version::V0_7 if v0_7::Old::reads(&setup.durable) => {
+                Self::V0_7(Box::new(v0_7::Old::new(now, &setup)))
             }
             _ => {
                 setup.identity.boot = Minor::announce(random);
@@ -142,7 +153,9 @@ impl Node {
             Version::V0_4 => Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, None))),
             #[cfg(feature = "earlier")]
             Version::V0_5 => Self::V0_5(Box::new(v0_5::Old::with_store(now, &setup, None))),
+            #[cfg(feature = "earlier")]
             Version::V0_6 => Self::V0_6(Box::new(v0_6::Old::with_store(now, &setup, None))),
+            Version::V0_7 => Self::V0_7(Box::new(v0_7::Old::with_store(now, &setup, None))),
             _ => Self::Today(Box::new(today::core::Node::with_store(now, setup, None))),
         }
     }
@@ -168,7 +181,9 @@ impl Node {
             Self::V0_4(_) => Version::V0_4,
             #[cfg(feature = "earlier")]
             Self::V0_5(_) => Version::V0_5,
+            #[cfg(feature = "earlier")]
             Self::V0_6(_) => Version::V0_6,
+            Self::V0_7(_) => Version::V0_7,
         }
     }
 
@@ -192,7 +207,9 @@ impl Node {
     pub fn retry_write(&mut self, now: Now) -> bool {
         match self {
             Self::Today(node) => node.retry_write(now),
+            #[cfg(feature = "earlier")]
             Self::V0_6(node) => node.retry_write(now),
+            Self::V0_7(node) => node.retry_write(now),
             #[cfg(feature = "earlier")]
             _ => false,
         }
@@ -285,7 +302,7 @@ impl Node {
         either!(self, suspicion(id, now))
     }
 
-    /// No release has it.
+    /// The levels of releases are not checked.
     pub fn suspicion_level(&self, id: &NodeId, now: Duration) -> Option<today::SuspicionLevel> {
         split!(self, node => node.suspicion_level(id, now), None)
     }
@@ -383,7 +400,9 @@ impl Node {
             Self::V0_4(node) => node.write_state(now, batch),
             #[cfg(feature = "earlier")]
             Self::V0_5(node) => node.write_state(now, batch),
+            #[cfg(feature = "earlier")]
             Self::V0_6(node) => node.write_state(now, batch),
+            Self::V0_7(node) => node.write_state(now, batch),
             #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
         }
@@ -397,7 +416,9 @@ impl Node {
             Self::V0_4(node) => node.flush_state(now),
             #[cfg(feature = "earlier")]
             Self::V0_5(node) => node.flush_state(now),
+            #[cfg(feature = "earlier")]
             Self::V0_6(node) => node.flush_state(now),
+            Self::V0_7(node) => node.flush_state(now),
             #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) | Self::V0_3(_) => 0,
         }

@@ -10,6 +10,8 @@ mod since_0_2;
 mod since_0_3;
 #[path = "since_0_4.rs"]
 mod since_0_4;
+#[path = "since_0_6.rs"]
+mod since_0_6;
 #[path = "translate.rs"]
 mod translate;
 
@@ -18,9 +20,3 @@ use gossip_0_6 as released;
 pub use self::old::Old;
 use self::since_0_2::{LEVEL_MAX, boot_id, config};
 use self::since_0_4::event as event_since_0_3;
-
-impl Old {
-    pub fn retry_write(&mut self, now: today::core::Now) -> bool {
-        self.act(|node| node.retry_write(translate::now(now)))
-    }
-}

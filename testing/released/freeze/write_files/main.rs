@@ -40,7 +40,7 @@ async fn main() -> Result<()> {
         .threshold(6.5)
         .build()?;
     write_json(&out.join("config.json"), &serde_json::to_value(config)?)?;
-    write_json(&out.join("detector.json"), &detector_configs())?;
+    detector_configs(out)?;
     agent::write(&out.join("agent"), gossipd)?;
     tokio::time::timeout(Duration::from_secs(300), records::write(&out.join("records"))).await??;
     tokio::time::timeout(Duration::from_secs(300), states(&out.join("states"))).await?
@@ -55,7 +55,7 @@ fn hex(bytes: &[u8]) -> String {
 }
 
 /// The detector's `Config` with no, one and all settings.
-fn detector_configs() -> Value {
+fn detector_configs(out: &Path) -> Result<()> {
     let fixed = phi_detector::Config::new(100 * MS);
     let full = fixed
         .first_interval(1500 * MS)
@@ -63,7 +63,11 @@ fn detector_configs() -> Value {
         .timeout_max(30_000 * MS)
         .fast_memory(200)
         .slow_memory(50_000);
-    json!({ "learning": phi_detector::Config::learning(), "fixed": fixed, "full": full })
+    let learning = phi_detector::Config::learning();
+    // In a row, so that a reader that takes a byte too many or too few fails.
+    fs::write(out.join("detector.bincode"), wire::pack(&[learning, fixed, full]))?;
+    let named = json!({ "learning": learning, "fixed": fixed, "full": full });
+    write_json(&out.join("detector.json"), &named)
 }
 
 fn gates(out: &Path) -> Result<()> {
