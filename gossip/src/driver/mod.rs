@@ -17,6 +17,7 @@ mod exclusion_log;
 pub(crate) mod exit;
 pub(crate) mod feeds;
 pub(crate) mod handover;
+mod join_log;
 pub(crate) mod key_file;
 pub(crate) mod leases;
 pub(crate) mod level_waits;

@@ -35,6 +35,7 @@ use super::error::StopReason;
 use super::exclusion_log::ExclusionLog;
 use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
+use super::join_log::JoinLog;
 use super::leases::Leases;
 use super::level_waits::LevelWaits;
 use super::no_voters::NoVotersWarning;
@@ -82,6 +83,7 @@ struct Task {
     writes: WriteQueue<Call>,
     no_voters: NoVotersWarning,
     exclusions: ExclusionLog,
+    joins: JoinLog,
     overload: OverloadLog,
     handles: Handles,
     publisher: Publisher,

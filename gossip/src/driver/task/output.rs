@@ -77,11 +77,22 @@ impl Task {
             }
             // A denial may be among the lost events, and its caller would wait for ever.
             Event::Lagged { .. } => self.leases.repeat_requests(&mut self.core),
-            Event::SeedsSilent { .. } => self.seeds.look_up(&self.clocks),
+            Event::SeedsSilent { .. } => {
+                // With a store, a node that has taken over is ready, and the former voters that
+                // were its seeds stay silent.
+                if !self.seeds.addrs().is_empty() || !self.core.is_ready() {
+                    self.joins.handle_silence(self.seeds.addrs(), self.clocks.boot());
+                }
+                self.seeds.look_up(&self.clocks);
+            }
+            Event::Ready => self.joins.handle_joined(),
             Event::Refused { by, reason: Refusal::Rewound { highest } }
                 if self.core.is_rolled_back() =>
             {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");
+            }
+            Event::Refused { by, reason } => {
+                self.joins.handle_refusal(by, reason, self.clocks.boot())
             }
             // All other events are only for the application.
             _ => {}

@@ -34,6 +34,10 @@ impl SeedRefresh {
         refresh
     }
 
+    pub(super) fn addrs(&self) -> &[SocketAddr] {
+        &self.addrs
+    }
+
     fn restart_forwarder(&mut self) {
         self.stop();
         self.forwarder = None;

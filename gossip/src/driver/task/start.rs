@@ -19,6 +19,7 @@ use crate::driver::exclusion_log::ExclusionLog;
 use crate::driver::exit::writer::{ExitFiles, ExitUpdates};
 use crate::driver::feeds::Feeds;
 use crate::driver::handover::Handover;
+use crate::driver::join_log::JoinLog;
 use crate::driver::key_file::{KeyFile, Reader};
 use crate::driver::leases::Leases;
 use crate::driver::level_waits::LevelWaits;
@@ -145,6 +146,7 @@ pub(crate) fn start(
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         no_voters: NoVotersWarning::default(),
         exclusions: ExclusionLog::default(),
+        joins: JoinLog::default(),
         overload: OverloadLog::default(),
         feeds: Feeds::default(),
         level_waits: LevelWaits::default(),

@@ -1,12 +1,11 @@
 //! Mistakes fail a search with a message that names the cause. Other tests go on, with a warning.
 
-use std::process::Command;
-
 use gossip::Node;
 use gossip::testing::{FaultKind, Network, Outcome, search};
 use tokio::time::sleep;
 
 use super::SECOND;
+use super::own_process::output_of_own_process;
 
 async fn reason(test: impl AsyncFn(&Network) -> Outcome) -> String {
     search([1], test).await.expect_err("it fails").reason
@@ -83,20 +82,6 @@ async fn a_loop_on_a_closed_channel_fails_a_search() {
         Ok(())
     });
     assert!(reason.await.starts_with("n1: tasks run on and on"));
-}
-
-/// Runs the calling test in a process of its own, and returns what that prints to its standard
-/// error. `None` in that process.
-fn output_of_own_process() -> Option<String> {
-    const SECOND_PROCESS: &str = "GOSSIP_TEST_SECOND_PROCESS";
-    if std::env::var_os(SECOND_PROCESS).is_some() {
-        return None;
-    }
-    let name = std::thread::current().name().expect("the name of the test").to_owned();
-    let mut second = Command::new(std::env::current_exe().expect("this program"));
-    let output = second.args(["--exact", &name]).env(SECOND_PROCESS, "1").output().expect("starts");
-    assert!(output.status.success(), "{output:?}");
-    Some(String::from_utf8_lossy(&output.stderr).into_owned())
 }
 
 #[tokio::test]

@@ -1,6 +1,8 @@
 //! The test network itself: each fault has its effect, and each failure is reported.
 
+mod join_warnings;
 mod mistakes;
+mod own_process;
 mod planted_bugs;
 mod repeatability;
 mod schedules;
