@@ -1,8 +1,45 @@
 //! Cluster membership and failure detection over UDP.
 //!
+//! Each node has two answers to whether another member still runs:
+//!
+//! - A **suspicion level** ([`Node::suspicion_level`]) is its own. It comes from a φ accrual failure
+//!   detector, stays near 0 while the member is heard, and keeps rising after a crash.
+//! - A **verdict** ([`Node::verdict`]) rests on a majority of the [`voters`]. Only they can declare
+//!   a member dead, and all nodes learn their decisions in the same order.
+//!
+//! ```no_run
+//! # #[cfg(feature = "tokio")]
+//! # async fn run() -> Result<(), Box<dyn std::error::Error>> {
+//! use gossip::{Event, Node};
+//!
+//! let node = Node::builder("demo", "n1") // start n2 and n3 likewise
+//!     .bind("127.0.0.1:7001".parse()?)
+//!     .seeds(["127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"])
+//!     .voters(["n1", "n2", "n3"])
+//!     .data_dir("n1.data")
+//!     .start_on_thread()
+//!     .await?;
+//!
+//! let mut events = node.events();
+//! while let Some(event) = events.next().await {
+//!     if let Event::Verdict { id, verdict, .. } = event {
+//!         match node.suspicion_level(&id).await? {
+//!             Some(level) => println!("{id} is {verdict}, at level {:.1}", level.value),
+//!             None => println!("{id} is {verdict}"),
+//!         }
+//!     }
+//! }
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, to
+//! see its warnings: a node with a wrong seed starts without an error, and runs alone.
+//!
+//! # Members and pools
+//!
 //! Membership follows SWIM: nodes probe each other directly and indirectly, and piggyback updates
-//! on heartbeats. Instead of a fixed timeout, each link has a φ accrual failure detector. It needs
-//! no coordinator and no disk.
+//! on heartbeats. Members, levels and pools need no voters and no disk.
 //!
 //! A [`Builder`] starts a [`Node`], which lists each [`Member`] of the cluster and reports each
 //! change as an [`Event`]. A [`Pool`] holds the members that can take work, and places keys on

@@ -19,6 +19,8 @@ mod events;
 
 mod suspicion;
 
+mod diagnostics;
+
 mod metadata;
 
 pub(crate) mod state;
@@ -56,6 +58,7 @@ mod stream;
 
 pub use builder::Builder;
 pub use clock::Clock;
+pub use diagnostics::HeldOpinion;
 #[cfg(feature = "tower")]
 pub use discover::Discover;
 pub use error::NodeError;
@@ -69,7 +72,6 @@ pub use pool::{Changes, Pool, PoolBuilder};
 pub use reconnect::{Endpoint, Reconnecting};
 #[cfg(feature = "stream")]
 pub use stream::{ChangeStream, EventStream, MemberStream};
-pub use suspicion::HeldOpinion;
 pub use view::ViewWatch;
 
 use std::net::SocketAddr;
@@ -97,6 +99,7 @@ use crate::{Event, NodeId};
 /// | [Members and pools](#members-and-pools) | [`members`](Self::members), [`member`](Self::member), [`watch`](Self::watch), [`pool`](Self::pool) |
 /// | [Events](#events) | [`events`](Self::events) |
 /// | [Suspicion](#suspicion) | [`suspicion_level`](Self::suspicion_level), [`wait_for_suspicion`](Self::wait_for_suspicion), [`announce_pause`](Self::announce_pause) |
+/// | [Diagnostics](#diagnostics-of-links-and-observers) | [`detector`](Self::detector), [`detectors`](Self::detectors), [`suspicion`](Self::suspicion), [`opinions`](Self::opinions), [`matrix`](Self::matrix) |
 /// | [Identity, metadata and readiness](#identity-metadata-and-readiness) | [`id`](Self::id), [`addr`](Self::addr), [`set_metadata`](Self::set_metadata), [`set_ready`](Self::set_ready), [`set_draining`](Self::set_draining) |
 /// | [State and broadcasts](#state-and-broadcasts) | [`state`](Self::state), [`broadcast`](Self::broadcast) |
 /// | [Leases](#leases) | [`acquire`](Self::acquire), [`release`](Self::release), [`holder`](Self::holder), [`watch_holder`](Self::watch_holder) |
