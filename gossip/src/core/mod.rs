@@ -94,6 +94,8 @@ pub(crate) mod events;
 pub(crate) mod failure_detection;
 mod lifecycle;
 mod membership;
+#[cfg(feature = "mutants")]
+pub mod mutant;
 pub(crate) mod node;
 pub(crate) mod pool;
 pub(crate) mod state;

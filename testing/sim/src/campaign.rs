@@ -149,7 +149,7 @@ pub struct Outcome {
     pub failures: Vec<String>,
 }
 
-/// Runs many seeds on as many threads, until three have failed.
+/// Runs many seeds on as many threads. A failure does not end the batch.
 pub fn run_seeds(batch: Batch) -> Outcome {
     let next = std::sync::atomic::AtomicU64::new(batch.first);
     let outcome = std::sync::Mutex::new(Outcome::default());
@@ -159,7 +159,7 @@ pub fn run_seeds(batch: Batch) -> Outcome {
                 loop {
                     let seed = next.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
                     let done = seed - batch.first;
-                    if done >= batch.count || outcome.lock().is_ok_and(|o| o.failures.len() >= 3) {
+                    if done >= batch.count {
                         return;
                     }
                     if done.is_multiple_of(1000) && done > 0 {

@@ -34,6 +34,8 @@ pub enum Fault {
     WallJump(usize, i32),
     /// The host's wall clock is set by this many microseconds.
     WallSet(usize, i32),
+    /// The host's wall clock gains on its monotonic clocks, in parts per million.
+    WallDrift(usize, i32),
     /// The host gets another address.
     Move(usize),
     /// The host keeps its address, but sends from a floating one. Datagrams to that one arrive only

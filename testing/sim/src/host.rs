@@ -14,6 +14,7 @@ use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Record};
 
 use crate::rng::Rng;
 use crate::suspicions::AnnouncedSuspicions;
+use crate::verdicts::AnnouncedVerdicts;
 use crate::{MS, Nanos};
 
 /// A datagram in flight, or waiting in a socket buffer.
@@ -106,6 +107,8 @@ pub struct Host {
     /// How far the wall clock is ahead of `clock`. It drifts and is slewed together with `clock`,
     /// but can also be set.
     pub wall_ahead: i64,
+    /// Since when the wall clock gains on `clock`, and by how many parts per million.
+    wall_drift: (Nanos, i32),
     /// When the wall clock was last set, and when slewing last began. Zero for never.
     pub wall_set: Nanos,
     pub slewed: Nanos,
@@ -167,6 +170,8 @@ pub struct Host {
     /// Whether its node decides views in an external store, and so has no seeds.
     pub has_store: bool,
     pub suspicions: AnnouncedSuspicions,
+    /// Kept only for checkers, as it takes memory for every pair of hosts.
+    pub verdicts: Option<AnnouncedVerdicts>,
 }
 
 /// A wait before a rejoin, in true time.
@@ -196,6 +201,7 @@ impl Host {
             // All wall clocks start within 10 ms of each other.
             wall_ahead: 1_700_000_000_000_000_000
                 - (clock.at(0) - clock.at(0) % (10 * MS)).cast_signed(),
+            wall_drift: (0, 0),
             wall_set: 0,
             slewed: 0,
             stored: 0,
@@ -229,6 +235,7 @@ impl Host {
             metadata: Metadata::default(),
             has_store: false,
             suspicions: AnnouncedSuspicions::default(),
+            verdicts: None,
         }
     }
 
@@ -240,7 +247,18 @@ impl Host {
 
     /// What the wall clock shows.
     pub fn wall(&self, now: Nanos) -> Nanos {
-        self.clock.at(now).saturating_add_signed(self.wall_ahead)
+        self.clock.at(now).saturating_add_signed(self.wall_ahead + self.wall_gain(now))
+    }
+
+    fn wall_gain(&self, now: Nanos) -> i64 {
+        let (since, ppm) = self.wall_drift;
+        (now.saturating_sub(since) as f64 * f64::from(ppm) * 1e-6) as i64
+    }
+
+    /// Lets the wall clock gain on both monotonic clocks.
+    pub fn drift_wall(&mut self, now: Nanos, ppm: i32) {
+        self.wall_ahead += self.wall_gain(now);
+        self.wall_drift = (now, ppm);
     }
 
     /// Sets the wall clock.
@@ -285,6 +303,9 @@ impl Host {
             self.begin_incarnation(now, Incarnation::new(incarnation).expect("a small number"));
         self.inbox.clear();
         self.excused = 0;
+        if let Some(verdicts) = &mut self.verdicts {
+            *verdicts = AnnouncedVerdicts::default();
+        }
         (self.last_read, self.next_read) = (now, Nanos::MAX);
         self.paused = false;
         let setup = Setup {

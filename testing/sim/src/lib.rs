@@ -47,6 +47,7 @@ pub mod seeds;
 pub mod suspicions;
 mod tamper;
 pub mod traffic;
+pub mod verdicts;
 pub mod world;
 pub mod writers;
 

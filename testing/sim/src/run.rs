@@ -11,6 +11,7 @@ use crate::invariants::liveness::settled;
 use crate::invariants::membership::{converged, suspicions_are_withdrawn};
 use crate::invariants::pools::pools_are_exact;
 use crate::invariants::state::state_has_converged;
+use crate::verdicts::AnnouncedVerdicts;
 use crate::world::{Next, Step, World, scenario_config};
 
 /// A violation, when it happened, and the log if one was kept.
@@ -79,6 +80,9 @@ impl<'a> Run<'a> {
         world.driver.defers_reads = scenario.defers_reads;
         world.faults.crashes_refuse = scenario.refuses;
         world.observers.log = log.then(String::new);
+        for host in &mut world.hosts {
+            host.verdicts = Some(AnnouncedVerdicts::default());
+        }
         mutation(&mut world);
         let checks = Checks::new(world.interval());
         let (end, faults) = (scenario.end, scenario.faults.len());

@@ -53,11 +53,20 @@ impl Clock {
 
     /// How far the cluster time is ahead of the `raw` clock.
     pub(super) fn raw_offset(&self, now: Now) -> Option<ClockOffset> {
+        self.raw_offset_with(wall_raw_offset(now), now)
+    }
+
+    /// The same, given how far this host's `own` wall clock is ahead of the `raw` clock.
+    pub(super) fn raw_offset_with(
+        &self,
+        own: Option<ClockOffset>,
+        now: Now,
+    ) -> Option<ClockOffset> {
         let boot = now.boot.saturating_sub(self.at.boot);
         let raw = micros(now.raw.saturating_sub(self.at.raw));
         if was_suspended(micros(boot), raw) || boot > self.good_for {
             return None;
         }
-        self.middle.with(wall_raw_offset(now), max_drift(self.drift, raw))
+        self.middle.with(own, max_drift(self.drift, raw))
     }
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::own_drift::OwnDrift;
 use crate::core::failure_detection::heartbeats::peer_clock::offset::{
     ClockOffset, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros,
 };
@@ -23,6 +24,7 @@ pub(super) struct LocalClocks {
     ticks: u32,
     /// How many more ticks the rate must stay within the limit before the clocks count as steady.
     unsteady: u32,
+    pub(super) wall_drift: OwnDrift,
 }
 
 /// A node may start while its clocks are being slewed, so they start as unsteady.
@@ -34,6 +36,7 @@ impl Default for LocalClocks {
             since: [None; 2],
             ticks: 0,
             unsteady: Self::RATE_WINDOW_TICKS,
+            wall_drift: OwnDrift::default(),
         }
     }
 }
@@ -54,6 +57,11 @@ impl LocalClocks {
     /// limit. A longer one keeps the clocks unsteady for longer after a start or a slew.
     const RATE_WINDOW_TICKS: u32 = 10;
 
+    /// Keeps what the previous incarnation has measured and reported of a drift.
+    pub(super) fn inherit(&mut self, previous: &Self) {
+        self.wall_drift = previous.wall_drift;
+    }
+
     /// Records a reading of the clocks.
     pub(super) fn read(&mut self, now: Now, drift: f64) -> ClockEvent {
         let Some(before) = self.latest.replace(now) else { return ClockEvent::Nothing };
@@ -67,9 +75,14 @@ impl LocalClocks {
         if by.abs() > 2 * READ_TIME_MAX_US + max_drift(drift, boot) {
             self.stepped_at = Some(now.boot);
         }
+        let mut is_drift = false;
+        if let Some(wall) = now.wall {
+            let at = micros(now.boot);
+            is_drift = self.wall_drift.record((at, micros(wall) - at), (boot, by), drift);
+        }
         if was_suspended(boot, raw) {
             ClockEvent::Suspended
-        } else if by.abs() > STEP_MIN_US.max(max_drift(drift, boot)) {
+        } else if !is_drift && by.abs() > STEP_MIN_US.max(max_drift(drift, boot)) {
             ClockEvent::Stepped(by)
         } else {
             ClockEvent::Nothing
@@ -148,6 +161,39 @@ mod tests {
         assert!(own.was_stepped_within(TICK, 4 * TICK) && !own.was_stepped_within(TICK, 5 * TICK));
         assert_eq!(own.read(reading(4 * TICK, 4 * TICK, -2_000), DRIFT), ClockEvent::Nothing);
         assert_eq!(own.read(reading(9 * TICK, 5 * TICK, -2_000), DRIFT), ClockEvent::Suspended);
+    }
+
+    /// The steps that are reported in a minute of readings of a wall clock with these offsets.
+    fn steps(ahead: impl Fn(i64) -> i64) -> (Vec<i64>, LocalClocks) {
+        let (mut own, mut steps) = (LocalClocks::default(), Vec::new());
+        for tick in 0..=600 {
+            let now = reading(tick * TICK, tick * TICK, ahead(tick.into()));
+            if let ClockEvent::Stepped(by) = own.read(now, DRIFT) {
+                steps.push(by);
+            }
+        }
+        (steps, own)
+    }
+
+    #[test]
+    fn a_drift_is_no_series_of_steps_but_still_invalidates_timestamps() {
+        let (reported, mut own) = steps(|tick| 2_000 * tick + if tick >= 300 { 5_000 } else { 0 });
+        assert_eq!(reported, [2_000, 2_000, 2_000, 7_000]);
+        assert!(own.was_stepped_within(TICK, 600 * TICK));
+        assert_eq!(own.wall_drift.poll_report(0, DRIFT), Some(20_000));
+        assert_eq!(own.wall_drift.poll_report(i64::MAX, DRIFT), None);
+    }
+
+    #[test]
+    fn small_steps_each_second_are_a_drift_and_large_ones_are_not() {
+        assert_eq!(steps(|tick| 5_000 * (tick / 10)).0, [5_000; 2]);
+        assert_eq!(steps(|tick| 500_000 * (tick / 10)).0, [500_000; 60]);
+    }
+
+    #[test]
+    fn jitter_is_not_reported_and_a_drift_ends() {
+        assert_eq!(steps(|tick| 300 * (tick % 3)).1.wall_drift.poll_report(0, DRIFT), None);
+        assert_eq!(steps(|tick| 500 * tick.min(570)).1.wall_drift.rate_max(), 0.0);
     }
 
     /// The ticks until a clock slewed at this rate counts as unsteady, and until it is steady again

@@ -13,6 +13,7 @@ mod bounds;
 mod cluster_clock;
 mod local;
 mod median;
+mod own_drift;
 
 use std::time::Duration;
 
@@ -44,6 +45,8 @@ const SAMPLE_TTL_INTERVALS: u32 = 20;
 /// takes a few intervals. With less, distant nodes would have no time. With more, a value from
 /// before a step would circulate longer.
 const RELAY_TTL_INTERVALS: u32 = 60;
+/// For how long a relayed time can be in use.
+const RELAYED_USE_INTERVALS: u32 = RELAY_TTL_INTERVALS + SAMPLE_TTL_INTERVALS;
 
 /// A neighbour's wall clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -98,6 +101,11 @@ impl Default for Clocks {
 
 /// This host's own clocks.
 impl Clocks {
+    /// Keeps what outlasts an incarnation.
+    pub(crate) fn inherit(&mut self, previous: &Self) {
+        self.local.inherit(&previous.local);
+    }
+
     /// Processes each reading of the clocks, and detects a step of the wall clock or a suspend of
     /// the host.
     pub(crate) fn read<'a>(
@@ -167,7 +175,8 @@ impl Clocks {
             self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
         }
         let Some(survey) = &beat.survey else { return };
-        let step = peer.record_wall(survey.wall.map(Duration::from_micros), sent_at, drift);
+        let wall = survey.wall.map(Duration::from_micros);
+        let step = peer.record_wall(wall, sent_at, drift, self.local.wall_drift.rate_max());
         if let Some(by) = step
             && let Some(id) = name()
         {
@@ -236,7 +245,10 @@ impl Clocks {
         if !self.local.is_steady() {
             return None;
         }
-        let ahead = self.clock.raw_offset(cx.now)?;
+        let used_for = offset::micros(RELAYED_USE_INTERVALS * cx.config.interval);
+        let own_drift = offset::max_drift(self.local.wall_drift.rate_max(), used_for);
+        let own = wall_raw_offset(cx.now).map(|own| own.widened(own_drift));
+        let ahead = self.clock.raw_offset_with(own, cx.now)?;
         let raw = offset::micros(cx.now.raw);
         let age = Duration::from_micros(u64::try_from(raw - self.clock.as_of).unwrap_or(0));
         Some(Time {
@@ -251,6 +263,18 @@ impl Clocks {
 impl Clocks {
     /// The current cluster clock.
     pub(crate) fn clock(&self, cx: &Context, detection: &Detection, view: Option<&View>) -> Clock {
+        self.clock_for(SAMPLE_TTL_INTERVALS, cx, detection, view)
+    }
+
+    /// The cluster clock, with room for what the voters' wall clocks may drift in so many intervals.
+    fn clock_for(
+        &self,
+        intervals: u32,
+        cx: &Context,
+        detection: &Detection,
+        view: Option<&View>,
+    ) -> Clock {
+        let used_for = offset::micros(intervals * cx.config.interval);
         let drift = cx.config.clock_drift_max;
         let now = offset::micros(cx.now.raw);
         let clock = Clock {
@@ -262,17 +286,19 @@ impl Clocks {
         };
         if let Some(view) = view {
             let votes = view.electorate.votes(&cx.identity.storage);
-            let others = voters(cx, detection, view).map(|peer| wall_offset(cx, peer?));
+            let others = voters(cx, detection, view).map(|peer| {
+                let peer = peer?;
+                Some(wall_offset(cx, peer)?.widened(peer.notes.clock.wall_drift_within(used_for)))
+            });
             let middle = Middle::of(others, votes);
             if middle.with(wall_raw_offset(cx.now), 0).is_some() {
                 return Clock { middle, ..clock };
             }
             // A relayed time may still be based on this voter's own clock from before the step.
             if votes
-                && self.local.was_stepped_within(
-                    (RELAY_TTL_INTERVALS + SAMPLE_TTL_INTERVALS) * cx.config.interval,
-                    cx.now.boot,
-                )
+                && self
+                    .local
+                    .was_stepped_within(RELAYED_USE_INTERVALS * cx.config.interval, cx.now.boot)
             {
                 return clock;
             }
@@ -297,7 +323,10 @@ impl Clocks {
     ) {
         let drift = cx.config.clock_drift_max;
         self.local.tick(cx.now.into(), drift);
-        self.clock = self.clock(cx, detection, view);
+        if let Some(ppm) = self.local.wall_drift.poll_report(offset::micros(cx.now.boot), drift) {
+            cx.events.push(Event::ClockDrifts { ppm });
+        }
+        self.clock = self.clock_for(RELAYED_USE_INTERVALS, cx, detection, view);
         if !surveys {
             return;
         }

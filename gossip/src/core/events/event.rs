@@ -198,6 +198,12 @@ pub enum Event {
     },
     /// The verdict on a member has changed, by a decision of the voters or in this node's
     /// assessment of their opinions.
+    ///
+    /// Every decided verdict is reported, in the order of the decisions. Within an interval, the
+    /// last event about a name equals [`verdict`](crate::core::Node::verdict), unless events were
+    /// [lost](Self::Lagged) or this node has stopped. So a member that is unreachable, or has gone
+    /// without a decision, becomes [`Undecided`](Verdict::Undecided). So does a dead one when the
+    /// voters drop its tombstone.
     Verdict {
         /// The member.
         id: NodeId,
@@ -375,7 +381,8 @@ pub enum Event {
         /// The node whose clock is correct again.
         id: NodeId,
     },
-    /// The wall clock of this node or a neighbour was stepped by more than a millisecond.
+    /// The wall clock of this node or a neighbour was stepped by more than a millisecond. Of the
+    /// changes that a [drift](Self::ClockDrifts) causes, only the first few are reported.
     ClockStepped {
         /// The node whose clock was stepped.
         id: NodeId,
@@ -439,6 +446,14 @@ pub enum Event {
     StateNotHandedOver {
         /// The version that was not confirmed.
         version: u64,
+    },
+    /// This host's wall clock keeps gaining or losing against its monotonic clock, by more than
+    /// [`clock_drift_max`](crate::ConfigBuilder::clock_drift_max). The bounds on it are wider
+    /// meanwhile, and leases are not affected. Reported when the drift begins, and at most every
+    /// ten minutes.
+    ClockDrifts {
+        /// The gain in parts per million, negative if the clock loses.
+        ppm: i64,
     },
 }
 

@@ -272,6 +272,7 @@ impl Members {
     /// Removes a member, reachable or not, together with its opinions.
     pub(crate) fn remove(&mut self, key: Key) -> Option<Arc<Record>> {
         let slot = self.take(key).or_else(|| self.unreachable.remove(key))?;
+        self.dirty.note(key, self.max);
         self.instances.remove(slot.record.identity.instance_id().0);
         self.reports.remove(key);
         Some(slot.record)
@@ -397,7 +398,7 @@ impl Members {
         self.legacy -= usize::from(slot.is_legacy());
         self.digest.remove(key, slot.hash(key));
         self.doubted.remove(&key);
-        self.dirty.note(key, self.max);
+        self.dirty.note_removal(key, &slot.record, self.max);
         self.recount_after(key, slot.opinions.as_deref(), None);
         debug_assert!(
             self.doubters.len() <= self.len(),

@@ -227,9 +227,8 @@ impl Node {
         self.membership.stale.confirm(&self.cx, key);
         match &merged {
             Merged::New | Merged::NewIncarnation(_) => {
-                if matches!(merged, Merged::New) {
-                    self.voting.reset_estimate(key);
-                } else {
+                self.voting.reset_estimate(key);
+                if matches!(merged, Merged::NewIncarnation(_)) {
                     self.flaps.note_failure_of(&self.cx, key);
                     self.publish_flapping();
                 }

@@ -314,6 +314,7 @@ impl Node {
         if self.lifecycle.is_announcing_leave() {
             self.cx.timers.unset(Timer::Heartbeats);
             self.announce_leave();
+            self.update_verdicts();
             return;
         }
         self.send_heartbeats();

@@ -109,6 +109,9 @@ impl Node {
         self.detection.inherit(previous.detection, ended);
         self.levels.inherit(previous.levels);
         self.start_levels();
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.inherit_verdicts(&mut env, previous.voting, &mut previous.membership);
+        self.clocks.inherit(&previous.clocks);
         self.flaps = previous.flaps;
         self.cx.budget = previous.cx.budget;
         // This includes who observed a learnt address, so that a peer on the same host does not

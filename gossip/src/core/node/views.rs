@@ -24,7 +24,7 @@ impl Node {
         decided_here: bool,
     ) {
         self.membership.set_cluster_id(view.genesis);
-        self.voting.report_decided(&mut self.cx, view, before);
+        self.voting.report_decided(&mut self.cx, &self.membership, view, before);
         self.check_lease_owners(view);
         self.with_levels(|levels, evidence| levels.on_view(evidence, view));
         self.remove_gone(view, before);

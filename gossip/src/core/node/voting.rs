@@ -38,12 +38,16 @@ impl Node {
         self.with_voting(Voting::handle_timeout);
     }
 
+    pub(super) fn update_verdicts(&mut self) {
+        let (voting, mut env) = self.voting_and_surroundings();
+        voting.update_verdicts(&mut env);
+    }
+
     /// Runs once per interval. Each step sees the effects of those before it.
     pub(super) fn tick_voting(&mut self) {
         self.with_voting(Voting::tick);
+        self.update_verdicts();
         if let Some(view) = self.quorum().view().cloned() {
-            let (voting, mut env) = self.voting_and_surroundings();
-            voting.update_verdicts(&mut env, &view);
             self.offer_to_voting(|voting, env| voting.update_voter_health(env, &view));
             self.offer_to_voting(|voting, env| voting.update_cluster_version(env, &view));
             self.offer_to_voting(|voting, env| voting.choose_voters(env, &view));

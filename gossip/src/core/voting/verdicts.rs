@@ -1,5 +1,6 @@
 //! The verdicts on members, and which voters are in touch.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use super::{Surroundings, Voting};
@@ -40,15 +41,41 @@ impl Voting {
     }
 
     /// Reports the verdicts that are new in `view`.
-    pub(crate) fn report_decided(&mut self, cx: &mut Context, view: &View, before: Option<&View>) {
-        self.verdicts.report_decided(cx, view, before);
+    pub(crate) fn report_decided(
+        &mut self,
+        cx: &mut Context,
+        membership: &Membership,
+        view: &View,
+        before: Option<&View>,
+    ) {
+        self.verdicts.report_decided(cx, membership, view, before);
     }
 
-    /// Once an interval: estimates the verdicts on the members that have changed.
-    pub(crate) fn update_verdicts(&mut self, env: &mut Surroundings<'_>, view: &View) {
+    /// Once an interval: updates and reports the verdicts on the members that have changed.
+    pub(crate) fn update_verdicts(&mut self, env: &mut Surroundings<'_>) {
         let dirty = env.membership.members.take_dirty();
         let sources = (&*env.membership, &*env.detection);
+        let view = self.quorum.view().map(Arc::as_ref);
         self.verdicts.update(env.cx, sources, dirty, view, self.quorum.quorum_status());
+    }
+
+    /// Reports how the verdicts differ from those of the previous incarnation, which had these
+    /// `members`.
+    pub(crate) fn inherit_verdicts(
+        &mut self,
+        env: &mut Surroundings<'_>,
+        previous: Self,
+        members: &mut Membership,
+    ) {
+        self.verdicts.inherit(env.cx, previous.verdicts, members);
+        let view = self.quorum.view().map(Arc::as_ref);
+        if let Some(view) = view {
+            // The disk is ahead of the previous incarnation if a write was under way. It is behind
+            // if writes have failed, and then its decisions are in effect again.
+            let before = previous.quorum.view().filter(|before| before.epoch <= view.epoch);
+            self.verdicts.report_decided(env.cx, env.membership, view, before.map(Arc::as_ref));
+        }
+        self.verdicts.report_changes(env.cx, env.membership, view);
     }
 
     /// When each voter was last known to be alive, for a heartbeat.

@@ -112,6 +112,9 @@ impl Report {
             Event::ClockStepped { id, by } => {
                 Self::ClockStepped { node: id.clone(), by: *by as f64 / 1e6 }
             }
+            Event::ClockDrifts { ppm } => {
+                Self::ClockDrifts { rate: *ppm as f64 / 1e6, message: event.to_string() }
+            }
             Event::ClocksDisagree => Self::ClocksDisagree { message: event.to_string() },
             Event::ClocksAgree => Self::ClocksAgree {},
 

@@ -473,6 +473,14 @@ pub enum Report {
         /// By how many seconds.
         by: f64,
     },
+    /// This host's wall clock keeps gaining or losing against its monotonic clock.
+    #[non_exhaustive]
+    ClockDrifts {
+        /// How many seconds it gains in a second.
+        rate: f64,
+        /// What to do.
+        message: String,
+    },
     /// The voters' clocks differ too much to tell which is wrong.
     #[non_exhaustive]
     ClocksDisagree {

@@ -96,6 +96,9 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::ClockStepped { id, by } => {
             write!(f, "the clock of {} was set by {:+.4} s", Name(id), *by as f64 / 1e6)
         }
+        Event::ClockDrifts { ppm } => {
+            write!(f, "this host's wall clock drifts by {:+.1} ms a second", *ppm as f64 / 1e3)
+        }
         Event::ClocksDisagree => {
             f.write_str("the voters' clocks differ too much to tell which is wrong")
         }
@@ -236,7 +239,7 @@ fn advice(event: &Event) -> Option<&'static str> {
     Some(match event {
         Event::SeedOfOtherCluster { .. } => "compare the cluster names, or use another seed",
         Event::NameConflict { .. } => "rename or stop one",
-        Event::ClockOff { .. } => {
+        Event::ClockOff { .. } | Event::ClockDrifts { .. } => {
             "check that host's time daemon, its time servers, and the host of its virtual machine"
         }
         Event::ClocksDisagree => "compare each voter's clock with one that you trust",
@@ -354,12 +357,13 @@ pub(crate) fn log_problem(event: &Event) {
             );
         }
         Event::ClockOff { id, ahead } => warn!(%id, %ahead, advice, "gossip.clock_off"),
+        Event::ClockDrifts { ppm } => warn!(ppm, advice, "gossip.clock_drifts"),
         Event::ClocksDisagree => warn!(advice, "gossip.clocks_disagree"),
         Event::KeyUnknown { from, entry } => warn!(%from, %entry, advice, "gossip.key_unknown"),
         // These are part of normal operation, in which members fail and the voters stay healthy.
         routine_event!() | Event::Votes { .. } => {}
-        // The driver reacts to these itself, and logs a failed write, rolled-back storage or the
-        // reason to stop.
+        // The driver reacts to these itself, and logs a failed join or write, rolled-back storage or
+        // the reason to stop.
         Event::SeedsSilent { .. }
         | Event::Refused { .. }
         | Event::Superseded { .. }

@@ -20,6 +20,8 @@ pub mod pools;
 pub mod state;
 pub(crate) mod store;
 pub mod suspensions;
+#[cfg(feature = "lasting")]
+pub mod verdict_events;
 pub mod views;
 pub mod voter_health;
 
@@ -62,6 +64,8 @@ pub struct Checks {
     leavers_hand_over: LeaversHandOver,
     no_false_spare_voter: NoFalseSpareVoter,
     levels: Levels,
+    #[cfg(feature = "lasting")]
+    verdict_events: verdict_events::EventsFollowVerdicts,
 }
 
 impl Checks {
@@ -84,6 +88,8 @@ impl Checks {
             leavers_hand_over: LeaversHandOver::default(),
             no_false_spare_voter: NoFalseSpareVoter::default(),
             levels: Levels::default(),
+            #[cfg(feature = "lasting")]
+            verdict_events: Default::default(),
         }
     }
 }
@@ -108,6 +114,8 @@ impl Check for Checks {
             &mut self.leavers_hand_over,
             &mut self.no_false_spare_voter,
             &mut self.levels,
+            #[cfg(feature = "lasting")]
+            &mut self.verdict_events,
         ];
         CommandsAreAlone.after(world, host, events)?;
         all.into_iter().try_for_each(|check| check.after(world, host, events))

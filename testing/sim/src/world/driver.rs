@@ -71,6 +71,9 @@ impl World {
             }
             let host = &mut self.hosts[index];
             host.suspicions.apply(&host.id, &event);
+            if let Some(verdicts) = &mut host.verdicts {
+                verdicts.apply(&event);
+            }
             events.push(event);
         }
         self.handle_events(index, &events);

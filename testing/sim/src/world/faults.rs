@@ -67,6 +67,7 @@ impl World {
             &Fault::WallSet(host, micros) => {
                 self.hosts[host].set_wall(now, 1_000 * i64::from(micros));
             }
+            &Fault::WallDrift(host, ppm) => self.hosts[host].drift_wall(now, ppm),
             &Fault::Starve(host, lateness) => self.hosts[host].starved = lateness,
             &Fault::SharedCpu(cost) => {
                 let costs = Costs::MEASURED.times(cost as f64 / Costs::MEASURED.datagram as f64);
@@ -167,6 +168,7 @@ impl World {
                 let now = self.now;
                 self.hosts[host].clock.set_rate(now, 0.0);
             }
+            Fault::WallDrift(host, _) => self.hosts[host].drift_wall(self.now, 0),
             Fault::DiskFull(host) => self.hosts[host].disk_full = false,
             Fault::SlowDisk(host, _) => _ = self.disks.slow.remove(&host),
             Fault::FloatingSource { host, .. } => _ = self.faults.floating.remove(&host),

@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 
 use gossip::clock::ClockOffset;
+use gossip::core::mutant::Mutant;
 use gossip::{Event, NodeId};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::Check as _;
 use gossip_sim::invariants::clocks::ClockBounds;
 use gossip_sim::mutants::clocks as broken;
 use gossip_sim::network::Rule;
-use gossip_sim::run::{Mutation, Run};
+use gossip_sim::run::{Mutation, Run, run};
 use gossip_sim::scenarios::clocks::{CheckedBounds, check, scenario};
 use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
@@ -84,6 +85,7 @@ fn said(scenario: &Scenario) -> Vec<(Nanos, usize, Event)> {
                     Event::ClockOff { .. }
                         | Event::ClockGood { .. }
                         | Event::ClockStepped { .. }
+                        | Event::ClockDrifts { .. }
                         | Event::ClocksDisagree
                         | Event::ClocksAgree
                 )
@@ -172,4 +174,83 @@ fn the_dead_have_no_clock_and_without_most_of_the_voters_there_is_no_time() {
     run.end = 125 * run.world.interval();
     while run.advance().is_some() {}
     assert_eq!(known(&run), (false, 1));
+}
+
+/// Adds the same fault for every host.
+fn on_all(scenario: Scenario, from: u64, until: u64, fault: impl Fn(usize) -> Fault) -> Scenario {
+    (0..scenario.hosts).fold(scenario, |scenario, host| scenario.with(from, until, fault(host)))
+}
+
+/// All wall clocks gain alike, as on one virtual machine.
+fn drifting(hosts: usize, ppm: i32) -> Scenario {
+    let calm = Scenario { full_mesh_max: 8, ..Scenario::calm(1, hosts, 100).voters(5) };
+    on_all(calm, 0, 900, |host| Fault::WallDrift(host, ppm))
+}
+
+#[test]
+fn a_drift_of_all_wall_clocks_is_one_event_and_widens_the_bounds() {
+    for (hosts, gain) in [(5, 5_000), (5, -5_000), (5, 1_500), (20, 5_000)] {
+        let scenario = drifting(hosts, gain).with(200, 300, Fault::Net(Rule::Partition(vec![1])));
+        let said = said(&scenario);
+        let drifts = |event: &Event| matches!(event, Event::ClockDrifts { ppm } if (ppm - i64::from(gain)).abs() < 100);
+        assert_eq!((said.len(), who(&said, drifts).len()), (hosts, hosts), "{said:?}");
+        let checked = check(&scenario, &|_| {}).unwrap_or_else(|what| panic!("{gain}: {what}"));
+        assert!(checked.times > 500 * hosts as u64, "the time is still known");
+    }
+    let broken = Mutant::IgnoresWallDrift.during(|| check(&drifting(5, 5_000), &|_| {}));
+    assert!(broken.is_err_and(|what| what.starts_with('C')));
+}
+
+#[test]
+fn a_step_during_a_drift_is_reported_at_once() {
+    let said = said(&drifting(5, 5_000).with(200, 201, Fault::WallJump(2, 1)));
+    let until = |end| said.iter().filter(|(at, ..)| *at < end).cloned().collect::<Vec<_>>();
+    let stepped = |event: &Event| matches!(event, Event::ClockStepped { by, .. } if *by > 990_000);
+    let off = |event: &Event| matches!(event, Event::ClockOff { id, .. } if id.as_str() == "n2");
+    assert_eq!((who(&until(206), stepped).len(), who(&until(220), off).len()), (5, 5), "{said:?}");
+}
+
+/// Its neighbours need four surveys to measure the drift.
+#[test]
+fn one_drifting_clock_causes_few_events_and_is_reported_once_it_is_off() {
+    let scenario = Scenario::calm(1, 5, 100).voters(5).with(100, 900, Fault::WallDrift(2, 5_000));
+    let said = said(&scenario);
+    assert!(said.len() <= 3 * 5, "{said:?}");
+    assert_eq!(who(&said, |event| matches!(event, Event::ClockDrifts { .. })), [2].into());
+    assert_eq!(who(&said, |event| matches!(event, Event::ClockOff { .. })).len(), 5);
+
+    let mut run = Run::new(&scenario, false, &|_| {});
+    while run.world.now < 117 * run.world.interval() {
+        run.advance();
+    }
+    let mut checker = ClockBounds::default();
+    while let Some(touched) = run.advance() {
+        for (host, events) in touched {
+            assert_eq!(checker.after(&run.world, host, &events), Ok(()));
+        }
+    }
+}
+
+#[test]
+fn clocks_that_are_all_stepped_each_half_minute_are_never_wrong() {
+    let mut scenario = Scenario::calm(1, 5, 100).voters(5);
+    for at in [300, 600, 900, 1_200] {
+        scenario = on_all(scenario, at, at + 1, |host| Fault::WallJump(host, 1));
+    }
+    let said = said(&scenario);
+    assert!(said.iter().all(|(.., event)| matches!(event, Event::ClockStepped { .. })), "{said:?}");
+    assert_eq!(said.len(), 4 * 5 * 5, "each node reports each step of each clock");
+    assert_eq!(check(&scenario, &|_| {}).err(), None);
+}
+
+/// As when a laptop sleeps.
+#[test]
+fn a_minute_in_which_all_are_stopped_causes_no_clock_event_and_no_verdict() {
+    for gain in [0, 5_000] {
+        let scenario = on_all(drifting(5, gain), 200, 800, Fault::Pause);
+        let said = said(&scenario);
+        assert!(said.iter().all(|(at, ..)| *at < 200), "{said:?}");
+        let world = run(&scenario, false, &|_| {}).unwrap_or_else(|it| panic!("{}", it.what));
+        assert!(world.view(0).is_some_and(|view| view.gone.is_empty()));
+    }
 }

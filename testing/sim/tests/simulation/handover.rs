@@ -73,6 +73,8 @@ fn take_over(
     let successor = Node::take_over(host.now(world.now), setup, state);
     let started = successor.is_some();
     if started {
+        // Subscriptions end with their process.
+        host.verdicts = Some(Default::default());
         (host.node, host.last_record, host.starts, host.started) =
             (successor, Some(record), process + 1, world.now);
         (host.wake, host.excused) = (Nanos::MAX, 0);

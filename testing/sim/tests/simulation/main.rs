@@ -62,6 +62,7 @@ mod support;
 mod switch;
 mod targets;
 mod usable_members;
+mod verdict_events;
 mod verdicts;
 mod without_relays;
 mod zone;

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use gossip::core::mutant::Mutant;
 use gossip::wire::Head;
 use gossip::{Config, Event, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
@@ -99,6 +100,15 @@ pub(crate) fn all_caught(cases: &[Case<'_>]) {
         let rule = what.split(':').next().unwrap_or_default();
         assert!(expected.contains(&rule), "{name} was not caught as {expected:?}: {what:?}");
     }
+}
+
+/// Checks that a scenario passes, and that it breaks this rule with a bug in the nodes.
+#[track_caller]
+pub(crate) fn assert_caught(mutant: Mutant, scenario: &Scenario, rule: &str) {
+    let failure = || run(scenario, false, &|_| {}).err().map(|failure| failure.what);
+    assert_eq!(failure(), None, "without {mutant:?}");
+    let what = mutant.during(failure).unwrap_or_default();
+    assert!(what.starts_with(rule), "{mutant:?} was not caught as {rule:?}: {what:?}");
 }
 
 pub(crate) fn caught(scenario: &Scenario, mutation: Mutation<'_>) -> String {

@@ -82,6 +82,7 @@ fn what_is_said_about_clocks_is_written_as_documented() {
         ),
         (Event::ClockGood { id: id("n2") }, json!({ "node": "n2" })),
         (Event::ClockStepped { id: id("n2"), by: 1_000_000 }, json!({ "node": "n2", "by": 1.0 })),
+        (Event::ClockDrifts { ppm: 5_000 }, json!({ "rate": 0.005 })),
         (Event::ClocksDisagree, json!({})),
         (Event::ClocksAgree, json!({})),
     ];
@@ -91,7 +92,10 @@ fn what_is_said_about_clocks_is_written_as_documented() {
             panic!("{line}")
         };
         assert_eq!(serde_json::to_string(&read(&line)).expect("can be written"), line);
-        let advises = matches!(event, Event::ClockOff { .. } | Event::ClocksDisagree);
+        let advises = matches!(
+            event,
+            Event::ClockOff { .. } | Event::ClockDrifts { .. } | Event::ClocksDisagree
+        );
         assert_eq!(said.remove("message").is_some(), advises, "{line}");
         said.retain(|field, _| field != "t" && field != "event");
         assert_eq!(Value::Object(said), fields);

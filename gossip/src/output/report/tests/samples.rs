@@ -318,6 +318,7 @@ pub(super) fn every_event() -> Vec<Event> {
         ClockStepped { id: id("n2"), by: 1_000_000 },
         ClocksDisagree,
         ClocksAgree,
+        ClockDrifts { ppm: 5_000 },
         StoreFailed { error: StoreError::new("no route") },
         StoreRecovered,
         TakeoverPending { by: id("n2"), wait: None, record_lost: false },

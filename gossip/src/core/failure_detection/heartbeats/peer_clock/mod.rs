@@ -1,12 +1,14 @@
 //! Measures one neighbour's clocks from its heartbeats.
 
 pub(crate) mod alarm;
+pub(crate) mod drift;
 pub(crate) mod offset;
 pub(crate) mod send_time;
 
 use std::time::Duration;
 
 use self::alarm::OffsetAlarm;
+use self::drift::WallDrift;
 use self::offset::{ClockOffset, max_drift, micros};
 use self::send_time::SendTime;
 
@@ -22,6 +24,9 @@ pub(crate) struct PeerClock {
     sent: Option<i64>,
     /// The offset of its wall clock from its `boot` clock, from its latest survey.
     wall: Option<Sample>,
+    wall_drift: WallDrift,
+    /// The highest rate at which that offset is expected to change.
+    wall_rate: f64,
     /// Whether its wall clock is known to be wrong.
     pub(crate) alarm: OffsetAlarm,
 }
@@ -89,11 +94,15 @@ impl PeerClock {
     /// Records the wall clock in the newest heartbeat, which is `None` if the neighbour's clocks
     /// are not steady. Returns the size of the step if that clock was stepped since the previous
     /// survey.
+    ///
+    /// Until its drift is measured, it is taken to be that of this host, `own_rate`. Hosts of one
+    /// kind often drift alike.
     pub(crate) fn record_wall(
         &mut self,
         wall: Option<Duration>,
         sent_at: SendTime,
         drift: f64,
+        own_rate: f64,
     ) -> Option<i64> {
         let before = self.wall;
         let Some((wall, sent)) = wall.zip(self.sent) else {
@@ -101,6 +110,10 @@ impl PeerClock {
             return None;
         };
         let ahead = micros(wall) - sent;
+        let unchanged_for = self.wall_drift.changed_at().map_or(0, |at| sent - at);
+        self.wall_drift.record(sent, ahead, drift);
+        self.wall_rate =
+            if self.wall_drift.is_measured() { self.wall_drift.rate_max() } else { own_rate };
         // Both are truncated to microseconds, and are not read at the same instant.
         let ahead =
             ClockOffset { at_least: ahead - 1, at_most: ahead + 1 + offset::READ_TIME_MAX_US };
@@ -108,8 +121,19 @@ impl PeerClock {
         let before = before?;
         let by = ahead.at_least - before.ahead.at_least;
         // A change that drift can explain is no step.
-        let step_min = offset::STEP_MIN_US.max(2 * max_drift(drift, sent_at.latest - before.at));
-        (by.abs() > step_min).then_some(by)
+        let elapsed = sent_at.latest - before.at;
+        let step_min = offset::STEP_MIN_US.max(2 * max_drift(drift, elapsed));
+        let drifted = max_drift(self.wall_rate, elapsed.max(unchanged_for));
+        (by.abs() > step_min.max(drifted)).then_some(by)
+    }
+
+    /// By how many microseconds the wall clock may drift from the `boot` clock within `elapsed`.
+    pub(crate) fn wall_drift_within(&self, elapsed: i64) -> i64 {
+        #[cfg(feature = "mutants")]
+        if crate::core::mutant::Mutant::IgnoresWallDrift.is_active() {
+            return 0;
+        }
+        max_drift(self.wall_rate, elapsed)
     }
 
     /// How far the neighbour's `boot` clock is ahead of this node's `raw` clock, which shows `now`.
@@ -124,7 +148,8 @@ impl PeerClock {
     pub(crate) fn wall(&self, now: i64, drift: f64) -> Option<(ClockOffset, Duration)> {
         let wall = self.wall?;
         let age = u64::try_from(now - wall.at).unwrap_or(0);
-        Some((self.boot_offset(now, drift)?.plus(wall.ahead), Duration::from_micros(age)))
+        let ahead = wall.ahead.widened(self.wall_drift_within(now - wall.at));
+        Some((self.boot_offset(now, drift)?.plus(ahead), Duration::from_micros(age)))
     }
 
     /// Drops all samples, because this node's own clock has stood still.
@@ -150,7 +175,7 @@ mod tests {
         let sent_at = SendTime::between(at(acked), at(50), at(acked + 54), DRIFT).expect("valid");
         heard.record_heartbeat(at(acked + 51 + 2_000), sent_at, DRIFT);
         let wall = (acked + 51 + 1_000_000).saturating_add_signed(wall);
-        heard.record_wall(Some(at(wall)), sent_at, DRIFT)
+        heard.record_wall(Some(at(wall)), sent_at, DRIFT, 0.0)
     }
 
     #[test]
@@ -193,7 +218,7 @@ mod tests {
         assert!(ahead.at_least <= 999_000_000 && ahead.at_most >= 999_000_000);
         assert_eq!(exchange(&mut heard, 400, -1_000), None);
         let sent_at = SendTime::between(at(500), at(0), at(500), DRIFT).expect("valid");
-        heard.record_wall(None, sent_at, DRIFT);
+        heard.record_wall(None, sent_at, DRIFT, 0.0);
         assert_eq!(heard.wall(micros(at(500)), DRIFT), None, "the neighbour sent no wall clock");
     }
 
@@ -205,7 +230,7 @@ mod tests {
         for (acked, sent) in [(0, wraps - at(50)), (100, at(50)), (200, at(150))] {
             let sent_at = SendTime::between(at(acked), at(0), at(acked + 1), DRIFT).expect("valid");
             heard.record_heartbeat(sent, sent_at, DRIFT);
-            assert_eq!(heard.record_wall(Some(at(9_000_000 + acked)), sent_at, DRIFT), None);
+            assert_eq!(heard.record_wall(Some(at(9_000_000 + acked)), sent_at, DRIFT, 0.0), None);
             let (ahead, _) = heard.wall(micros(at(acked + 1)), DRIFT).expect("sampled");
             assert!(
                 ahead.at_least <= 9_000_000_000 && ahead.at_most >= 9_000_000_000 - 1_000,

@@ -81,12 +81,17 @@ impl Estimate {
 }
 
 impl Estimates {
+    pub(super) fn has_begun(&self) -> bool {
+        self.common.is_some()
+    }
+
+    /// Whether a member is estimated to be alive. `None` if it has no estimate.
+    pub(super) fn get(&self, key: Key) -> Option<bool> {
+        self.exceptions.get(&key).copied().unwrap_or(self.common).map(|estimate| estimate.alive)
+    }
+
     pub(super) fn is_alive(&self, key: Key) -> bool {
-        self.exceptions
-            .get(&key)
-            .copied()
-            .unwrap_or(self.common)
-            .is_some_and(|estimate| estimate.alive)
+        self.get(key) == Some(true)
     }
 
     /// Forgets the estimate for a member, so that the next one is reported.

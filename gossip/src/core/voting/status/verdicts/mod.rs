@@ -1,11 +1,14 @@
 //! The verdict on each member: taken from the view, or else estimated from the voters' published
 //! opinions. Nothing here decides.
 
+mod events;
 mod liveness;
+mod reported;
 mod voter_contact;
 mod voter_opinions;
 
 use self::liveness::{Estimates, Inputs, Round, SharedInputs};
+use self::reported::Reported;
 use self::voter_contact::Contacts;
 use self::voter_opinions::{VoterOpinions, is_majority};
 use crate::core::context::Context;
@@ -13,7 +16,7 @@ use crate::core::events::event::{Event, Verdict};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::membership::Membership;
 use crate::core::membership::dirty_set::DirtySet;
-use crate::core::types::identity::{Key, NodeId};
+use crate::core::types::identity::{Incarnation, Key, NodeId};
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::view::InTouch;
 use crate::core::types::view::{Cause, Tombstone, View};
@@ -26,6 +29,7 @@ const IN_TOUCH_INTERVALS: u32 = 20;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verdicts {
     estimates: Estimates,
+    reported: Reported,
     pub(crate) contacts: Contacts,
     /// The voters that were in touch at the last update.
     pub(crate) in_touch: InTouch,
@@ -41,7 +45,7 @@ impl Verdicts {
     ) -> Verdict {
         let Some(view) = view else { return Verdict::Undecided };
         let key = id.key();
-        let incarnation = membership.members.record(key).map(|record| record.identity.incarnation);
+        let incarnation = self.incarnation(membership, key);
         // A tombstone says nothing about a later incarnation.
         if let Some(gone) = view.gone.get(id)
             && incarnation.is_none_or(|known| known <= gone.incarnation)
@@ -53,10 +57,15 @@ impl Verdicts {
         {
             return Verdict::Suspended { epoch: suspension.since };
         }
-        if membership.members.of(key).is_some() && self.estimates.is_alive(key) {
-            Verdict::Alive
-        } else {
-            Verdict::Undecided
+        estimated_verdict(membership.members.of(key).is_some() && self.estimates.is_alive(key))
+    }
+
+    /// The latest known incarnation of a name. It outlasts the member's record, so that the verdict
+    /// on an earlier incarnation does not return.
+    fn incarnation(&self, membership: &Membership, key: Key) -> Option<Incarnation> {
+        match membership.members.record(key) {
+            Some(record) => Some(record.identity.incarnation),
+            None => self.reported.get(key).map(|last| last.incarnation),
         }
     }
 
@@ -65,32 +74,25 @@ impl Verdicts {
         self.estimates.reset_estimate(key);
     }
 
-    /// Reports the verdicts that are new in `view`.
-    pub(crate) fn report_decided(&mut self, cx: &mut Context, view: &View, before: Option<&View>) {
-        let mut decided = Vec::new();
-        for (id, gone) in view.gone.iter() {
-            if view.is_new_since(gone.epoch, before) {
-                decided.push((gone.epoch, id.clone(), gone.incarnation, final_verdict(gone)));
-            }
+    /// Updates the verdicts, and reports those that have changed. Called once per interval, with
+    /// the members changed since the last call.
+    pub(crate) fn update(
+        &mut self,
+        cx: &mut Context,
+        (membership, detection): (&Membership, &Detection),
+        dirty: DirtySet,
+        view: Option<&View>,
+        quorum_status: QuorumStatus,
+    ) {
+        self.note_changes(cx, &dirty);
+        if let Some(view) = view {
+            self.update_estimates(cx, (membership, detection), dirty, view, quorum_status);
         }
-        for (id, suspension) in view.suspended.iter() {
-            if view.is_new_since(suspension.since, before) {
-                let verdict = Verdict::Suspended { epoch: suspension.since };
-                decided.push((suspension.since, id.clone(), suspension.incarnation, verdict));
-            }
-        }
-        // A node that catches up skips views, but its events must still come in the order of the
-        // decisions.
-        decided.sort_by_key(|(epoch, ..)| *epoch);
-        for (_, id, incarnation, verdict) in decided {
-            self.estimates.reset_estimate(id.key());
-            cx.events.push(Event::Verdict { id, incarnation, verdict });
-        }
+        self.report_changes(cx, membership, view);
     }
 
-    /// Updates the estimates if their inputs have changed. Called once per interval, with the
-    /// members changed since the last call.
-    pub(crate) fn update(
+    /// Updates and reports the estimates, if their inputs have changed.
+    fn update_estimates(
         &mut self,
         cx: &mut Context,
         (membership, detection): (&Membership, &Detection),
@@ -129,8 +131,8 @@ impl Verdicts {
                 round.report
             };
             if report {
-                let alive = self.estimates.is_alive(key);
-                let verdict = if alive { Verdict::Alive } else { Verdict::Undecided };
+                let verdict = estimated_verdict(self.estimates.is_alive(key));
+                self.reported.update(key, verdict);
                 cx.events.push(Event::Verdict {
                     id: identity.id.clone(),
                     incarnation: identity.incarnation,
@@ -196,6 +198,10 @@ impl Verdicts {
 
 fn doubted_by(detection: &Detection) -> impl Iterator<Item = Key> {
     detection.peers().iter().filter(|peer| !peer.is_trusted()).map(|peer| peer.key)
+}
+
+fn estimated_verdict(alive: bool) -> Verdict {
+    if alive { Verdict::Alive } else { Verdict::Undecided }
 }
 
 fn final_verdict(gone: &Tombstone) -> Verdict {
