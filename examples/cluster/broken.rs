@@ -48,13 +48,17 @@ impl Broken {
     }
 
     /// Cuts the first half of the nodes, and one more, off from the rest. Restores these links if
-    /// all are cut. Returns whether they are cut now.
-    pub(crate) fn toggle_sides(&mut self, nodes: &mut Nodes) -> bool {
-        let (count, half) = (nodes.len(), nodes.len() / 2 + 1);
+    /// all are cut. Returns a sentence that says which it did.
+    pub(crate) fn toggle_sides(&mut self, nodes: &mut Nodes) -> String {
+        let (count, half) = (nodes.len(), (nodes.len() / 2 + 1).min(nodes.len() - 1));
         let across: Vec<_> = (0..half).flat_map(|a| (half..count).map(move |b| (a, b))).collect();
         let cut = !across.iter().all(|pair| self.links.contains(pair));
         across.into_iter().for_each(|(a, b)| self.cut(nodes, a, b, cut));
-        cut
+        match (cut, half) {
+            (false, _) => "the two sides are connected again".to_owned(),
+            (true, 1) => "n1 is cut off from n2".to_owned(),
+            (true, _) => format!("n1 to n{half} are cut off from the rest"),
+        }
     }
 
     /// Makes every node drop this share of the datagrams that it sends.

@@ -21,6 +21,8 @@ pub(crate) struct Entry {
     pub(crate) seconds: f64,
     pub(crate) text: String,
     pub(crate) is_error: bool,
+    /// Whether it is a suspicion, a verdict or a change of the members.
+    pub(crate) is_important: bool,
 }
 
 #[derive(Debug)]
@@ -50,8 +52,7 @@ impl EventLog {
                 Ok(Line { report, .. }) => self.collectors[heard.by].hear(heard.at, &report),
                 Err(error) => self.record_error(heard, &format!("not an event ({error}): {line}")),
             },
-            // Every node logs warnings about an injected fault, which would bury the summary.
-            Printed::Complaint(line) if line.split_whitespace().nth(1) == Some("WARN") => {}
+            Printed::Complaint(line) if is_warning(line) => {}
             Printed::Complaint(line) => self.record_error(heard, line),
             // The table shows that the process is down.
             Printed::End => {}
@@ -63,19 +64,36 @@ impl EventLog {
             self.errors.pop_front();
         }
         let text = format!("{}: {message}", Nodes::name(heard.by));
-        self.errors.push_back(Entry { seconds: heard.at.as_secs_f64(), text, is_error: true });
+        self.errors.retain(|earlier| earlier.text != text);
+        self.errors.push_back(Entry {
+            seconds: heard.at.as_secs_f64(),
+            text,
+            is_error: true,
+            is_important: false,
+        });
     }
 
     /// The recent events that the node `seen_by` knows of, and all errors, oldest first.
     pub(crate) fn entries(&self, seen_by: usize, now: Duration) -> Vec<Entry> {
         let events = self.collectors[seen_by].picture(now).news.into_iter().rev();
         let mut entries: Vec<_> = events
-            .map(|event| Entry { seconds: event.at, text: event.text.to_string(), is_error: false })
+            .map(|event| Entry {
+                seconds: event.at,
+                text: event.text.to_string(),
+                is_error: false,
+                is_important: event.is_important,
+            })
             .chain(self.errors.iter().cloned())
             .collect();
         entries.sort_by(|a, b| a.seconds.total_cmp(&b.seconds));
         entries
     }
+}
+
+/// Whether a node has logged this line as a warning. Every node warns about an injected fault,
+/// which the events already describe.
+pub(crate) fn is_warning(line: &str) -> bool {
+    line.split_whitespace().nth(1) == Some("WARN")
 }
 
 #[cfg(test)]

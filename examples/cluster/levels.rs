@@ -7,16 +7,24 @@ use serde::Deserialize;
 
 pub(crate) type Levels = BTreeMap<NodeId, f64>;
 
+#[derive(Debug, Clone, Default, Deserialize)]
+pub(crate) struct Readings {
+    pub(crate) levels: Levels,
+    /// The timeout of each neighbour, in seconds.
+    #[serde(default)]
+    pub(crate) timeouts: BTreeMap<NodeId, f64>,
+}
+
 #[derive(Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 enum Answer {
-    Levels { levels: Levels },
+    Levels(Readings),
 }
 
 /// `None` if the line is something else.
-pub(crate) fn parse(line: &str) -> Option<Levels> {
-    let Answer::Levels { levels } = serde_json::from_str(line).ok()?;
-    Some(levels)
+pub(crate) fn parse(line: &str) -> Option<Readings> {
+    let Answer::Levels(readings) = serde_json::from_str(line).ok()?;
+    Some(readings)
 }
 
 /// The opinion with which a level is marked. Unlike a published one, it exists for the dead too.

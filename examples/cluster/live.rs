@@ -144,6 +144,11 @@ impl Live<'_> {
                     format!("there are only {count} nodes")
                 }
             }
+            KeyCode::Char('k' | 'x' | 'p' | 'v' | 'a' | 'w')
+                if self.nodes.state(chosen) == State::Down =>
+            {
+                format!("{name} is down; press r to start it")
+            }
             KeyCode::Char('k') => {
                 self.nodes.kill(chosen)?;
                 self.model.forget(chosen);
@@ -156,17 +161,14 @@ impl Live<'_> {
                 self.shown.broken.restore(self.nodes, chosen);
                 format!("{name} restarted")
             }
-            KeyCode::Char('p') => match self.nodes.state(chosen) {
-                State::Running => {
-                    self.nodes.pause(chosen)?;
-                    format!("{name} paused (SIGSTOP); press p again to resume it")
-                }
-                State::Paused => {
-                    self.nodes.resume(chosen)?;
-                    format!("{name} resumed (SIGCONT)")
-                }
-                State::Down => format!("{name} is down; press r to start it"),
-            },
+            KeyCode::Char('p') if self.nodes.state(chosen) == State::Paused => {
+                self.nodes.resume(chosen)?;
+                format!("{name} resumed (SIGCONT)")
+            }
+            KeyCode::Char('p') => {
+                self.nodes.pause(chosen)?;
+                format!("{name} paused (SIGSTOP); press p again to resume it")
+            }
             KeyCode::Char('v') => {
                 self.nodes.command(chosen, "leave");
                 format!("{name} was asked to leave")
@@ -175,7 +177,7 @@ impl Live<'_> {
             KeyCode::Char('a') => self.toggle_lease(chosen),
             KeyCode::Char('w') => self.toggle_clock(chosen),
             KeyCode::Char('c') => self.toggle_link(chosen, (chosen + 1) % count),
-            KeyCode::Char('s') => self.toggle_sides(),
+            KeyCode::Char('s') => self.shown.broken.toggle_sides(self.nodes),
             KeyCode::Char('l') => self.next_loss(),
             KeyCode::Char('h') => {
                 self.loss = 0;
@@ -194,9 +196,6 @@ impl Live<'_> {
     fn toggle_silence(&mut self, index: usize) -> String {
         let name = Nodes::name(index);
         let silent = !self.shown.broken.is_silent(index);
-        if self.nodes.state(index) == State::Down {
-            return format!("{name} is down; press r to start it");
-        }
         self.shown.broken.set_silent(self.nodes, index, silent);
         if silent {
             format!("{name} is silent, as if its host had lost power; press x again to end that")
@@ -230,15 +229,6 @@ impl Live<'_> {
             format!("the clock of {name} is a second ahead")
         } else {
             format!("the clock of {name} is right again")
-        }
-    }
-
-    fn toggle_sides(&mut self) -> String {
-        let half = self.nodes.len() / 2 + 1;
-        if self.shown.broken.toggle_sides(self.nodes) {
-            format!("the first {half} nodes are cut off from the rest")
-        } else {
-            "both sides are connected again".to_owned()
         }
     }
 

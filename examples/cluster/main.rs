@@ -55,8 +55,8 @@ struct Args {
         value_parser = clap::value_parser!(u64).range(10..=60_000)
     )]
     interval_ms: u64,
-    /// Suspicion level φ at which a node suspects another. Each step up by 1 makes false suspicions
-    /// ten times rarer and detection slower
+    /// Suspicion level φ at which a node suspects another. A higher one makes false suspicions
+    /// rarer and detection slower
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
     /// Run a scripted demonstration that checks itself: crash, restart, pause, partition, leases,

@@ -8,7 +8,7 @@ use gossip::lease::{ClusterId, Epoch, LeaseName};
 use gossip::report::{LeaseState, Line, Opinion, QuorumStatus, Report, Suspicion, Verdict, View};
 use gossip::{Incarnation, NodeId};
 
-use crate::levels::{self, Levels};
+use crate::levels::{self, Readings};
 use crate::nodes::Nodes;
 
 /// How many events are kept: more than fit on any terminal.
@@ -72,8 +72,8 @@ pub(crate) struct Model {
     start: Instant,
     /// Opinions, indexed by observer and then by target.
     held: Vec<Vec<Option<Held>>>,
-    /// Each node's suspicion levels.
-    levels: Vec<Levels>,
+    /// Each node's suspicion levels and timeouts.
+    readings: Vec<Readings>,
     pub(crate) ready: Vec<bool>,
     /// The nodes' incarnations, once they have reported one.
     pub(crate) incarnations: Vec<Option<Incarnation>>,
@@ -81,6 +81,8 @@ pub(crate) struct Model {
     /// The lower and upper bound of each node's offset from cluster time, in seconds, as the node
     /// reports them.
     pub(crate) clocks: Vec<Option<[f64; 2]>>,
+    /// Whether each node has found its own clock wrong.
+    pub(crate) wrong_clocks: Vec<bool>,
     /// All events so far, oldest first.
     pub(crate) facts: Vec<Fact>,
 }
@@ -90,11 +92,12 @@ impl Model {
         Self {
             start: Instant::now(),
             held: vec![vec![None; count]; count],
-            levels: vec![Levels::new(); count],
+            readings: vec![Readings::default(); count],
             ready: vec![false; count],
             incarnations: vec![None; count],
             quorum: vec![Quorum::default(); count],
             clocks: vec![None; count],
+            wrong_clocks: vec![false; count],
             facts: Vec::new(),
         }
     }
@@ -108,7 +111,16 @@ impl Model {
     }
 
     pub(crate) fn level(&self, by: usize, target: usize) -> Option<f64> {
-        self.levels[by].get(&NodeId::new(Nodes::name(target)).ok()?).copied()
+        self.readings[by].levels.get(&NodeId::new(Nodes::name(target)).ok()?).copied()
+    }
+
+    /// The median of the timeouts that a node's observers have for it, in seconds.
+    pub(crate) fn timeout(&self, target: usize) -> Option<f64> {
+        let name = NodeId::new(Nodes::name(target)).ok()?;
+        let mut timeouts: Vec<f64> =
+            self.readings.iter().filter_map(|of| of.timeouts.get(&name).copied()).collect();
+        timeouts.sort_by(f64::total_cmp);
+        timeouts.get(timeouts.len() / 2).copied()
     }
 
     pub(crate) fn holds(&self, observer: usize, target: usize, opinion: Opinion) -> bool {
@@ -118,7 +130,8 @@ impl Model {
     /// Forgets what a process knew, because it has been started or killed.
     pub(crate) fn forget(&mut self, index: usize) {
         self.held[index].fill(None);
-        self.levels[index].clear();
+        self.readings[index] = Readings::default();
+        self.wrong_clocks[index] = false;
         self.quorum[index] = Quorum::default();
         self.ready[index] = false;
         self.clocks[index] = None;
@@ -135,8 +148,8 @@ impl Model {
     pub(crate) fn hear(&mut self, heard: Heard) -> Option<&Fact> {
         let Heard { at, by, what } = heard;
         let (what, node, text) = match what {
-            Printed::Line(line) if let Some(levels) = levels::parse(&line) => {
-                self.levels[by] = levels;
+            Printed::Line(line) if let Some(readings) = levels::parse(&line) => {
+                self.readings[by] = readings;
                 return None;
             }
             Printed::Line(line) => match serde_json::from_str::<Line>(&line) {
@@ -192,6 +205,12 @@ impl Model {
             Report::Clocks { ahead, .. } => {
                 self.clocks[by] = *ahead;
                 return None;
+            }
+            Report::ClockOff { node, .. } | Report::ClockGood { node, .. } => {
+                if self.index(node) == Some(by) {
+                    self.wrong_clocks[by] = matches!(report, Report::ClockOff { .. });
+                }
+                return self.index(node);
             }
             decided => return self.learn_decided(by, decided),
         };
@@ -318,6 +337,9 @@ fn describe(report: &Report, line: &str) -> Option<String> {
         Report::ClockGood { node, .. } => format!("finds the clock of {node} good again"),
         Report::ClockStepped { node, by, .. } => {
             format!("notices that the clock of {node} was set by {by:.3} s")
+        }
+        Report::ClockDrifts { rate, .. } => {
+            format!("notices that its wall clock drifts by {:+.1} ms a second", 1e3 * rate)
         }
         Report::Stopped { reason, .. } => format!("has stopped: {reason}"),
         Report::Error { message, .. } => format!("reports an error: {message}"),

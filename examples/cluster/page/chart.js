@@ -13,7 +13,7 @@ const section = el('section', { id: 'detector', 'aria-labelledby': 'detector-hea
   el('h2', { id: 'detector-head' }, 'How ', picker('observer', 'observer'), ' observes ', picker('target', 'observed node')),
   el('p', { id: 'reading' }),
   figure('level', el('b', {}, 'Suspicion level'), ' rises until the node is heard'),
-  figure('timeout', el('span', {}, key('timeout', 'Timeout'), ': the silence that would be suspected'), key('silence', 'actual silence')),
+  figure('timeout', el('span', {}, key('timeout', 'Timeout'), ': the silence that would be suspected. Past outages, loss and jitter raise it'), key('silence', 'actual silence')),
   figure('closeup', el('b', {}), el('span', {})))
 document.getElementById('main').prepend(section)
 const find = selector => section.querySelector(selector)

@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use fleet::{Heard, Printed};
 use gossip::report::{Line, Report};
 
+use crate::event_log::is_warning;
 use crate::levels;
 use crate::nodes::Nodes;
 use server::Server;
@@ -67,8 +68,8 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
         let until = ask_at.min(Instant::now() + POLL_INTERVAL);
         while let Some(Heard { at, by, what }) = nodes.hear(until)? {
             let report = match what {
-                Printed::Line(line) if let Some(levels) = levels::parse(&line) => {
-                    watched.set_levels(by, levels);
+                Printed::Line(line) if let Some(readings) = levels::parse(&line) => {
+                    watched.set_levels(by, readings.levels);
                     None
                 }
                 Printed::Line(line) => match serde_json::from_str(&line) {
@@ -78,6 +79,7 @@ fn run(nodes: &mut Nodes, server: &Server) -> anyhow::Result<()> {
                     }
                     Err(_) => serde_json::from_str::<Line>(&line).map(|line| line.report).ok(),
                 },
+                Printed::Complaint(line) if is_warning(&line) => None,
                 Printed::Complaint(line) => {
                     _ = writeln!(io::stderr(), "{}: {}", Nodes::name(by), line.escape_debug());
                     None

@@ -126,8 +126,10 @@ impl Watched {
     /// quorum.
     pub(crate) fn seen_by(&self, nodes: &Nodes) -> usize {
         let running = nodes.in_state(State::Running);
-        let in_quorum =
-            |index: &&usize| self.nodes[**index].standing == Some(QuorumStatus::InQuorum);
+        let in_quorum = |index: &&usize| {
+            self.nodes[**index].standing == Some(QuorumStatus::InQuorum)
+                && !self.broken.is_silent(**index)
+        };
         let chosen = self.chosen.filter(|index| running.contains(index));
         let best = || running.iter().find(in_quorum).or(running.first()).copied();
         chosen.or_else(best).or(self.chosen).unwrap_or(0)
@@ -258,10 +260,7 @@ impl Watched {
                     if cut { "is cut" } else { "works again" }
                 )
             }
-            Order::Split if self.broken.toggle_sides(nodes) => {
-                format!("The first {} nodes are cut off from the rest.", nodes.len() / 2 + 1)
-            }
-            Order::Split => "Both sides are connected again.".to_owned(),
+            Order::Split => format!("Now {}.", self.broken.toggle_sides(nodes)),
             Order::Lose { share } => {
                 self.broken.lose(nodes, share);
                 format!("Every node loses {:.0} % of what it sends.", 100.0 * share)
@@ -293,7 +292,9 @@ impl Watched {
                 "All links work, and all clocks are right.".to_owned()
             }
             Order::See { node } => {
-                self.chosen = Some(place(nodes, &node)?);
+                let index = place(nodes, &node)?;
+                anyhow::ensure!(nodes.state(index) == State::Running, "{node} is not running.");
+                self.chosen = Some(index);
                 format!("You see what {node} sees.")
             }
         })

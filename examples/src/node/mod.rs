@@ -269,7 +269,9 @@ impl Session {
             }
             Command::Levels => {
                 let levels = self.levels().await?;
-                self.printer.print_levels(levels);
+                let detectors = self.node.detectors().await?.into_iter();
+                let timeouts = detectors.map(|(id, reading)| (id, reading.timeout.as_secs_f64()));
+                self.printer.print_levels(levels, timeouts.collect());
             }
             Command::Suspicions => {
                 let matrix = self.node.matrix().await?;

@@ -22,7 +22,7 @@ const FINISH_MAX: Duration = Duration::from_secs(5);
 enum Output {
     Report(Line),
     Names { at: Duration, event: &'static str, members: Vec<String> },
-    Levels { at: Duration, levels: BTreeMap<NodeId, f64> },
+    Levels { at: Duration, levels: BTreeMap<NodeId, f64>, timeouts: BTreeMap<NodeId, f64> },
     Detector { at: Duration, target: NodeId, level: Option<f64>, reading: Option<DetectorReading> },
 }
 
@@ -55,8 +55,12 @@ impl Printer {
         self.send(|at| Output::Names { at, event, members });
     }
 
-    pub(crate) fn print_levels(&mut self, levels: BTreeMap<NodeId, f64>) {
-        self.send(|at| Output::Levels { at, levels });
+    pub(crate) fn print_levels(
+        &mut self,
+        levels: BTreeMap<NodeId, f64>,
+        timeouts: BTreeMap<NodeId, f64>,
+    ) {
+        self.send(|at| Output::Levels { at, levels, timeouts });
     }
 
     pub(crate) fn print_detector(
@@ -119,9 +123,12 @@ fn write_lines(mut lines: mpsc::Receiver<Output>, out: impl Write) -> io::Result
                     serde_json::to_writer(&mut out, &members)?;
                     out.write_all(b"}")?;
                 }
-                Output::Levels { at, levels } => {
-                    let (t, levels) = (at.as_secs_f64(), json!(levels));
-                    write!(out, r#"{{"t":{t:.6},"event":"levels","levels":{levels}}}"#)?;
+                Output::Levels { at, levels, timeouts } => {
+                    let (t, levels, timeouts) = (at.as_secs_f64(), json!(levels), json!(timeouts));
+                    write!(
+                        out,
+                        r#"{{"t":{t:.6},"event":"levels","levels":{levels},"timeouts":{timeouts}}}"#
+                    )?;
                 }
                 Output::Detector { at, target, level, reading } => {
                     let (t, node) = (at.as_secs_f64(), json!(target));

@@ -166,7 +166,12 @@ impl Collector {
 
     fn on_event(&mut self, at: Duration, event: &Report) {
         match event {
-            Report::Started { .. } => self.stopped = false,
+            // A new incarnation, at either end, judges a clock anew.
+            Report::Started { .. } => {
+                self.stopped = false;
+                self.wrong_clocks.clear();
+            }
+            Report::Joined { node, .. } => _ = self.wrong_clocks.remove(node),
             Report::Stopped { .. } => self.stopped = true,
             Report::FoundersMissing { names, .. } => self.founders_missing.clone_from(names),
             Report::StorageFailed { .. } => self.storage = Some(Storage::Failed),

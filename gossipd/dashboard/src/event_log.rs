@@ -1,17 +1,19 @@
 //! The event log, as sentences. Simultaneous opinions of several observers about one member are
-//! merged into one entry.
+//! merged into one entry, and a repeated event replaces its earlier entry.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use gossip::NodeId;
-use gossip::report::{LeaseState, Opinion, QuorumStatus, Report, SuspicionReason, Verdict, View};
+use gossip::report::{Opinion, Report, SuspicionReason, Verdict, View};
 
+use crate::describe::describe;
 use crate::overview::News;
 use crate::phrase::Phrase;
+use crate::shorten::keep_newest;
 use crate::timeline::{WINDOW, seconds};
 
-const ENTRIES_MAX: usize = 200;
+const ENTRIES_MAX: usize = 100;
 /// Opinions about one member that arrive within this time are merged.
 const MERGE_WINDOW: Duration = Duration::from_secs(3);
 /// The maximum number of suspicions that are tracked in order to report when they end.
@@ -21,6 +23,18 @@ const SUSPICIONS_MAX: usize = 1_024;
 struct Entry {
     at: Duration,
     content: Content,
+    /// How many earlier entries it has replaced.
+    repeats: u64,
+}
+
+impl Entry {
+    fn news(&self) -> News {
+        let mut text = self.content.text();
+        if self.repeats > 0 {
+            text = text.say(&format!(" (and {} like it)", self.repeats));
+        }
+        News { at: seconds(self.at), text, is_important: self.content.is_important() }
+    }
 }
 
 #[derive(Debug)]
@@ -33,12 +47,14 @@ enum Content {
         /// The latest reason other than silence that one of them gave.
         reason: Option<SuspicionReason>,
     },
+    /// A verdict, or a change of the members.
+    Membership(Phrase),
     Text(Phrase),
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct EventLog {
-    entries: VecDeque<Entry>,
+    entries: Vec<Entry>,
     /// The current suspicions, as (observer, target).
     suspicions: BTreeSet<(NodeId, NodeId)>,
 }
@@ -48,7 +64,7 @@ impl EventLog {
     pub(crate) fn read(&self, now: Duration) -> Vec<News> {
         let recent =
             self.entries.iter().rev().filter(|entry| now.saturating_sub(entry.at) < WINDOW);
-        recent.map(|entry| News { at: seconds(entry.at), text: entry.content.text() }).collect()
+        recent.map(Entry::news).collect()
     }
 
     /// Records an event of the node `own`.
@@ -76,7 +92,7 @@ impl EventLog {
             Report::Joined { node, .. } => {
                 // No observer has an opinion of the new incarnation yet.
                 self.suspicions.retain(|(_, suspected)| suspected != node);
-                self.add_text(at, describe(own, report));
+                self.add_change(at, describe(own, report));
             }
             Report::Verdict { node, verdict: Verdict::Dead | Verdict::Left, .. }
             | Report::Unreachable { node, .. }
@@ -90,7 +106,10 @@ impl EventLog {
                     );
                     at.saturating_sub(entry.at) >= MERGE_WINDOW || !of(&entry.content)
                 });
-                self.add_text(at, describe(own, report));
+                self.add_change(at, describe(own, report));
+            }
+            Report::Verdict { .. } | Report::Left { .. } | Report::Reachable { .. } => {
+                self.add_change(at, describe(own, report));
             }
             _ => self.add_text(at, describe(own, report)),
         }
@@ -146,9 +165,11 @@ impl EventLog {
                 && of == node
                 && *how == suspects
             {
-                if !by.contains(observer) {
-                    by.push(observer.clone());
+                // The observer has changed its opinion twice since, so this is news again.
+                if by.contains(observer) {
+                    break;
                 }
+                by.push(observer.clone());
                 return;
             }
         }
@@ -169,18 +190,47 @@ impl EventLog {
         }
     }
 
-    fn add(&mut self, at: Duration, content: Content) {
-        self.entries.push_back(Entry { at, content });
-        if self.entries.len() > ENTRIES_MAX {
-            self.entries.pop_front();
+    fn add_change(&mut self, at: Duration, phrase: Option<Phrase>) {
+        if let Some(phrase) = phrase {
+            self.add(at, Content::Membership(phrase));
         }
+    }
+
+    fn add(&mut self, at: Duration, content: Content) {
+        let repeats = self.take_repeated(&content).map_or(0, |earlier| earlier.repeats + 1);
+        self.entries.push(Entry { at, content, repeats });
+        keep_newest(&mut self.entries, ENTRIES_MAX, |_| 1, |entry| entry.content.is_important());
+    }
+
+    /// Removes the entry that `content` repeats. What led up to a verdict stays where it is.
+    fn take_repeated(&mut self, content: &Content) -> Option<Entry> {
+        let newest_first = self.entries.iter().enumerate().rev();
+        let (index, _) = newest_first
+            .take_while(|(_, entry)| !matches!(entry.content, Content::Membership(_)))
+            .find(|(_, entry)| content.repeats(&entry.content))?;
+        Some(self.entries.remove(index))
     }
 }
 
 impl Content {
+    fn is_important(&self) -> bool {
+        !matches!(self, Self::Text(_))
+    }
+
+    fn repeats(&self, earlier: &Self) -> bool {
+        match (self, earlier) {
+            (Self::Text(new), Self::Text(old)) => new.is_like(old),
+            (
+                Self::Opinion { node, suspects, .. },
+                Self::Opinion { node: of, suspects: how, .. },
+            ) => node == of && suspects == how,
+            _ => false,
+        }
+    }
+
     fn text(&self) -> Phrase {
         match self {
-            Self::Text(phrase) => phrase.clone(),
+            Self::Membership(phrase) | Self::Text(phrase) => phrase.clone(),
             Self::Opinion { by, node, suspects, reason } => {
                 let verb = match (suspects, by.len()) {
                     (true, 1) => " suspects ",
@@ -199,114 +249,6 @@ impl Content {
             }
         }
     }
-}
-
-/// Describes an event. `None` if it does not interest an operator, or another entry covers it.
-fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
-    let about = |node: &NodeId, text: &str| Some(Phrase::default().name(node).say(text));
-    let note = |text: &str| Some(Phrase::default().say(text));
-    match report {
-        Report::Started { incarnation, .. } => {
-            about(own, &format!(" starts, incarnation {incarnation}"))
-        }
-        Report::Joined { node, incarnation, .. } => {
-            about(node, &format!(" joins, incarnation {incarnation}"))
-        }
-        Report::Left { node, .. } => about(node, " leaves gracefully"),
-        Report::Unreachable { node, .. } => about(node, " is unreachable"),
-        Report::Reachable { node, .. } => about(node, " is reachable again"),
-        Report::Forgotten { node, .. } => about(node, " is forgotten, and rejoins if it is alive"),
-        Report::Moved { node, addr, .. } => about(node, &format!(" is now at {addr}")),
-        Report::Verdict { node, incarnation, verdict, epoch: Some(epoch), .. } => {
-            let content = match verdict {
-                Verdict::Suspended => "is suspended",
-                Verdict::Dead => "is dead",
-                Verdict::Left => "has left",
-                _ => return None,
-            };
-            about(node, &format!(", incarnation {incarnation}, {content}: decided in view {epoch}"))
-        }
-        Report::Standing { standing, .. } => match standing {
-            QuorumStatus::InQuorum => about(own, " is in quorum"),
-            QuorumStatus::Isolated => about(own, " has lost the majority, and holds no lease"),
-            QuorumStatus::Evicted => about(own, " was declared dead"),
-            _ => None,
-        },
-        Report::Lease { name, state, .. } => {
-            let content = match state {
-                LeaseState::Endangered => " expires soon, unless a majority of the voters responds",
-                LeaseState::Safe => " is safe again",
-                LeaseState::Expired => " has expired on this node",
-                LeaseState::Lost => " is lost by this node",
-                LeaseState::Denied => " is denied: there are too many leases",
-                _ => return None,
-            };
-            Some(Phrase::default().say("lease ").name(name).say(content))
-        }
-        Report::Paused { seconds, .. } => about(own, &format!(" did not run for {seconds:.1} s")),
-        Report::StorageFailed { .. } => about(own, " has a failing disk, and no longer votes"),
-        Report::Superseded { incarnation, .. } => {
-            about(own, &format!(" was started again elsewhere, incarnation {incarnation}"))
-        }
-        Report::Conflict { node, .. } => {
-            about(node, " is the name of two processes: rename or stop one")
-        }
-        Report::Outdated { node, .. } => about(node, " runs too old a release: upgrade it"),
-        Report::Refused { by, reason, .. } => note(&format!(
-            "{by} refuses to let this node join: {}",
-            reason.to_string().replace('_', " ")
-        )),
-        Report::ClockOff { node, ahead: [least, most], .. } => {
-            about(node, &format!(" has a wrong clock, {least:.3} to {most:.3} s ahead"))
-        }
-        Report::ClockGood { node, .. } => about(node, " has a correct clock again"),
-        Report::ClockStepped { node, by, .. } => {
-            about(node, &format!(" has set its clock by {by:+.3} s"))
-        }
-        Report::SeedsSilent { rounds, .. } => note(&format!(
-            "no seed answers (tried {rounds} times): check that one is running and reachable"
-        )),
-        Report::SeedOfOtherCluster { addr, .. } => {
-            note(&format!("the seed at {addr} belongs to a cluster with another name"))
-        }
-        Report::KeyUnknown { from, key, .. } => note(&format!("{from} uses an unknown key, {key}")),
-        Report::RequestDenied { reason, .. } => {
-            note(&format!("a request is denied: {}", reason.to_string().replace('_', " ")))
-        }
-        Report::Lagged { lost, .. } => note(&format!("{lost} events were lost on this node")),
-        // Routine events, and those that another part of the page shows.
-        Report::Ready { .. }
-        | Report::Unobserved { .. }
-        | Report::Told { .. }
-        | Report::Stopped { .. } => None,
-        Report::Metadata { .. } | Report::MetadataChanged { .. } | Report::ClocksAgree {} => None,
-        Report::Verdict { .. }
-        | Report::View(_)
-        | Report::HistoryAbandoned(_)
-        | Report::Votes { .. } => None,
-        // Answers to commands.
-        Report::Members { .. }
-        | Report::Suspicions { .. }
-        | Report::Keys { .. }
-        | Report::Clocks { .. } => None,
-        Report::Counters(_)
-        | Report::Level { .. }
-        | Report::Fault { .. }
-        | Report::Help { .. }
-        | Report::Error { .. } => None,
-        _ => describe_generically(report),
-    }
-}
-
-/// Describes any other event by its `message`, or else by its name and its `node`.
-fn describe_generically(report: &Report) -> Option<Phrase> {
-    let line = serde_json::to_value(report).ok()?;
-    let event = line["event"].as_str()?;
-    let text = line["message"].as_str().map_or_else(|| event.replace('_', " "), str::to_owned);
-    Some(match line["node"].as_str().and_then(|node| NodeId::new(node).ok()) {
-        Some(node) => Phrase::default().name(&node).say(": ").say(&text),
-        None => Phrase::default().say(&text),
-    })
 }
 
 #[cfg(test)]
@@ -328,15 +270,31 @@ mod tests {
     }
 
     #[test]
-    fn an_event_without_its_own_sentence_shows_its_message_or_its_name() {
-        let text = |line| {
-            describe_generically(&serde_json::from_str(line).unwrap()).map(|text| text.to_string())
+    fn repeats_are_collapsed_and_push_out_no_verdict() {
+        let (mut log, own) = (EventLog::default(), NodeId::new("n1").unwrap());
+        let mut record = |at, line: &str| {
+            log.record(Duration::from_secs(at), &own, &serde_json::from_str(line).unwrap());
+            log.read(Duration::ZERO).iter().map(|news| news.text.to_string()).collect::<Vec<_>>()
         };
+        let step = |node, by| format!(r#"{{"event":"clock_stepped","node":"n{node}","by":{by}}}"#);
+        let dead = "n2, incarnation 1, is dead: decided in view 2";
+        record(0, r#"{"event":"verdict","node":"n2","incarnation":1,"verdict":"dead","epoch":2}"#);
+        for at in (0..1_000).step_by(5) {
+            record(at, r#"{"event":"suspected","node":"n4","incarnation":1,"phi":5.0}"#);
+            record(at, r#"{"event":"trusted","node":"n4","incarnation":1,"phi":0.0}"#);
+            record(at, &step(3, at));
+        }
         assert_eq!(
-            text(r#"{"event":"history_awaited","message":"start a voter"}"#).unwrap(),
-            "start a voter"
+            record(1_000, &step(3, 1)),
+            [
+                "n3 has set its clock by +1.000 s (and 200 like it)",
+                "n1 no longer suspects n4 (and 199 like it)",
+                "n1 suspects n4 (and 199 like it)",
+                dead
+            ]
         );
-        assert_eq!(text(r#"{"event":"clock_good","node":"n2"}"#).unwrap(), "n2: clock good");
-        assert_eq!(text(r#"{"event":"of_a_later_release"}"#), None);
+        for node in 10..300 {
+            assert_eq!(record(1_000, &step(node, 1)).last().unwrap(), dead);
+        }
     }
 }

@@ -14,11 +14,13 @@
 //! and the page renders them as text, with invisible characters escaped.
 
 mod collector;
+mod describe;
 mod event_log;
 mod natural_order;
 mod overview;
 mod phrase;
 mod render;
+mod shorten;
 mod summary;
 #[cfg(test)]
 mod tests;
@@ -30,6 +32,7 @@ pub use overview::{
     Views,
 };
 pub use phrase::Phrase;
+pub use shorten::keep_newest;
 pub use timeline::{Span, WINDOW};
 
 // The names that these types had in earlier releases.

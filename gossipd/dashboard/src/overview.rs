@@ -147,6 +147,9 @@ pub struct News {
     pub at: f64,
     /// Its description.
     pub text: Phrase,
+    /// Whether it is a suspicion, a verdict or a change of the members.
+    #[serde(skip)]
+    pub is_important: bool,
 }
 
 /// The status of the reporting node.

@@ -21,6 +21,17 @@ impl Phrase {
         &self.0
     }
 
+    /// Whether both have the same words and names, whatever their numbers.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        fn letters(text: &str) -> impl Iterator<Item = char> {
+            text.chars().filter(|c| c.is_alphabetic())
+        }
+        let mut pairs = self.0.iter().zip(&other.0).enumerate();
+        self.0.len() == other.0.len()
+            && pairs
+                .all(|(at, (a, b))| if at % 2 == 0 { letters(a).eq(letters(b)) } else { a == b })
+    }
+
     pub(crate) fn say(mut self, words: &str) -> Self {
         match self.0.len() % 2 {
             0 => self.0.push(words.to_owned()),

@@ -201,9 +201,9 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
     } else if votes.may_fail == Some(0) && !unhealthy.is_empty() {
         writer.push(
             Mood::Uneasy,
-            text.say("no other voter may fail before ")
-                .names(&unhealthy)
-                .say(" is back or replaced"),
+            text.say("no other voter may fail before ").names(&unhealthy).say(
+                if unhealthy.len() == 1 { " is back or replaced" } else { " are back or replaced" },
+            ),
         );
     }
 }

@@ -145,6 +145,11 @@ impl Timeline {
         verdict: Verdict,
     ) {
         let lane = self.lane(node, incarnation);
+        // No decision follows the leave of a voter, and the lane still ends there.
+        if verdict == Verdict::Undecided && incarnation == lane.incarnation && lane.end().is_some()
+        {
+            return;
+        }
         // After a restart, the first verdicts may concern the previous incarnation.
         if incarnation >= lane.incarnation {
             lane.incarnation = incarnation;

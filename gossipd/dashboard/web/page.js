@@ -157,13 +157,13 @@ function matrix({ matrix: { observers, targets, cells, only_doubts }, ...overvie
     // A large grid is focusable, so that keyboard users can scroll it.
     observers.length > 1 || doubts.length ? el('div', { class: 'grid', tabindex: large && '0' }, table) : noSuspicions,
     el('ul', { class: 'doubts' }, doubts.length ? doubts : el('li', {}, 'No member is suspected.')),
-    observers.length > 1 && el('p', { class: 'note legend' }, 'Rows suspect columns, at the level φ: at 5, one live node in 100,000 is this silent.'
+    observers.length > 1 && el('p', { class: 'note legend' }, 'Rows suspect columns, at the level φ: about one heartbeat in 100,000 is late enough for 5. Once a node is suspected, its level keeps rising, and is no probability.'
       + (only_doubts ? ' Only suspect and unsure opinions are shown.' : '')))
 }
 
 function news({ news }) {
   const item = ({ at, text }) => el('li', {}, el('time', {}, clock(at)), ' ', el('span', {}, phrase(text)))
-  fill('news', news.length ? el('ol', { tabindex: '0', 'aria-labelledby': 'news-head' }, news.slice(0, 100).map(item))
+  fill('news', news.length ? el('ol', { tabindex: '0', 'aria-labelledby': 'news-head' }, news.map(item))
     : el('p', { class: 'note' }, 'No events in the last ten minutes.'))
 }
 

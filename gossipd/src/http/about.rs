@@ -89,13 +89,25 @@ pub(super) async fn about(
             Some(condition.into())
         }),
         suspicions: suspicions.into_iter().map(held).collect(),
-        events: entries[entries.len().saturating_sub(EVENTS_MAX)..]
-            .iter()
-            .map(|entry| described(entry))
-            .collect(),
+        events: latest_events(&entries),
         metadata: listed.map_or_else(BTreeMap::new, |member| member.metadata),
         node: id,
     }))
+}
+
+fn latest_events(entries: &[Arc<Entry>]) -> Vec<DescribedEvent> {
+    let is_important = |entry: &&Entry| {
+        matches!(
+            entry.record.line.report,
+            Report::Verdict { .. }
+                | Report::Suspected { .. }
+                | Report::Unsure { .. }
+                | Report::Trusted { .. }
+        )
+    };
+    let mut latest: Vec<&Entry> = entries.iter().map(Arc::as_ref).collect();
+    gossip_page::keep_newest(&mut latest, EVENTS_MAX, |_| 1, is_important);
+    latest.into_iter().map(described).collect()
 }
 
 fn described(entry: &Entry) -> DescribedEvent {
