@@ -10,7 +10,7 @@ use std::time::Duration;
 
 fn main() -> Result<(), ConfigError> {
     let interval = Duration::from_millis(100);
-    let mut detector = PhiDetector::new(Config::new(interval))?;
+    let mut detector = PhiDetector::new(Config::recommended(interval))?;
 
     // A day of heartbeats. Each is delayed a little, one in fifty by up to 40 ms more, and one in a
     // hundred is lost.
@@ -25,16 +25,15 @@ fn main() -> Result<(), ConfigError> {
     }
 
     println!(
-        "A peer that sent a heartbeat every {interval:?} has just crashed.\n\nsilence        φ   \
-         a live peer is this silent before"
+        "A peer that sent a heartbeat every {interval:?} has just crashed.\n\nsilence        φ"
     );
-    for silence_ms in [50, 100, 120, 150, 200, 300, 500, 1_000] {
+    for silence_ms in [100, 200, 250, 300, 500, 1_000, 3_000] {
         let phi = detector.phi(last + Duration::from_millis(silence_ms));
-        println!("{silence_ms:>4} ms {phi:>8.2}   one heartbeat in {:.0}", 10f64.powf(phi));
+        println!("{silence_ms:>4} ms {phi:>8.2}");
     }
 
-    println!("\nthreshold   suspected after   one false suspicion about every");
-    for threshold in [2.0, 3.0, 4.0, 4.94, 6.0] {
+    println!("\nthreshold   suspected after   aims at one false suspicion in");
+    for threshold in [3.0, 4.0, 5.0, 6.0, 7.0] {
         let silence = detector.deadline(threshold) - last;
         let between = interval.mul_f64(10f64.powf(threshold));
         println!(
@@ -44,15 +43,15 @@ fn main() -> Result<(), ConfigError> {
         );
     }
 
-    // Most programs also bound the timeout. These bounds tolerate one lost heartbeat, and notice a
-    // crash within five seconds even while the detector knows nothing about the link.
-    let config = Config::new(interval);
-    let bounded = config.timeout_min(interval * 5 / 2).timeout_max(interval * 50);
-    println!("\nA peer that crashes after its first heartbeat reaches threshold 5");
-    for (name, config) in [("without bounds", config), ("with bounds", bounded)] {
+    // The recommended settings limit the timeout while the detector knows little about the link.
+    println!("\nA peer that crashes after its first heartbeat reaches threshold 8");
+    for (name, config) in [
+        ("Config::recommended", Config::recommended(interval)),
+        ("Config::new", Config::new(interval)),
+    ] {
         let mut new = PhiDetector::new(config)?;
         new.heartbeat(0, Duration::ZERO);
-        println!("{name:>16} after {:.1?}", new.deadline(5.0));
+        println!("{name:>21} after {:.1?}", new.deadline(8.0));
     }
 
     let (kept, level) = (detector.calibration(), 2);

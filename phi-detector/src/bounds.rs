@@ -1,8 +1,9 @@
-//! The shortest and the longest timeout.
+//! The shortest and the longest timeout, and the learnt limit.
 //!
 //! The bounds apply to the level that a detector reports, never to the one from which it learns. A
 //! detector therefore learns the same with and without them.
 
+use crate::limit::Limit;
 use crate::time::to_ns;
 use core::num::NonZeroU64;
 use core::time::Duration;
@@ -13,19 +14,24 @@ use core::time::Duration;
 pub(crate) struct Bounds {
     min_ns: u64,
     max_ns: Option<NonZeroU64>,
+    pub(crate) limit: Limit,
 }
 
 impl Bounds {
     /// The caller has checked that `max` is neither zero nor below `min`.
-    pub(crate) fn new(min: Option<Duration>, max: Option<Duration>) -> Self {
-        Self { min_ns: min.map_or(0, to_ns), max_ns: max.map(to_ns).and_then(NonZeroU64::new) }
+    pub(crate) fn new(min: Option<Duration>, max: Option<Duration>, limit: Limit) -> Self {
+        Self {
+            min_ns: min.map_or(0, to_ns),
+            max_ns: max.map(to_ns).and_then(NonZeroU64::new),
+            limit,
+        }
     }
 
     pub(crate) const fn without_min(self) -> Self {
         Self { min_ns: 0, ..self }
     }
 
-    /// The level to report after this much silence. Between the bounds, it is the `estimated` one.
+    /// The level to report after this much silence. Within all bounds, it is the `estimated` one.
     #[inline]
     pub(crate) fn phi(&self, silence_ns: u64, estimated: impl FnOnce() -> f64) -> f64 {
         if silence_ns < self.min_ns {
@@ -34,13 +40,14 @@ impl Bounds {
             // The highest level that is finite, as `AccrualDetector` requires.
             f64::MAX
         } else {
-            estimated()
+            self.limit.phi(silence_ns, estimated())
         }
     }
 
-    /// Moves a guess at a timeout between the bounds. Both the guess and the result include local
-    /// pauses of `stalled_ns`.
-    pub(crate) fn clamp_ns(&self, guess_ns: f64, stalled_ns: u64) -> f64 {
+    /// Moves a guess at the timeout for `threshold` between the bounds. Both the guess and the
+    /// result include local pauses of `stalled_ns`.
+    pub(crate) fn clamp_ns(&self, guess_ns: f64, threshold: f64, stalled_ns: u64) -> f64 {
+        let guess_ns = guess_ns.min(self.limit.silence_at(threshold) + stalled_ns as f64);
         let min_ns = self.min_ns.saturating_add(stalled_ns);
         let max_ns = self.max_ns.map_or(u64::MAX, |max_ns| max_ns.get().saturating_add(stalled_ns));
         guess_ns.max(min_ns as f64).min(max_ns as f64)

@@ -10,21 +10,24 @@
 //! use core::time::Duration;
 //! use phi_detector::{Config, PhiDetector};
 //!
-//! let mut detector = PhiDetector::new(Config::new(Duration::from_millis(100)))?;
+//! let mut detector = PhiDetector::new(Config::recommended(Duration::from_millis(100)))?;
 //! for seq in 0..100 {
 //!     // Use any monotonic clock, but the same one for every call.
 //!     detector.heartbeat(seq, Duration::from_millis(100) * seq as u32);
 //! }
 //! let last = Duration::from_millis(9_900);
 //! assert_eq!(detector.phi(last + Duration::from_millis(90)), 0.0);
-//! assert!(detector.deadline(4.0) > last);
+//! // The peer has crashed.
+//! assert!(detector.phi(last + Duration::from_secs(5)) >= 4.0);
+//! assert!(detector.deadline(8.0) <= last + Duration::from_secs(15));
 //! # Ok::<(), phi_detector::ConfigError>(())
 //! ```
 //!
-//! - [`Config::timeout_min`] and [`Config::timeout_max`] bound the time to a suspicion.
+//! - [`Config::recommended`] tolerates one lost heartbeat, and learns a limit on the time to a
+//!   suspicion. [`Config::timeout_min`] and [`Config::timeout_max`] are fixed bounds.
 //! - [`SeqExtender`] is for sequence numbers that wrap around, and
 //!   [`PhiDetector::heartbeat_unnumbered`] for heartbeats that have none.
-//! - [`Monitor`] watches many peers with a single timer.
+//! - [`Monitor`] watches many peers with a single timer, and shows the loop of a server.
 //! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner,
 //!   with fewer heartbeats.
 //! - [`Learnt`] is a detector's learnt state, which you can save, restore and pool across peers.
@@ -60,6 +63,7 @@ mod instant;
 mod interval;
 mod learnt;
 mod learnt_answers;
+mod limit;
 mod math;
 #[cfg(feature = "alloc")]
 mod monitor;

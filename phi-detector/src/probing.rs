@@ -38,8 +38,8 @@ use core::time::Duration;
 /// in ten causes a probe. Retry every few round trips, over other paths if you can. Call
 /// [`answered`](Self::answered) for the first reply to each probe.
 ///
-/// [`Config::timeout_min`] and [`Config::timeout_max`] bound the silence since the newest heartbeat
-/// or reply, whether or not a probe was sent.
+/// [`Config::timeout_min`], [`Config::timeout_max`] and the limit of [`Config::recommended`] concern
+/// the silence since the newest heartbeat or reply, whether or not a probe was sent.
 ///
 /// It takes 1.3 kB, and never allocates. Times are as for [`PhiDetector`].
 ///
@@ -199,8 +199,15 @@ impl ProbingDetector {
     ) -> Arrival {
         let arrival_level = self.level_at_arrival(now);
         let interval = self.heartbeats.interval();
+        let mut limit = self.heartbeats.bounds().limit;
+        let since_reply_ns = self.reply.and_then(|_| self.ended_silence_ns(now));
         if record(&mut self.heartbeats) == Arrival::Stale {
             return Arrival::Stale;
+        }
+        // The gap between two heartbeats is no silence if a reply came within it.
+        if let Some(silence_ns) = since_reply_ns {
+            limit.record_heartbeat(silence_ns);
+            self.heartbeats.set_limit(limit);
         }
         if self.heartbeats.interval() != interval {
             // Levels that were computed for the old interval do not apply to the new one.
@@ -225,9 +232,8 @@ impl ProbingDetector {
     /// Only the first probe of a silence counts, and the level continues from its value then.
     /// Probes before any heartbeat or [`start_watching`](Self::start_watching) are ignored.
     pub fn asked(&mut self, now: Duration) {
-        if let Some(newest_ns) = self.newest_ns()
-            && self.probe.is_none()
-        {
+        let Some(newest_ns) = self.newest_ns() else { return };
+        if self.probe.is_none() {
             let at_ns = to_ns(now).max(newest_ns);
             let level = self.passive_level(at_ns - newest_ns);
             self.probe = Some(Probe { at_ns, level, stalled_ns: 0 });
@@ -261,6 +267,11 @@ impl ProbingDetector {
         if let Some(level) = self.level_at_arrival(now) {
             self.learn(now, level);
         }
+        if let Some(silence_ns) = self.ended_silence_ns(now) {
+            let mut limit = self.heartbeats.bounds().limit;
+            limit.record_reply(silence_ns);
+            self.heartbeats.set_limit(limit);
+        }
         let at_ns = to_ns(now).max(newest_ns);
         self.reply = Some(Reply { at_ns, stalled_ns: self.heartbeats.stalled_ns() });
         self.probe = None;
@@ -287,6 +298,13 @@ impl ProbingDetector {
         let newest_ns = self.newest_ns()?;
         let never_paused = self.heartbeats.stalled_ns() == self.stalled_before_ns();
         never_paused.then(|| self.level(to_ns(now).saturating_sub(newest_ns)))
+    }
+
+    /// The silence that an arrival at `now` ends, without local pauses. `None` before the first
+    /// heartbeat.
+    fn ended_silence_ns(&self, now: Duration) -> Option<u64> {
+        let newest_ns = self.newest_ns().filter(|_| self.heartbeats.has_heartbeat())?;
+        Some(to_ns(now).saturating_sub(newest_ns).saturating_sub(self.stalled_since_ns()))
     }
 
     /// When the newest heartbeat or reply arrived.
@@ -361,7 +379,7 @@ impl ProbingDetector {
             (probe.at_ns - newest_ns) as f64 + waited_ns
         });
         let guess_ns = if threshold > 0.0 {
-            bounds.clamp_ns(late_ns.min(unanswered_ns), self.stalled_since_ns())
+            bounds.clamp_ns(late_ns.min(unanswered_ns), threshold, self.stalled_since_ns())
         } else {
             0.0
         };
@@ -415,7 +433,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_fits_into_1300_bytes() {
-        assert!(size_of::<ProbingDetector>() <= 1_300, "{}", size_of::<ProbingDetector>());
+    fn it_fits_into_1316_bytes() {
+        assert!(size_of::<ProbingDetector>() <= 1_316, "{}", size_of::<ProbingDetector>());
     }
 }

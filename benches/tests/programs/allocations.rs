@@ -69,7 +69,7 @@ fn neither_does_making_saving_or_restoring_one() {
 
 #[test]
 fn a_detector_keeps_to_its_size() {
-    assert!(size_of::<PhiDetector>() <= 640, "{} bytes", size_of::<PhiDetector>());
+    assert!(size_of::<PhiDetector>() <= 656, "{} bytes", size_of::<PhiDetector>());
 }
 
 #[test]

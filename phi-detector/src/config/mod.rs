@@ -7,20 +7,20 @@ use crate::bounds::Bounds;
 use crate::calibrated::estimator::Memories;
 use crate::error::ConfigError;
 use crate::interval::{INTERVAL_MAX, INTERVAL_MIN};
+use crate::limit::Limit;
 use core::time::Duration;
 
 /// The settings of a [`PhiDetector`](crate::PhiDetector). They are validated when you create the
 /// detector.
 ///
-/// Most users need only the interval, [`timeout_min`](Self::timeout_min) and
-/// [`timeout_max`](Self::timeout_max). The threshold is not a setting: the caller gives it with
-/// each call.
+/// Most users need only [`recommended`](Self::recommended). The threshold is not a setting: the
+/// caller gives it with each call.
 ///
 /// ```
 /// use core::time::Duration;
 /// use phi_detector::{Config, ConfigError, PhiDetector};
 ///
-/// let config = Config::new(Duration::from_millis(100)).first_interval(Duration::from_millis(500));
+/// let config = Config::recommended(Duration::from_millis(100));
 /// assert!(PhiDetector::new(config).is_ok());
 ///
 /// let refused = PhiDetector::new(Config::new(Duration::ZERO)).unwrap_err();
@@ -33,6 +33,7 @@ use core::time::Duration;
 ///
 /// ```toml
 /// interval_ms = 100
+/// recommended = true
 /// first_interval_ms = 500
 /// timeout_min_ms = 250
 /// timeout_max_ms = 5000
@@ -41,11 +42,10 @@ use core::time::Duration;
 /// ```
 ///
 /// Every field is optional. Without `interval_ms`, the interval is [learnt](Self::learning).
+/// `recommended` needs the interval, and starts from [those settings](Self::recommended).
 /// Milliseconds may have a fraction, which is exact to the nanosecond for up to a week. Reading
 /// fails if a field is unknown or out of its range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[cfg_attr(feature = "serde", serde(into = "written::Written", try_from = "written::Written"))]
 pub struct Config {
     pub(crate) interval: Option<Duration>,
     pub(crate) first_interval: Option<Duration>,
@@ -53,6 +53,7 @@ pub struct Config {
     timeout_max: Option<Duration>,
     fast_memory: u32,
     slow_memory: u32,
+    has_limit: bool,
 }
 
 /// How many heartbeats the fast table remembers by default.
@@ -60,6 +61,7 @@ const FAST_MEMORY: u32 = 400;
 
 /// How many heartbeats the slow table remembers by default.
 const SLOW_MEMORY: u32 = 100_000;
+const SLOW_MEMORY_MAX: u32 = 1_000_000;
 
 /// The longest first interval, in intervals. The grace period, three times as long, still fits on
 /// the lateness scale.
@@ -69,7 +71,45 @@ pub(crate) const FIRST_INTERVALS_MAX: u32 = 170;
 const TIMEOUT_LIMIT: Duration = INTERVAL_MAX.saturating_mul(10);
 
 impl Config {
-    /// Settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
+    /// The usual settings for heartbeats that are sent every `interval`: 1 µs to 365 days.
+    ///
+    /// They tolerate one lost heartbeat, by a [`timeout_min`](Self::timeout_min) of 2.5 intervals.
+    /// And they learn a *limit* on the silence, so that a crash reaches any threshold in time:
+    ///
+    /// - At the limit the level is at least 4, and it gains at least 2 with each further limit.
+    /// - The limit starts at the greater of 5 s and ten intervals, and never falls below that.
+    /// - A silence raises it to twice its length, but at most doubles it. Ten outages of an hour in
+    ///   a row raise it from 10 s to two hours, so add [`timeout_max`](Self::timeout_max) if a crash
+    ///   must be noticed within a fixed time. A [local pause](crate::PhiDetector::stalled) is no
+    ///   silence.
+    /// - It halves in 100,000 heartbeats.
+    ///
+    /// **A level that the limit has raised is no probability.** The limit adds up to one false
+    /// suspicion each time it doubles, whatever the threshold. That weighs most for short-lived
+    /// peers, which never send enough heartbeats to make up for it. The limit is no part of
+    /// [`Learnt`](crate::Learnt), so a restored detector starts from the least one too.
+    ///
+    /// ```
+    /// use core::time::Duration;
+    /// use phi_detector::{Config, PhiDetector};
+    ///
+    /// let second = Duration::from_secs(1);
+    /// let mut detector = PhiDetector::new(Config::recommended(second))?;
+    /// detector.heartbeat(0, Duration::ZERO);
+    /// assert_eq!(detector.deadline(4.0), second * 10);
+    /// assert_eq!(detector.deadline(8.0), second * 30);
+    /// # Ok::<(), phi_detector::ConfigError>(())
+    /// ```
+    pub const fn recommended(interval: Duration) -> Self {
+        let timeout_min = interval.saturating_mul(5).checked_div(2);
+        Self { timeout_min, has_limit: true, ..Self::new(interval) }
+    }
+
+    /// Settings **without any bound on the timeout**, for heartbeats that are sent every
+    /// `interval`: 1 µs to 365 days. Most programs want [`recommended`](Self::recommended).
+    ///
+    /// The level is always a probability, so high ones come slowly. With a heartbeat each second, a
+    /// new peer's crash reaches 4 after two minutes, and 8 after half an hour.
     ///
     /// The interval only sets the scale on which lateness is measured, so the detector tolerates an
     /// error of about a factor of two.
@@ -77,8 +117,8 @@ impl Config {
         Self { interval: Some(interval), ..Self::learning() }
     }
 
-    /// Settings with which the detector learns the interval. Prefer [`new`](Self::new) where you
-    /// know it.
+    /// Settings with which the detector learns the interval. Like those of [`new`](Self::new), they
+    /// have no bounds. Prefer [`recommended`](Self::recommended) where you know the interval.
     ///
     /// The detector estimates the interval from the first 16 gaps. If the interval later changes
     /// lastingly by more than a factor of three, the detector estimates it again and discards what
@@ -116,6 +156,7 @@ impl Config {
             timeout_max: None,
             fast_memory: FAST_MEMORY,
             slow_memory: SLOW_MEMORY,
+            has_limit: false,
         }
     }
 
@@ -125,7 +166,7 @@ impl Config {
     ///
     /// While nothing has been learnt, the suspicion level stays at zero for one interval plus three
     /// times this long, and then grows slowly. The influence of this setting fades over the first
-    /// few hundred heartbeats.
+    /// few hundred heartbeats. It does not delay the limit of [`recommended`](Self::recommended).
     #[must_use]
     pub const fn first_interval(mut self, first_interval: Duration) -> Self {
         self.first_interval = Some(first_interval);
@@ -152,9 +193,9 @@ impl Config {
     /// [`f64::MAX`], which reaches every finite threshold. Default: none. Range: above the
     /// interval, and at most 3,650 days.
     ///
-    /// Without it, a high threshold can take hundreds of intervals to reach while the detector has
-    /// little data, or after it has seen long outages. Set it to the longest time for which a crash
-    /// may go unnoticed. If the interval is learnt, allow for the longest that the peer may use.
+    /// Without it, a high threshold can take hundreds of intervals to reach after long outages, and
+    /// with [`new`](Self::new) also at first. Set it to the longest time for which a crash may go
+    /// unnoticed. If the interval is learnt, allow for the longest that the peer may use.
     ///
     /// Every longer silence of a live peer is a false suspicion, so these can be more frequent than
     /// the threshold predicts. The bound does not change what the detector learns, or its
@@ -215,7 +256,8 @@ impl Config {
     }
 
     pub(crate) fn bounds(&self) -> Bounds {
-        Bounds::new(self.timeout_min, self.timeout_max)
+        let limit = self.interval.filter(|_| self.has_limit).map_or(Limit::NONE, Limit::new);
+        Bounds::new(self.timeout_min, self.timeout_max, limit)
     }
 
     pub(crate) const fn memories(&self) -> Memories {
@@ -243,7 +285,7 @@ impl Config {
             ConfigError::check_duration("timeout_min", timeout, Duration::ZERO, max)?;
         }
         let (fast, slow) = (f64::from(self.fast_memory), f64::from(self.slow_memory));
-        ConfigError::check_number("slow_memory", slow, 1e4, 1e6)?;
+        ConfigError::check_number("slow_memory", slow, 1e4, SLOW_MEMORY_MAX.into())?;
         ConfigError::check_number("fast_memory", fast, 100.0, (slow / 10.0).min(1e4))
     }
 }

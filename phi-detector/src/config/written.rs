@@ -3,15 +3,48 @@
 //! Durations are numbers with the unit in the field's name. Every format has numbers, whereas
 //! serde's own form of a `Duration` is a pair of seconds and nanoseconds.
 
-use super::{Config, FAST_MEMORY, SLOW_MEMORY};
+use super::{Config, FAST_MEMORY, SLOW_MEMORY, SLOW_MEMORY_MAX};
 use crate::error::ConfigError;
 use core::fmt;
 use core::time::Duration;
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const NS_PER_MS: u32 = 1_000_000;
 
-/// No field is skipped when writing, because formats without field names could not read that back.
+/// In [`Binary`], this bit of `slow_memory` stands for `recommended`. No valid memory has it.
+const RECOMMENDED_BIT: u32 = 1 << 31;
+const RECOMMENDED_MAX: u32 = RECOMMENDED_BIT + SLOW_MEMORY_MAX;
+
+impl Serialize for Config {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut written = Written::from(*self);
+        if written.recommended && !serializer.is_human_readable() {
+            written.recommended = false;
+            written.slow_memory = Some(self.slow_memory | RECOMMENDED_BIT);
+        }
+        written.serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Config {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let mut written = if deserializer.is_human_readable() {
+            Written::deserialize(deserializer)?
+        } else {
+            Binary::deserialize(deserializer)?
+        };
+        // Within a flattened struct or an untagged enum, serde calls every format readable.
+        if let Some(memory @ RECOMMENDED_BIT..=RECOMMENDED_MAX) = written.slow_memory {
+            written.recommended = true;
+            written.slow_memory = Some(memory - RECOMMENDED_BIT);
+        }
+        Self::try_from(written).map_err(D::Error::custom)
+    }
+}
+
+/// The first six fields are never skipped, because formats without field names could not read that
+/// back.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "the settings of a failure detector")]
 pub(super) struct Written {
@@ -21,6 +54,24 @@ pub(super) struct Written {
     timeout_max_ms: Option<f64>,
     fast_memory: Option<u32>,
     slow_memory: Option<u32>,
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    recommended: bool,
+}
+
+/// Reads [`Written`] from a binary format. One without field names, such as bincode, cannot tell
+/// whether a seventh field follows, and releases have stored six.
+#[derive(Deserialize)]
+#[serde(remote = "Written", rename = "Written")]
+#[serde(deny_unknown_fields, expecting = "the settings of a failure detector")]
+struct Binary {
+    interval_ms: Option<f64>,
+    first_interval_ms: Option<f64>,
+    timeout_min_ms: Option<f64>,
+    timeout_max_ms: Option<f64>,
+    fast_memory: Option<u32>,
+    slow_memory: Option<u32>,
+    #[serde(skip)]
+    recommended: bool,
 }
 
 impl From<Config> for Written {
@@ -32,6 +83,7 @@ impl From<Config> for Written {
             timeout_max_ms: config.timeout_max.map(to_ms),
             fast_memory: Some(config.fast_memory),
             slow_memory: Some(config.slow_memory),
+            recommended: config.has_limit,
         }
     }
 }
@@ -43,13 +95,19 @@ impl TryFrom<Written> for Config {
         let duration = |field, ms: Option<f64>| {
             ms.map(|ms| from_ms(ms).ok_or(Refused::NoDuration { field, ms })).transpose()
         };
+        let base = match (duration("interval", written.interval_ms)?, written.recommended) {
+            (Some(interval), true) => Self::recommended(interval),
+            (Some(interval), false) => Self::new(interval),
+            (None, true) => return Err(Refused::NoInterval),
+            (None, false) => Self::learning(),
+        };
         let config = Self {
-            interval: duration("interval", written.interval_ms)?,
             first_interval: duration("first_interval", written.first_interval_ms)?,
-            timeout_min: duration("timeout_min", written.timeout_min_ms)?,
+            timeout_min: duration("timeout_min", written.timeout_min_ms)?.or(base.timeout_min),
             timeout_max: duration("timeout_max", written.timeout_max_ms)?,
             fast_memory: written.fast_memory.unwrap_or(FAST_MEMORY),
             slow_memory: written.slow_memory.unwrap_or(SLOW_MEMORY),
+            ..base
         };
         config.check().map_err(Refused::OutOfRange)?;
         Ok(config)
@@ -75,6 +133,7 @@ fn from_ms(ms: f64) -> Option<Duration> {
 /// Why serialised settings were rejected.
 pub(super) enum Refused {
     NoDuration { field: &'static str, ms: f64 },
+    NoInterval,
     OutOfRange(ConfigError),
 }
 
@@ -91,6 +150,7 @@ impl fmt::Display for Refused {
                 let [value, min, max] = [value, min, max].map(to_ms);
                 write!(f, "`{field}_ms` is {value}; set it to between {min} and {max}")
             }
+            Self::NoInterval => f.write_str("`recommended` is true; set `interval_ms` too"),
             Self::OutOfRange(error) => error.fmt(f),
         }
     }

@@ -13,6 +13,7 @@ use crate::config::Config;
 use crate::error::ConfigError;
 use crate::interval::IntervalLearner;
 use crate::learnt::Learnt;
+use crate::limit::Limit;
 use crate::time::{from_ns, to_ns};
 use crate::{AccrualDetector, Arrival, search};
 use core::time::Duration;
@@ -31,7 +32,7 @@ use core::time::Duration;
 /// `docs/design/detector.md` in the repository has the mathematics, the bound on mistakes and the
 /// measurements.
 ///
-/// A detector takes 640 bytes, never allocates and never reads a clock. `heartbeat` and `phi` take
+/// A detector takes 656 bytes, never allocates and never reads a clock. `heartbeat` and `phi` take
 /// constant time, and `deadline` takes at most 74 evaluations of φ.
 ///
 /// All times are `Duration`s since any fixed origin on a monotonic clock, the same for every call.
@@ -44,7 +45,7 @@ use core::time::Duration;
 /// use phi_detector::{Config, PhiDetector};
 ///
 /// let interval = Duration::from_millis(100);
-/// let mut detector = PhiDetector::new(Config::new(interval))?;
+/// let mut detector = PhiDetector::new(Config::recommended(interval))?;
 /// for seq in 0..10_000 {
 ///     let jitter = Duration::from_millis(u64::from(seq) * 7 % 5);
 ///     detector.heartbeat(u64::from(seq), interval * seq + jitter);
@@ -115,7 +116,7 @@ impl PhiDetector {
     }
 
     /// Creates a detector from another one's state, perhaps from an earlier process. Only the last
-    /// heartbeat is forgotten.
+    /// heartbeat is forgotten, and the [limit](Config::recommended) starts from its least value.
     ///
     /// Also use it whenever the peer restarts. A detector from [`new`](Self::new) has long timeouts
     /// until it has received a few hundred heartbeats, so it never detects the crash of a peer that
@@ -276,6 +277,9 @@ impl PhiDetector {
             Step::First => (None, 1),
             Step::After { elapsed_ns, steps } => (Some(elapsed_ns), steps),
         };
+        if let Some(elapsed_ns) = elapsed_ns {
+            self.bounds.limit.record_heartbeat(elapsed_ns.saturating_sub(self.stalled_ns));
+        }
         // After a local pause, the observer cannot tell how late the heartbeat really was.
         let observed_ns = elapsed_ns.filter(|_| self.stalled_ns == 0);
         self.stalled_ns = 0;
@@ -295,7 +299,7 @@ impl PhiDetector {
     /// It is finite, non-negative, and never decreases between heartbeats. It is 0.0 before the
     /// first (but see [`start_watching`](Self::start_watching)), and for one interval after each.
     /// It is also 0.0 until [`Config::timeout_min`], and [`f64::MAX`] from [`Config::timeout_max`]
-    /// on.
+    /// on. With [`Config::recommended`], it is at least 4 from the limit on.
     #[inline]
     pub fn phi(&self, now: Duration) -> f64 {
         self.arrivals.silence_ns(now).map_or(0.0, |silence_ns| self.phi_after(silence_ns))
@@ -326,14 +330,14 @@ impl PhiDetector {
     ///
     /// Raising the threshold by one makes false suspicions ten times rarer, but beyond the
     /// detector's data it makes detection several times slower. 4 or 5 suit most uses. The 8 that
-    /// is usual for other detectors means minutes here, and the estimate never reaches 100
-    /// (`docs/design/detector.md` has a table).
+    /// is usual for other detectors takes at most three limits with [`Config::recommended`], and
+    /// can take minutes without (`docs/design/detector.md` has a table).
     ///
     /// [`Config::timeout_min`] and [`Config::timeout_max`] bound the deadline of every positive,
     /// finite threshold.
     pub fn deadline(&self, threshold: f64) -> Duration {
         let guess_ns = if threshold > 0.0 {
-            self.bounds.clamp_ns(self.silence_at(threshold), self.stalled_ns)
+            self.bounds.clamp_ns(self.silence_at(threshold), threshold, self.stalled_ns)
         } else {
             0.0
         };
@@ -349,6 +353,11 @@ impl PhiDetector {
 
     pub(crate) const fn bounds(&self) -> Bounds {
         self.bounds
+    }
+
+    /// For a detector that also hears replies, and so knows of shorter silences.
+    pub(crate) const fn set_limit(&mut self, limit: Limit) {
+        self.bounds.limit = limit;
     }
 
     pub(crate) const fn has_heartbeat(&self) -> bool {
@@ -398,7 +407,7 @@ impl PhiDetector {
 
     /// How often heartbeats arrived above each level, and how often the level predicts.
     ///
-    /// The counts are of the level without [`Config::timeout_min`] and [`Config::timeout_max`].
+    /// The counts are of the level without the bounds and the limit on the timeout.
     pub const fn calibration(&self) -> Calibration {
         self.calibration
     }
@@ -457,7 +466,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_fits_into_640_bytes() {
-        assert!(size_of::<PhiDetector>() <= 640, "{}", size_of::<PhiDetector>());
+    fn it_fits_into_656_bytes() {
+        assert!(size_of::<PhiDetector>() <= 656, "{}", size_of::<PhiDetector>());
     }
 }

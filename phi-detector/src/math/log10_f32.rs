@@ -19,7 +19,8 @@ const TWO_BY_LN_10: f32 = 0.868_589;
 #[inline]
 pub(crate) fn log10_f32(x: f32) -> f32 {
     let shifted = x.to_bits().wrapping_sub(SQRT_HALF);
-    let exponent = (shifted.cast_signed() >> FRACTION_BITS) as f32;
+    #[allow(clippy::cast_possible_wrap, reason = "the exponent is negative below one")]
+    let exponent = (shifted as i32 >> FRACTION_BITS) as f32;
     let mantissa = f32::from_bits((shifted & ((1 << FRACTION_BITS) - 1)).wrapping_add(SQRT_HALF));
     debug_assert!(mantissa.to_bits() < ONE + (1 << FRACTION_BITS));
     let s = (mantissa - 1.0) / (mantissa + 1.0);

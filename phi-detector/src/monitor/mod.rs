@@ -16,6 +16,10 @@ use peers::Peers;
 /// Watches many peers, each with its own detector. It reports which peer has become suspect, and
 /// when to poll next.
 ///
+#[doc = include_str!("server.md")]
+///
+/// # Suspicions
+///
 /// A peer is *trusted* until its suspicion level reaches the threshold, and *suspected* from then
 /// until its next fresh heartbeat. There is no second, lower threshold at which the suspicion ends.
 /// [`poll`](Self::poll) reports each suspicion once, and the [`heartbeat`](Self::heartbeat) that
@@ -29,33 +33,6 @@ use peers::Peers;
 /// until [`next_deadline`](Self::next_deadline). A heartbeat that you pass in before polling can
 /// cancel a suspicion that was already due. To have that suspicion reported, also poll before each
 /// heartbeat.
-///
-/// ```
-/// use core::time::Duration;
-/// use phi_detector::{Config, Heard, Monitor, PhiDetector};
-///
-/// let second = Duration::from_secs(1);
-/// let mut monitor = Monitor::new(4.0)?;
-/// for peer in ["ada", "bob"] {
-///     monitor.watch(peer, PhiDetector::new(Config::new(second))?);
-/// }
-/// for seq in 0..10 {
-///     monitor.heartbeat("ada", seq, second * seq as u32);
-///     monitor.heartbeat("bob", seq, second * seq as u32);
-/// }
-///
-/// // Ada keeps sending, and Bob falls silent.
-/// monitor.heartbeat("ada", 10, second * 10);
-/// let now = monitor.next_deadline().expect("both peers have sent heartbeats");
-/// let suspicion = monitor.poll(now).expect("a deadline has passed");
-/// assert_eq!((suspicion.peer, suspicion.since), ("bob", now));
-/// assert_eq!(monitor.poll(now), None);
-///
-/// // Bob's next heartbeat ends the suspicion.
-/// let heard = monitor.heartbeat("bob", 12, now + second);
-/// assert_eq!(heard, Some(Heard::TrustedAgain { suspected_since: now }));
-/// # Ok::<(), phi_detector::ConfigError>(())
-/// ```
 ///
 /// # Cost
 ///
@@ -86,8 +63,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// Creates an empty monitor that suspects a peer when its level reaches `threshold`: 0.01 to
     /// 1,000,000.
     ///
-    /// This range covers every kind of detector. For a [`PhiDetector`], 4 or 5 is usual, 8 takes
-    /// minutes, and 100 is reached only at the longest timeout ([`PhiDetector::deadline`]).
+    /// This range covers every kind of detector. For a [`PhiDetector`], 4 or 5 is usual
+    /// ([`PhiDetector::deadline`]).
     ///
     /// # Errors
     ///
@@ -132,9 +109,7 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
             self.index.get(&peer).and_then(|&slot| self.peers.get(slot)?.suspected_since);
         let old = self.unwatch(&peer);
         let slot = self.peers.push(peer.clone(), detector, due);
-        if let Some(since) = suspected_since
-            && due == Duration::MAX
-        {
+        if let Some(since) = suspected_since.filter(|_| due == Duration::MAX) {
             self.peers.suspect(slot, since);
         }
         self.index.insert(peer, slot);
@@ -161,9 +136,8 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
         let slot = self.index.remove(peer)?;
         let detector = self.peers.remove(slot);
         // The last peer of the table was moved into the gap, unless it was itself the one removed.
-        if let Some(moved) = self.peers.get(slot)
-            && let Some(moved_slot) = self.index.get_mut(moved.key.borrow())
-        {
+        let moved = self.peers.get(slot);
+        if let Some(moved_slot) = moved.and_then(|moved| self.index.get_mut(moved.key.borrow())) {
             *moved_slot = slot;
         }
         Some(detector)
@@ -222,10 +196,10 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// for equal times.
     pub fn poll(&mut self, now: Duration) -> Option<Suspicion<K>> {
         // A stale deadline is only ever too early. So if the earliest one is not due, none is.
-        while let Some((slot, first)) = self.peers.first()
-            && first.due <= now
-            && first.due < Duration::MAX
-        {
+        while let Some((slot, first)) = self.peers.first() {
+            if first.due > now || first.due == Duration::MAX {
+                break;
+            }
             if first.exact {
                 let suspicion = Suspicion { peer: first.key.clone(), since: first.due };
                 self.peers.suspect(slot, suspicion.since);

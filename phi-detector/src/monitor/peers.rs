@@ -82,9 +82,7 @@ impl<K: Ord, D> Peers<K, D> {
         }
         let removed = self.table.swap_remove(slot);
         self.places.swap_remove(slot);
-        if let Some(moved) = self.table.get(slot)
-            && moved.suspected_since.is_none()
-        {
+        if self.table.get(slot).is_some_and(|moved| moved.suspected_since.is_none()) {
             self.heap[self.places[slot]].slot = slot;
         }
         self.shrink();

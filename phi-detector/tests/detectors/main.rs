@@ -8,6 +8,7 @@ mod contract;
 mod detector;
 mod forgiving;
 mod golden;
+mod limit;
 mod monitor;
 mod numbers;
 mod probing;
