@@ -122,14 +122,16 @@ pub enum Fault {
     },
     /// More or fewer columns than the header names.
     #[error(
-        "{found} columns; each row must have {needed}, as many as the header, with the arrival \
+        "{found} columns; each row must have {needed}, as many as the {model}, with the arrival \
          or round trip left empty for a loss, but this is `{row}`"
     )]
     Columns {
         /// The number of columns found.
         found: usize,
-        /// The number of columns of the header.
+        /// The number of columns of the table.
         needed: usize,
+        /// What sets that number: the header, or the first row.
+        model: &'static str,
         /// The row, shortened.
         row: String,
     },
@@ -326,6 +328,30 @@ pub enum Fault {
          marks failures, rename it so that it alone is called `status`, or else delete it"
     )]
     UnusedFailure {
+        /// The name of the column in the file.
+        column: String,
+        /// The cell, shortened.
+        found: String,
+    },
+    /// The same for a column that already has the name of outcomes.
+    #[error(
+        "`{column}` says `{found}` in a row that would count as a reply; if that is a failure, \
+         leave `{value}` empty in such rows, or else delete `{column}`"
+    )]
+    StatusUnclear {
+        /// The name of the column in the file.
+        column: String,
+        /// The cell, shortened.
+        found: String,
+        /// The name of the column that shows whether a heartbeat arrived.
+        value: String,
+    },
+    /// Times that seem to count days since 1900.
+    #[error(
+        "{column} is `{found}`, which looks like a spreadsheet's serial date; format the column as \
+         yyyy-mm-dd hh:mm:ss.000 and save it again, or else put its unit into its name, as in time_s"
+    )]
+    SerialDate {
         /// The name of the column in the file.
         column: String,
         /// The cell, shortened.

@@ -28,7 +28,8 @@ pub fn short(value: f64) -> String {
 /// Formats a length of time in a suitable unit.
 pub fn seconds(value: f64) -> String {
     match value {
-        v if v < 1.0 => format!("{} ms", short(v * 1e3)),
+        // Anything longer is rounded to a second.
+        v if v < 0.9995 => format!("{} ms", short(v * 1e3)),
         v if v < 300.0 => format!("{} s", short(v)),
         v if v < 2.0 * 3600.0 => format!("{} min", short(v / 60.0)),
         v if v < 48.0 * 3600.0 => format!("{} h", short(v / 3600.0)),

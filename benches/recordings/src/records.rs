@@ -85,6 +85,8 @@ pub(crate) struct Host {
     pub(crate) numbering: Numbering,
     /// The numbers of the losses that stand for a run of ping that could not start.
     pub(crate) failed_starts: Vec<u64>,
+    /// Whether the file gives send times, from which the reader has calculated the arrivals.
+    pub(crate) has_send_stamps: bool,
     /// The interval of each run for which the file states it.
     pub(crate) intervals_ns: Vec<i64>,
     /// The first line with an arrival, for an error to show.

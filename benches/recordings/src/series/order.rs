@@ -10,6 +10,8 @@ use crate::records::{Format, Host, Numbers, Record, Stamped, Timing};
 
 /// Rows are out of order by no more than this, unless the clock was set back.
 const DISORDER_MAX_NS: i64 = 60_000_000_000;
+/// No sender has a shorter interval.
+const INTERVAL_MIN_NS: i64 = 1_000;
 /// A sender is regular if this share of its gaps is near a multiple of the interval.
 const REGULAR_SHARE: f64 = 0.95;
 
@@ -115,8 +117,10 @@ fn number_by_time(
     // A logger that writes rows for its losses leaves none out.
     let has_losses = records.iter().any(|record| record.delay_ns.is_none());
     let is_exact = resolution_ns <= usual_ns / 4;
+    // Rows that come in batches with one timestamp show no interval.
+    let is_batched = usual_ns < INTERVAL_MIN_NS;
     let interval_ns = match given_ns {
-        _ if has_losses || gaps_ns.is_empty() => None,
+        _ if has_losses || is_batched || gaps_ns.is_empty() => None,
         Some(given_ns) if !(0.5..2.0).contains(&(usual_ns as f64 / given_ns as f64)) => {
             let fault = Fault::IntervalWrong { found_ns: usual_ns, given_ns };
             return Err(fault.at(records[gaps_ns.len()].line));
@@ -143,7 +147,7 @@ fn number_by_time(
         let gaps = gaps_ns.iter().filter(|gap_ns| steps(**gap_ns) > 1).count();
         notes.count("gaps in the times that count as losses", gaps);
     } else if long > 0 && !has_losses {
-        let why = match is_exact {
+        let why = match is_exact || is_batched {
             true => "as the sender is irregular".into(),
             false => {
                 format!("unless --interval is given (about {})", duration(usual_ns))

@@ -42,7 +42,7 @@ pub(crate) fn find(
             (arrivals::reconstruct(records, numbered, interval_ns)?, Some(interval_ns))
         }
         Timing::RoundTrips(_) => {
-            return match resolution_ns(records, stamped) {
+            return match resolution_ns(host, stamped) {
                 Some(resolution_ns) => by_timestamps(host, format, stamped, resolution_ns, notes),
                 None => by_interval(host, format, hints, notes),
             };
@@ -64,10 +64,14 @@ fn timed(records: &[Record], stamped: Stamped) -> Vec<Sample> {
 
 /// The resolution of the timestamps. `None` if they are too few to show the interval, such as one
 /// for each run.
-fn resolution_ns(records: &[Record], stamped: Stamped) -> Option<i64> {
+fn resolution_ns(host: &Host, stamped: Stamped) -> Option<i64> {
+    let records = &host.records;
+    let as_written = |record: &Record| {
+        let sent_ns = record.sent_ns(stamped)?;
+        if host.has_send_stamps { Some(sent_ns) } else { record.at_ns }
+    };
     let replies = records.iter().filter(|record| record.delay_ns.is_some()).count();
-    let stamps_ns: Vec<i64> =
-        records.iter().filter_map(|record| record.sent_ns(stamped).and(record.at_ns)).collect();
+    let stamps_ns: Vec<i64> = records.iter().filter_map(as_written).collect();
     let suffice = stamps_ns.len() * 10 >= replies * 9 && stamps_ns.first() != stamps_ns.last();
     suffice.then(|| resolution::of(&stamps_ns))
 }

@@ -1,6 +1,7 @@
 //! One small recording, in all the formats in which users, programs and spreadsheets save such
 //! files. Each format must give the same trace, or be rejected with the line and what to do.
 
+mod counts;
 mod events;
 mod fuzz;
 mod gaps;

@@ -44,3 +44,22 @@ fn noon_with_dots_needs_none() {
         assert_eq!(rows(&text).trace.rows, rows(&text.replace('.', "")).trace.rows);
     }
 }
+
+#[test]
+fn a_refusal_names_the_true_cause() {
+    let serial = |at| format!("{:.8},20.{}", 45_940.5 + at as f64 / 86_400.0, at % 7);
+    let devices = |at| format!("{},{},20.{}", 1_760_000_000 + at, at % 3, at % 7);
+    let status =
+        |at| format!("{},{},{at}", 1_760_000_000 + at, if at == 70 { "False" } else { "fine" });
+    let ragged = |at| {
+        format!("{},20.{} ms{}", 1_760_000_001 + at, at * 3 % 7, if at == 70 { ",x" } else { "" })
+    };
+    for (said, cause) in [
+        (refused("timestamp,rtt_ms", 100, serial), "a spreadsheet's serial date"),
+        (refused("timestamp,device_id,rtt_ms", 100, devices), "`device_id` is not used"),
+        (refused("timestamp,status,n", 100, status), "leave `timestamp` empty"),
+        (refused("1760000000,20.1 ms", 100, ragged), "as many as the first row"),
+    ] {
+        assert!(said.contains(cause), "{said}");
+    }
+}

@@ -122,7 +122,7 @@ impl<'a> Line<'a> {
     pub(crate) fn parse(text: &'a str) -> Self {
         // This keeps the place of every character.
         let lower = text.to_ascii_lowercase();
-        if has_any(&lower, &["dup!", "duplicate for"]) {
+        if has_any(&lower, &["dup!", "(dupliqu", "duplicate for"]) {
             return Self::Duplicate;
         }
         Self::of_fping(text)

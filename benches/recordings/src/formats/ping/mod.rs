@@ -203,7 +203,11 @@ impl Ping {
     ) -> Result<u64, Fault> {
         let pending_ns =
             self.pending_ns.take().map(|sent_ns| sent_ns + record.delay_ns.unwrap_or(0));
-        let at_ns = stamp_ns(text, contents).or(pending_ns);
+        let own_ns = stamp_ns(text, contents);
+        if record.delay_ns.is_some() {
+            contents.hosts[self.host].has_send_stamps = own_ns.is_none();
+        }
+        let at_ns = own_ns.or(pending_ns);
         self.runs[self.host].add(number, Record { at_ns, ..record }, text, contents)
     }
 

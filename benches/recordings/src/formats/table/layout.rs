@@ -162,15 +162,13 @@ impl Layout {
         let (kind, value) = values(all, header.is_some())?;
         let is_other = |one: &Candidate<'_>| one.column != value.column;
         let others = || all.iter().filter(|one| is_other(one));
+        let has_hosts = others().any(|one| one.rank(&HOST).is_some());
         let seq = match kind {
             Kind::Arrivals => only_named(all, &SEQ).filter(|one| is_other(one)),
-            _ => {
-                by_name(all, &SEQ, |one| is_other(one) && one.is_counter() && !one.numbers_hosts())
-                    .or_else(|| {
-                        others()
-                            .find(|one| one.words.is_empty() && one.is_counter() && !one.is_clock())
-                    })
-            }
+            _ => by_name(all, &SEQ, |one| is_other(one) && one.is_sequence_number(has_hosts))
+                .or_else(|| {
+                    others().find(|one| one.words.is_empty() && one.is_counter() && !one.is_clock())
+                }),
         };
         let is_free = |one: &&Candidate<'_>| seq.is_none_or(|seq| seq.column != one.column);
         let is_time = |one: &&Candidate<'_>| {
@@ -281,6 +279,7 @@ fn values<'a, 'b>(all: &'a [Candidate<'b>], has_names: bool) -> Option<(Kind, &'
     let alone = all.first().filter(|one| all.len() == 1 && one.most(is_time));
     // Next to only a number, any time is that of the arrival.
     let numbered = only_named(all, &SEQ)
+        .filter(|one| one.rank(&SEQ[..SEQ_CLEAR]).is_some() || one.is_series())
         .and(only_named(all, &["time", "timestamp", "ts"]))
         .filter(|_| sent.is_none());
     if let Some(arrivals) = received.or(alone).or(numbered) {

@@ -100,7 +100,13 @@ impl Table {
             has_spaces && names_failure(&cells[value.place.min(cells.len())..].join(" "));
         let fits = cells.get(*width..).is_some_and(|more| more.iter().all(|cell| cell.is_empty()));
         if !fits && !ends_early && !has_words {
-            return Err(Fault::Columns { found: cells.len(), needed: *width, row: quoted(text) });
+            let model = if self.layout.header.is_some() { "header" } else { "first row" };
+            return Err(Fault::Columns {
+                found: cells.len(),
+                needed: *width,
+                model,
+                row: quoted(text),
+            });
         }
         let mut record = Record { seq: 0, at_ns: None, delay_ns: None, line: line as u32 };
         if let Some(column) = &self.layout.seq {

@@ -6,7 +6,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use super::column::{Column, is_stamp};
 use super::layout::{Kind, Layout};
-use super::names::words;
+use super::names::{STATUS, words};
 use crate::error::{Fault, ParseError};
 use crate::formats::words::{is_among, is_up, names_failure};
 use crate::readable::quoted;
@@ -18,6 +18,8 @@ const NAMES_QUOTED: usize = 3;
 /// What one such column says in the rows that count as replies.
 pub(super) struct Unused {
     column: Column,
+    /// Whether its name ends in `id`, so that its numbers are names too.
+    has_ids: bool,
     replies: usize,
     /// How often each name occurs, and its first line.
     names: BTreeMap<String, (usize, u64)>,
@@ -31,6 +33,7 @@ pub(super) struct Unused {
 impl Unused {
     pub(super) fn new(column: Column) -> Self {
         Self {
+            has_ids: words(&column.name).last().is_some_and(|word| word == "id"),
             column,
             replies: 0,
             names: BTreeMap::new(),
@@ -48,7 +51,8 @@ impl Unused {
             self.failures += 1;
             self.first_failure.get_or_insert_with(|| (line, quoted(cell)));
         }
-        if !cell.starts_with(char::is_alphabetic) && !is_address(cell) && !is_domain(cell) {
+        let is_name = cell.starts_with(char::is_alphabetic) || is_address(cell) || is_domain(cell);
+        if !is_name && !self.has_ids {
             return;
         }
         if cell != self.last_name {
@@ -99,7 +103,13 @@ impl Unused {
         if has_both_times || is_flag || self.failures == self.replies {
             return Ok(());
         }
-        Err(Fault::UnusedFailure { column: self.column.name.clone(), found }.at(line))
+        let column = self.column.name.clone();
+        if is_among(&column, &STATUS) {
+            return Err(
+                Fault::StatusUnclear { column, found, value: layout.value.name.clone() }.at(line)
+            );
+        }
+        Err(Fault::UnusedFailure { column, found }.at(line))
     }
 }
 
