@@ -36,6 +36,7 @@ mod tests {
             (rate(1e-3), rate(4.25e-4), rate(0.0)),
             ("1e-3".into(), "4.2e-4".into(), "0".into())
         );
+        assert_eq!(seconds(0.999_999), "1.00 s");
         let times = [0.055, 2.5, 600.0, 7_200.0, 864_000.0].map(seconds);
         assert_eq!(times, ["55.0 ms", "2.50 s", "10.0 min", "2.00 h", "10.0 days"]);
     }

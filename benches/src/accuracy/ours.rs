@@ -12,11 +12,21 @@ use crate::accuracy::detector::{Claim, Detector, Heartbeat, Knob, Link, Spec};
 /// The default threshold of `gossip`.
 pub const THRESHOLD: f64 = 5.0;
 
-/// Registry entry of `PhiDetector` with its default settings.
+/// Registry entry of `PhiDetector` without bounds.
 pub const SPEC: Spec =
     spec("ours", "phi-detector (ours)", "this repository: docs/design/detector.md", |link, _| {
         unbounded(Duration::from_nanos(link.interval_ns as u64))
     });
+
+/// The same with its recommended settings.
+pub const RECOMMENDED: Spec =
+    spec("ours-recommended", "ours, recommended", "Config::recommended(interval)", |link, _| {
+        recommended(Duration::from_nanos(link.interval_ns as u64))
+    });
+
+pub(super) fn recommended(interval: Duration) -> Box<dyn Detector> {
+    calibrated(Config::recommended(interval.max(INTERVAL_MIN)))
+}
 
 /// A `PhiDetector` without bounds on its timeout.
 pub(super) fn unbounded(interval: Duration) -> Box<dyn Detector> {
@@ -29,11 +39,12 @@ pub(super) fn bounded(interval: Duration, min: Duration, max: Duration) -> Box<d
 }
 
 fn config(interval: Duration) -> Config {
-    Config::new(interval.max(Duration::from_micros(1)))
+    Config::new(interval.max(INTERVAL_MIN))
 }
 
-/// The greatest `timeout_max` that the detector accepts.
-const TIMEOUT_LIMIT: Duration = Duration::from_secs(3_650 * 86_400);
+/// The least interval and the greatest `timeout_max` that the detector accepts.
+pub(super) const INTERVAL_MIN: Duration = Duration::from_micros(1);
+pub(super) const TIMEOUT_LIMIT: Duration = Duration::from_secs(3_650 * 86_400);
 
 pub(super) fn calibrated(config: Config) -> Box<dyn Detector> {
     // A trace lasts at most 104 days, so its interval is within the allowed range.

@@ -34,12 +34,14 @@ pub const DETECTORS: &[Spec] = &[
     b::cantelli::SPEC,
     b::published_phi_accrual::SPEC,
     b::published_phi_detector::SPEC,
+    ours::RECOMMENDED,
     ours::SPEC,
 ];
 
 /// The detectors with which a report begins, by name, and what it calls them there.
-pub const KNOWN: [(&str, &str); 6] = [
+pub const KNOWN: [(&str, &str); 7] = [
     ("ours", "phi-detector (ours)"),
+    ("ours-recommended", "ours, recommended"),
     ("fixed", "fixed timeout"),
     ("normal", "original φ"),
     ("akka", "Akka"),

@@ -69,11 +69,14 @@ fn the_page_shows_what_a_setting_does() {
             .to_owned()
     };
     let advised = settings();
-    assert!(advised.contains("(5));\nlet threshold = 5.0;"), "{advised}");
+    assert!(
+        advised.contains("recommended(Duration::from_millis(100));\nlet threshold = 5.0;"),
+        "{advised}"
+    );
     for (slider, wanted) in [
-        ("#threshold", "(5));\nlet threshold = 4.5;"),
-        ("#limit", "(2500));\nlet threshold = 4.5;"),
-        ("#detectors input", "(2500));\nlet threshold = 4.0;"),
+        ("#threshold", "(100));\nlet threshold = 4.5;"),
+        ("#limit", "(30));\nlet threshold = 4.5;"),
+        ("#detectors input", "(30));\nlet threshold = 4.0;"),
     ] {
         let _ = browser.run(&format!(
             "const slider = document.querySelector('{slider}')

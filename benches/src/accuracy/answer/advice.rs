@@ -11,10 +11,12 @@ use super::silences;
 use super::trial::Replayed;
 use crate::accuracy::bootstrap::Draws;
 use crate::accuracy::replay::Replay;
-use crate::accuracy::sweep;
+use crate::accuracy::{ours, sweep};
 
 /// The highest threshold that `gossip` accepts.
 const THRESHOLD_MAX: f64 = 100.0;
+/// The learnt limit is not fitted to the recording, so it is advised even if it is this much slower.
+const SLOWER_MAX: f64 = 1.1;
 
 /// What the user asks for.
 #[derive(Debug, Clone, Copy, Default)]
@@ -35,7 +37,8 @@ impl Question {
         let nominal = replay.nominal_interval();
         // `gossip` needs whole milliseconds.
         let whole = Duration::from_millis((nominal.as_secs_f64() * 1e3).round() as u64);
-        intended.unwrap_or(if GOSSIP_INTERVALS.contains(&whole) { whole } else { nominal })
+        let rounded = if GOSSIP_INTERVALS.contains(&whole) { whole } else { nominal };
+        intended.unwrap_or(rounded).max(ours::INTERVAL_MIN)
     }
 }
 
@@ -66,7 +69,10 @@ pub struct Advice {
     pub advised: Replayed,
     /// Where their threshold comes from.
     pub basis: Basis,
-    /// How many judged silences outlast their longest timeout.
+    /// The longest timeout that the user has set, or that is fitted to the recording. The advised
+    /// settings have it unless they learn their limit.
+    pub timeout_max: Duration,
+    /// How many judged silences outlast it.
     pub outages: u64,
     /// If they exceed the budget, slower settings that make fewer false suspicions.
     pub ways_out: Vec<Replayed>,
@@ -74,6 +80,8 @@ pub struct Advice {
     pub unfitted_max: Duration,
     /// The advised settings among other detectors.
     pub rows: Vec<Row>,
+    /// The shortest fixed timeout that makes no more false suspicions than the advised settings.
+    pub best_fixed: Duration,
     /// The settings for a cluster.
     pub cluster: ClusterAdvice,
 }
@@ -85,7 +93,8 @@ impl Advice {
         let allowed = budget.allowed(replay, replay.gaps());
         let interval = question.interval_for(replay);
         let mut settings = Settings::new(interval, budget.threshold(interval));
-        settings.timeout_max = question.timeout_max.unwrap_or(settings.timeout_max);
+        settings.timeout_max =
+            question.timeout_max.unwrap_or(settings.timeout_max).min(ours::TIMEOUT_LIMIT);
         let unfitted_max = settings.timeout_max;
         if question.timeout_max.is_none() {
             settings = settings.fitted_to(replay.longest_silence());
@@ -104,9 +113,32 @@ impl Advice {
             (advised, basis) = (raised, Basis::Raised);
             ways_out.clear();
         }
-        let rows = measurement::rows(replay, &advised, draws);
+        let learning = Settings { timeout_max: Settings::LEARNT, ..advised.settings };
+        let learning = Replayed::new(learning, replay, draws);
+        if question.timeout_max.is_none()
+            && learning.trial.mistakes <= advised.trial.mistakes
+            && learning.trial.timeout <= SLOWER_MAX * advised.trial.timeout
+        {
+            advised = learning;
+            ways_out.retain(|way| way.trial.mistakes < advised.trial.mistakes);
+        }
+        let rows = measurement::rows(replay, &advised, &learning, draws);
+        let best_fixed =
+            silences::timeout_for(replay, replay.gaps(), advised.trial.mistakes as usize);
         let cluster = ClusterAdvice::new(replay, question.budget, question.timeout_max);
-        Self { budget, allowed, advised, basis, outages, ways_out, unfitted_max, rows, cluster }
+        Self {
+            budget,
+            allowed,
+            advised,
+            basis,
+            timeout_max: settings.timeout_max,
+            outages,
+            ways_out,
+            unfitted_max,
+            rows,
+            best_fixed: round_up(best_fixed),
+            cluster,
+        }
     }
 
     /// Whether so many false suspicions keep the budget, to the nearest whole one.

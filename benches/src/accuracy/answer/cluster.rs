@@ -104,10 +104,12 @@ fn outages(replay: &Replay) -> Vec<Duration> {
             // The link may have worked until the first lost heartbeat, and again after the last.
             length = length.max(replay.silence(gap) - 2 * interval);
         }
+        // One heartbeat that arrives in time ends an outage.
+        if delay(gap) - least <= SLACK {
+            outages.extend(spell.take());
+        }
         if length > SLACK {
             spell = spell.max(Some(length));
-        } else {
-            outages.extend(spell.take());
         }
     }
     outages.extend(spell);

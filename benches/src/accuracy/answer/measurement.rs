@@ -18,6 +18,8 @@ pub enum Kind {
     Fixed,
     /// φ without bounds on its timeout.
     Phi,
+    /// φ with the learnt limit, where that is not advised.
+    LearntLimit,
     /// φ with the advised settings, which are fitted to the recording.
     Advised,
 }
@@ -41,9 +43,16 @@ impl Row {
 }
 
 /// The rows, sorted by their mean timeouts.
-pub fn rows(replay: &Replay, advised: &Replayed, draws: &Draws) -> Vec<Row> {
+pub fn rows(replay: &Replay, advised: &Replayed, learning: &Replayed, draws: &Draws) -> Vec<Row> {
     let interval = advised.settings.interval;
-    let timeouts = TIMEOUT_INTERVALS.map(|count| nearest_round(count * interval.as_secs_f64()));
+    let mut timeouts =
+        TIMEOUT_INTERVALS.map(|count| nearest_round(count * interval.as_secs_f64())).to_vec();
+    // Otherwise φ would seem to win where it has only waited longer. A mean has a rounding error.
+    for of_phi in [advised, learning].map(|it| it.trial.timeout * (1.0 - 1e-9)) {
+        if timeouts.iter().all(|timeout| *timeout < of_phi) {
+            timeouts.extend(round_timeouts().find(|timeout| *timeout >= of_phi));
+        }
+    }
     let mut rows = Vec::new();
     for trial in Trial::of_timeouts(&timeouts, replay, draws) {
         let early = (0..replay.first_gap).map(|gap| replay.silence(gap).as_secs_f64());
@@ -54,9 +63,14 @@ pub fn rows(replay: &Replay, advised: &Replayed, draws: &Draws) -> Vec<Row> {
         let early_mistakes = early_mistakes(&mut *ours::unbounded(interval), trial.setting, replay);
         rows.push(Row { kind: Kind::Phi, trial, early_mistakes });
     }
-    let Replayed { settings, trial, .. } = *advised;
-    let early_mistakes = early_mistakes(&mut *settings.detector(), settings.threshold, replay);
-    rows.push(Row { kind: Kind::Advised, trial, early_mistakes });
+    let row = |kind, &Replayed { settings, trial, .. }| {
+        let early_mistakes = early_mistakes(&mut *settings.detector(), settings.threshold, replay);
+        Row { kind, trial, early_mistakes }
+    };
+    rows.push(row(Kind::Advised, advised));
+    if !advised.settings.learns_limit() {
+        rows.push(row(Kind::LearntLimit, learning));
+    }
     rows.sort_by(|a, b| a.trial.timeout.total_cmp(&b.trial.timeout));
     rows
 }

@@ -16,6 +16,7 @@ pub(crate) mod tests;
 mod trial;
 
 use crate::accuracy::bootstrap::Draws;
+use crate::accuracy::ours;
 use crate::accuracy::replay::Replay;
 pub use advice::{Advice, Basis, Question};
 use holdout::Holdout;
@@ -34,7 +35,7 @@ pub struct Answer {
     pub holdout: Holdout,
     /// The longest silences, the longest first.
     pub silences: Vec<Silence>,
-    /// For each of several longest timeouts, a sweep of the threshold.
+    /// For each of several longest timeouts, and last for the learnt limit, a sweep of the threshold.
     pub bounded: Vec<Vec<Replayed>>,
     /// The row and the column of the advised settings in `bounded`.
     pub advised_at: (usize, usize),
@@ -49,25 +50,28 @@ impl Answer {
     pub fn new(replay: &Replay, advice: Advice, draws: &Draws) -> Self {
         let advised = advice.advised.settings;
         let mut thresholds: Vec<f64> = (2..=20).map(|halves| f64::from(halves) / 2.0).collect();
-        let max = advised.timeout_max;
-        let mut timeouts_max = vec![max / 5, max / 2, 2 * max, 6 * max];
-        timeouts_max.retain(|max| *max > advised.interval);
+        let max = advice.timeout_max;
+        let mut timeouts_max = vec![max / 5, max / 2, max, 2 * max, 6 * max];
         for Replayed { settings, .. } in advice.ways_out.iter().chain([&advice.advised]) {
             insert_sorted(&mut thresholds, settings.threshold);
             insert_sorted(&mut timeouts_max, settings.timeout_max);
         }
-        let bounded = Replayed::grid(advised.interval, &thresholds, &timeouts_max, replay, draws);
+        timeouts_max.retain(|max| *max > advised.interval && *max <= ours::TIMEOUT_LIMIT);
+        let mut bounded =
+            Replayed::grid(advised.interval, &thresholds, &timeouts_max, replay, draws);
+        bounded.push(Replayed::with_learnt_limit(advised.interval, &thresholds, replay, draws));
+        let fixed = fixed_trials(replay, advice.advised.trial.timeout, draws);
         Self {
             holdout: Holdout::new(replay, &advice),
             advice,
             silences: silences::longest(replay, SILENCES_LISTED),
             bounded,
             advised_at: (
-                timeouts_max.partition_point(|other| *other < max),
+                timeouts_max.partition_point(|other| *other < advised.timeout_max),
                 thresholds.partition_point(|other| *other < advised.threshold),
             ),
             unbounded: Trial::of_thresholds(advised.interval, &thresholds, replay, draws),
-            fixed: fixed_trials(replay, draws),
+            fixed,
         }
     }
 }
@@ -79,9 +83,9 @@ fn insert_sorted<T: PartialOrd>(sorted: &mut Vec<T>, value: T) {
 }
 
 /// Tries round timeouts, from below the interval until there is no false suspicion, and at least to
-/// about 50 intervals.
-fn fixed_trials(replay: &Replay, draws: &Draws) -> Vec<Trial> {
-    let longest = replay.longest_silence().as_secs_f64().max(49.0 * replay.interval());
+/// about 50 intervals and to the `advised` one.
+fn fixed_trials(replay: &Replay, advised: f64, draws: &Draws) -> Vec<Trial> {
+    let longest = replay.longest_silence().as_secs_f64().max(49.0 * replay.interval()).max(advised);
     let mut timeouts = Vec::new();
     for timeout in trial::round_timeouts().filter(|timeout| *timeout >= 0.75 * replay.interval()) {
         timeouts.push(timeout);

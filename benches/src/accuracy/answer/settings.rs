@@ -19,14 +19,26 @@ pub struct Settings {
     pub interval: Duration,
     /// The level at which a peer is suspected.
     pub threshold: f64,
-    /// The longest timeout, which `gossip` calls `silence_max`.
+    /// The longest timeout, which `gossip` calls `silence_max`, or [`LEARNT`](Self::LEARNT).
     pub timeout_max: Duration,
 }
 
 impl Settings {
+    /// No `timeout_max`, but the learnt limit of `Config::recommended`. It sorts after all others.
+    pub const LEARNT: Duration = Duration::MAX;
+
+    /// Whether these are the settings of `Config::recommended`.
+    pub fn learns_limit(&self) -> bool {
+        self.timeout_max == Self::LEARNT
+    }
+
     /// Settings with the longest timeout that `gossip` has by default.
     pub fn new(interval: Duration, threshold: f64) -> Self {
-        Self { interval, threshold, timeout_max: (50 * interval).max(TIMEOUT_MAX_LEAST) }
+        Self {
+            interval,
+            threshold,
+            timeout_max: (50 * interval).clamp(TIMEOUT_MAX_LEAST, ours::TIMEOUT_LIMIT),
+        }
     }
 
     /// Shortens the longest timeout to what a link with this longest silence needs. Otherwise a
@@ -42,6 +54,9 @@ impl Settings {
     }
 
     pub(super) fn detector(&self) -> Box<dyn Detector> {
+        if self.learns_limit() {
+            return ours::recommended(self.interval);
+        }
         ours::bounded(self.interval, self.timeout_min(), self.timeout_max)
     }
 }

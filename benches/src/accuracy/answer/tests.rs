@@ -99,7 +99,7 @@ fn every_position_of_the_sliders_is_what_a_detector_with_those_settings_does() {
 #[test]
 fn outages_leave_the_longest_timeout_to_the_user() {
     let advice = answer(&with_outages(), 2e-4).advice;
-    assert_eq!((advice.advised.settings.timeout_max.as_secs(), advice.outages), (5, 4));
+    assert_eq!((advice.timeout_max.as_secs(), advice.outages), (5, 4));
     let way = advice.ways_out.last().unwrap();
     assert_eq!(way.settings.timeout_max.as_secs(), 41);
     assert!(advice.allows(way.trial.mistakes), "{advice:?}");
@@ -192,4 +192,26 @@ fn a_budget_of_almost_one_allows_one() {
 fn hundreds_of_mistakes_are_enough_events() {
     let replay = replay_losing(30_000, |seq| seq > 16_000 && seq % 50 < 4);
     assert_eq!(answer(&replay, 1e-5).holdout.finding(), Finding::FixedFails);
+}
+
+#[test]
+fn the_learnt_limit_is_advised_where_it_is_as_good_and_no_bound_is_asked_for() {
+    let calm = replay_losing(3_000, |_| false);
+    assert!(advice(&calm).advised.settings.learns_limit());
+    assert!(!advice(&with_outages()).advised.settings.learns_limit());
+    let question = Question { timeout_max: Some(Duration::from_secs(9)), ..Question::default() };
+    assert!(!Advice::new(&calm, &question, &Draws::new(1)).advised.settings.learns_limit());
+}
+
+#[test]
+fn one_reply_separates_two_outages() {
+    let replay = replay_losing(3_000, |seq| (1_600..2_400).contains(&seq) && seq % 80 != 0);
+    assert_eq!(advice(&replay).cluster.failures, 10);
+}
+
+#[test]
+fn no_interval_is_advised_that_the_library_refuses() {
+    let mut replay = replay_losing(300, |_| false);
+    replay.link.interval_ns = 1.0;
+    assert_eq!(Question::default().interval_for(&replay), Duration::from_micros(1));
 }

@@ -131,6 +131,21 @@ impl Replayed {
         rows
     }
 
+    /// The result of each threshold with the learnt limit.
+    pub(super) fn with_learnt_limit(
+        interval: Duration,
+        thresholds: &[f64],
+        replay: &Replay,
+        draws: &Draws,
+    ) -> Vec<Self> {
+        let tallies = sweep::at_levels(&mut *ours::recommended(interval), replay, thresholds);
+        let result = |(&threshold, tally)| {
+            let settings = Settings { interval, threshold, timeout_max: Settings::LEARNT };
+            Self::of_tally(settings, tally, replay, draws)
+        };
+        thresholds.iter().zip(&tallies).map(result).collect()
+    }
+
     fn of_tally(settings: Settings, tally: &Tally, replay: &Replay, draws: &Draws) -> Self {
         Self {
             settings,

@@ -71,7 +71,7 @@ fn aim(replay: &Replay, advice: &Advice) -> String {
 
 fn excess(advice: &Advice) -> String {
     let Replayed { settings, expected, .. } = &advice.advised;
-    let mut cause = if !advice.allows(advice.outages) {
+    let mut cause = if !settings.learns_limit() && !advice.allows(advice.outages) {
         format!(
             "Outages put the budget out of reach: {} outlasted the longest timeout of {}, so no \
              threshold keeps it on this recording.",
@@ -91,7 +91,7 @@ fn ways_out(replay: &Replay, advice: &Advice) -> [Block; 3] {
     let row = |Replayed { settings, trial, .. }: &Replayed| {
         [
             settings.threshold.to_string(),
-            settings::as_option(settings.timeout_max),
+            settings::longest_timeout(settings, settings::as_option),
             detection(trial),
             per_hour(replay, trial.mistakes),
         ]

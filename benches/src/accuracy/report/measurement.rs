@@ -8,6 +8,8 @@ use crate::number::{grouped, seconds, short};
 
 /// If none of some independent events is seen, fewer than this many are expected, at 95 %.
 const RULE_OF_THREE: u64 = 3;
+/// Timeouts within this factor are about as long.
+const ALIKE: f64 = 1.1;
 /// A silence at the end of a recording is mentioned from this many intervals on.
 const END_INTERVALS: f64 = 10.0;
 
@@ -34,23 +36,48 @@ pub(super) fn table(replay: &Replay, advice: &Advice) -> Vec<Block> {
         let name = match row.kind {
             Kind::Fixed => "fixed timeout".to_owned(),
             Kind::Phi => format!("φ {}{mark}", row.trial.setting),
+            Kind::LearntLimit => format!("φ {} (learnt limit){mark}", row.trial.setting),
             Kind::Advised => format!("φ {} (advised){mark}", row.trial.setting),
         };
         [name, seconds(row.trial.timeout), seconds(row.trial.detection), mistakes(replay, row)]
     };
     let warm_up_ns = replay.arrivals[replay.first_gap].received_ns - replay.span_ns.start;
     let mut note = format!(
-        "Measured after a warm-up of {}. Only the advised row has bounds on its timeout.",
+        "Measured after a warm-up of {}. Plain φ has no bounds on its timeout.",
         seconds(warm_up_ns as f64 / 1e9)
     );
     if advice.rows.iter().any(has_confidence) {
-        note += " The 95 % hold if false suspicions do not come in bursts.";
+        note += &format!(
+            " * Under {} an hour, with a confidence of 95 %, unless they come in bursts.",
+            short(replay.per_hour(RULE_OF_THREE))
+        );
     }
     if advice.rows.iter().any(|row| row.is_unlearnt(replay)) {
         note += " † The recording is too short to learn this threshold.";
     }
     let names = ["detector", "mean timeout", "crash detected after", "false suspicions"];
-    vec![Block::table(names, advice.rows.iter().map(cells)), Block::Paragraph(note)]
+    vec![
+        Block::table(names, advice.rows.iter().map(cells)),
+        Block::Paragraph(note),
+        Block::Paragraph(conclusion(advice)),
+    ]
+}
+
+/// How the advised settings compare with the best fixed timeout.
+fn conclusion(advice: &Advice) -> String {
+    let (fixed, advised) = (advice.best_fixed.as_secs_f64(), advice.advised.trial.timeout);
+    let comparison = if advised > ALIKE * fixed {
+        "The advice waits longer to allow for silences that this recording does not show, as a \
+         longer fixed timeout would too."
+    } else if fixed > ALIKE * advised {
+        "The advice waits less on average, because its timeout follows the link."
+    } else {
+        "The advice waits about as long."
+    };
+    format!(
+        "In hindsight, {} is the shortest fixed timeout that is as accurate as the advice. {comparison}",
+        seconds(fixed)
+    )
 }
 
 fn has_confidence(row: &Row) -> bool {
@@ -60,9 +87,7 @@ fn has_confidence(row: &Row) -> bool {
 fn mistakes(replay: &Replay, row: &Row) -> String {
     let rate = |count| short(replay.per_hour(count));
     let judged = match row.trial.mistakes {
-        0 if has_confidence(row) => {
-            format!("none (under {} an hour, at 95 %)", rate(RULE_OF_THREE))
-        }
+        0 if has_confidence(row) => "none *".to_owned(),
         0 => "none".to_owned(),
         count => format!("{} ({} an hour)", grouped(count as usize), rate(count)),
     };
@@ -85,9 +110,20 @@ mod tests {
     #[test]
     fn only_rows_that_are_not_fitted_claim_confidence() {
         let replay = replay(300, 1_000, |_| Some(0));
-        assert_eq!(row(&replay, "fixed timeout")[3], "none (under 45.0 an hour, at 95 %)");
+        assert_eq!(row(&replay, "fixed timeout")[3], "none *");
+        assert!(format!("{:?}", table(&replay, &advice(&replay))).contains("* Under 45.0 an hour"));
         assert_eq!(row(&replay, "φ 5 (advised) †")[3], "none");
         assert_ne!(row(&replay, "φ 2")[1], row(&replay, "φ 3 †")[1]);
+    }
+
+    #[test]
+    fn the_table_reaches_the_advised_timeout_and_ends_with_the_best_fixed_one() {
+        let replay = replay(15_000, 10, |seq| (seq % 1_000 < 920).then_some(0));
+        let advice = advice(&replay);
+        let mut fixed = advice.rows.iter().filter(|row| row.kind == Kind::Fixed);
+        assert!(fixed.any(|row| row.trial.timeout >= advice.advised.trial.timeout));
+        let said = conclusion(&advice);
+        assert!(said.contains("810 ms is the shortest") && said.contains("waits longer"), "{said}");
     }
 
     #[test]

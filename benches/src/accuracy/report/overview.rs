@@ -4,6 +4,7 @@ use super::phrases::{DETECTION, detection};
 use super::text::Block;
 use crate::accuracy::answer::Answer;
 use crate::accuracy::baselines::tuned;
+use crate::accuracy::ours;
 use crate::accuracy::qos::geometric_mean;
 use crate::accuracy::registry::{KNOWN, shipped_name};
 use crate::accuracy::replay::Replay;
@@ -24,7 +25,10 @@ pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
         });
         rows.push([label.to_owned(), often, sometimes, rarely]);
         let middle = result(tuned.unwrap_or(shipped), BUDGETS[1]).filter(|one| one.knob.is_some());
-        timeouts.extend(middle.map(|one| (one.timeout, label)));
+        // The sentence below compares detectors, not two settings of one.
+        if shipped.spec.name != ours::RECOMMENDED.name {
+            timeouts.extend(middle.map(|one| (one.timeout, label)));
+        }
     }
     if rows.is_empty() {
         return Vec::new();

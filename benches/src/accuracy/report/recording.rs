@@ -2,6 +2,7 @@
 //! longest silences.
 
 use super::phrases::{DETECTION, PER_HOUR, detection, per_hour, time};
+use super::settings::longest_timeout;
 use super::text::Block;
 use crate::accuracy::answer::silences::{Place, Silence};
 use crate::accuracy::answer::{Answer, Trial};
@@ -53,7 +54,7 @@ pub(super) fn other_settings(replay: &Replay, answer: &Answer) -> Vec<Block> {
         .map(|one| cells(one.settings.threshold.to_string(), &one.trial));
     let limits = answer.bounded[..=row]
         .iter()
-        .map(|sweep| cells(time(sweep[column].settings.timeout_max), &sweep[column].trial))
+        .map(|sweep| cells(longest_timeout(&sweep[column].settings, time), &sweep[column].trial))
         .chain([cells("no bounds".into(), &answer.unbounded[column])]);
     vec![
         Block::Heading("With one setting changed".into()),

@@ -8,13 +8,23 @@ use crate::accuracy::answer::cluster::{ClusterAdvice, ClusterSettings};
 use crate::accuracy::answer::settings::Settings;
 
 pub(super) fn for_detector(settings: &Settings) -> [Block; 2] {
-    let code = [
-        format!("let config = phi_detector::Config::new({})", in_rust(settings.interval)),
-        format!("    .timeout_min({})", in_rust(settings.timeout_min())),
-        format!("    .timeout_max({});", in_rust(settings.timeout_max)),
-        format!("let threshold = {:?};", settings.threshold),
-    ];
-    [Block::Paragraph("For the detector:".into()), Block::Rust(code.join("\n"))]
+    let interval = in_rust(settings.interval);
+    let config = if settings.learns_limit() {
+        format!("recommended({interval})")
+    } else {
+        let [min, max] = [settings.timeout_min(), settings.timeout_max].map(in_rust);
+        format!("new({interval})\n    .timeout_min({min})\n    .timeout_max({max})")
+    };
+    let code = format!(
+        "let config = phi_detector::Config::{config};\nlet threshold = {:?};",
+        settings.threshold
+    );
+    [Block::Paragraph("For the detector:".into()), Block::Rust(code)]
+}
+
+/// The longest timeout, `written` as a time unless it is learnt.
+pub(super) fn longest_timeout(settings: &Settings, written: fn(Duration) -> String) -> String {
+    if settings.learns_limit() { "learnt".to_owned() } else { written(settings.timeout_max) }
 }
 
 pub(super) fn for_cluster(advice: &ClusterAdvice) -> Vec<Block> {

@@ -103,7 +103,9 @@ fn detector(label: &str, unit: &str, start: f64, shown: bool, trials: &[Trial]) 
 fn bounded(replay: &Replay, row: &[Replayed]) -> Value {
     let position = |replayed: &Replayed| {
         let mut position = trial(&replayed.trial);
-        position["timeoutMax"] = replayed.settings.timeout_max.as_secs_f64().into();
+        if !replayed.settings.learns_limit() {
+            position["timeoutMax"] = replayed.settings.timeout_max.as_secs_f64().into();
+        }
         position["text"] = blocks(&advice::settings(replay, replayed));
         position
     };

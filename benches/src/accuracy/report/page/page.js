@@ -67,7 +67,7 @@ function showSettings(trial, position) {
   const [threshold, limit] = [byId('threshold'), byId('limit')]
   threshold.value = position
   threshold.ariaValueText = threshold.nextElementSibling.textContent = short(trial.setting)
-  limit.ariaValueText = limit.nextElementSibling.textContent = time(trial.timeoutMax)
+  limit.ariaValueText = limit.nextElementSibling.textContent = trial.timeoutMax ? time(trial.timeoutMax) : 'learnt'
   const [row, column] = recording.advisedAt
   byId('reset').disabled = trial === recording.bounded[row][column]
   writeBlocks(byId('settings'), trial.text)
