@@ -15,6 +15,7 @@ const LOG_INTERVAL: Duration = Duration::from_secs(600);
 pub(super) struct JoinLog {
     silence: Failure,
     refusal: Failure,
+    other_cluster: Failure,
 }
 
 impl JoinLog {
@@ -41,7 +42,7 @@ impl JoinLog {
         };
         // Each node of another cluster is reported only once, so there is no repeat to wait for.
         let is_due = match reason {
-            Refusal::OtherCluster { .. } => self.refusal.take_turn(now),
+            Refusal::OtherCluster { .. } => self.other_cluster.take_turn(now),
             _ => self.refusal.record(now),
         };
         if is_due {

@@ -221,9 +221,9 @@ impl Content {
         match (self, earlier) {
             (Self::Text(new), Self::Text(old)) => new.is_like(old),
             (
-                Self::Opinion { node, suspects, .. },
-                Self::Opinion { node: of, suspects: how, .. },
-            ) => node == of && suspects == how,
+                Self::Opinion { by, node, suspects, .. },
+                Self::Opinion { by: before, node: of, suspects: how, .. },
+            ) => node == of && suspects == how && by.iter().all(|it| before.contains(it)),
             _ => false,
         }
     }

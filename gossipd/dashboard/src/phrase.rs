@@ -21,10 +21,14 @@ impl Phrase {
         &self.0
     }
 
-    /// Whether both have the same words and names, whatever their numbers.
+    /// Whether both have the same words and names, whatever their numbers. In a sentence without a
+    /// name the numbers count too, as they may be an address.
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         fn letters(text: &str) -> impl Iterator<Item = char> {
             text.chars().filter(|c| c.is_alphabetic())
+        }
+        if self.0.len() == 1 {
+            return self == other;
         }
         let mut pairs = self.0.iter().zip(&other.0).enumerate();
         self.0.len() == other.0.len()

@@ -95,19 +95,24 @@ pub(super) async fn about(
     }))
 }
 
+/// The voters' decisions and the newest changes of opinion go before other events.
 fn latest_events(entries: &[Arc<Entry>]) -> Vec<DescribedEvent> {
-    let is_important = |entry: &&Entry| {
-        matches!(
-            entry.record.line.report,
-            Report::Verdict { .. }
-                | Report::Suspected { .. }
-                | Report::Unsure { .. }
-                | Report::Trusted { .. }
-        )
-    };
-    let mut latest: Vec<&Entry> = entries.iter().map(Arc::as_ref).collect();
-    gossip_page::keep_newest(&mut latest, EVENTS_MAX, |_| 1, is_important);
-    latest.into_iter().map(described).collect()
+    let mut opinions = 0;
+    let mut latest = Vec::new();
+    for entry in entries.iter().rev() {
+        let is_important = match entry.record.line.report {
+            Report::Verdict { epoch: Some(_), .. } => true,
+            Report::Suspected { .. } | Report::Unsure { .. } | Report::Trusted { .. } => {
+                opinions += 1;
+                opinions <= EVENTS_MAX / 3
+            }
+            _ => false,
+        };
+        latest.push((entry, is_important));
+    }
+    latest.reverse();
+    gossip_page::keep_newest(&mut latest, EVENTS_MAX, |_| 1, |&(_, is_important)| is_important);
+    latest.into_iter().map(|(entry, _)| described(entry)).collect()
 }
 
 fn described(entry: &Entry) -> DescribedEvent {

@@ -11,10 +11,22 @@ fn read(head: &str, count: u64, row: impl Fn(u64) -> String) -> Recording {
 
 #[test]
 fn a_count_of_something_else_is_no_sequence_number() {
-    for name in ["slow_count", "req_count", "count"] {
+    for name in ["slow_count", "req_count", "req_errors", "count"] {
         let row = |at| format!("{},{},20.{}", 1_760_000_000 + at, at / 3, at % 7);
         let trace = read(&format!("timestamp,{name},rtt_ms\n"), 300, row).trace;
         assert_eq!((trace.rows.len(), trace.lost()), (300, 0), "{name}");
+    }
+}
+
+#[test]
+fn a_gap_in_numbered_probes_is_a_loss_whichever_worker_sends_them() {
+    for name in ["seq", "ping_no", "request_id"] {
+        let row = |at| {
+            let seq = if at < 150 { at } else { at + 20 };
+            format!("{},{seq},{},20.{}", 1_760_000_000 + seq, at % 3, at % 7)
+        };
+        let trace = read(&format!("timestamp,{name},worker_id,rtt_ms\n"), 300, row).trace;
+        assert_eq!((trace.rows.len(), trace.lost()), (320, 20), "{name}");
     }
 }
 

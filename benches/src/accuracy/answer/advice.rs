@@ -123,8 +123,10 @@ impl Advice {
             ways_out.retain(|way| way.trial.mistakes < advised.trial.mistakes);
         }
         let rows = measurement::rows(replay, &advised, &learning, draws);
-        let best_fixed =
-            silences::timeout_for(replay, replay.gaps(), advised.trial.mistakes as usize);
+        // A fixed timeout needs no warm-up, so both are judged on the whole recording.
+        let advised_row = rows.iter().find(|row| row.kind == measurement::Kind::Advised);
+        let mistakes = advised.trial.mistakes + advised_row.map_or(0, |row| row.early_mistakes);
+        let best_fixed = silences::timeout_for(replay, 0..replay.gaps().end, mistakes as usize);
         let cluster = ClusterAdvice::new(replay, question.budget, question.timeout_max);
         Self {
             budget,

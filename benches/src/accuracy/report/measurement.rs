@@ -48,7 +48,7 @@ pub(super) fn table(replay: &Replay, advice: &Advice) -> Vec<Block> {
     );
     if advice.rows.iter().any(has_confidence) {
         note += &format!(
-            " * Under {} an hour, with a confidence of 95 %, unless they come in bursts.",
+            " * Under {} an hour (95 % confidence), if not in bursts.",
             short(replay.per_hour(RULE_OF_THREE))
         );
     }
@@ -75,7 +75,8 @@ fn conclusion(advice: &Advice) -> String {
         "The advice waits about as long."
     };
     format!(
-        "In hindsight, {} is the shortest fixed timeout that is as accurate as the advice. {comparison}",
+        "In hindsight, {} is the shortest fixed timeout that is as accurate as the advice. \
+         {comparison}",
         seconds(fixed)
     )
 }

@@ -92,7 +92,7 @@ impl Task {
                 tracing::error!(%by, %highest, "gossip.storage_rewound");
             }
             Event::Refused { by, reason } => {
-                self.joins.handle_refusal(by, reason, self.clocks.boot())
+                self.joins.handle_refusal(by, reason, self.clocks.boot());
             }
             // All other events are only for the application.
             _ => {}

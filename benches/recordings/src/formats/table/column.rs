@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::cell::Cell;
-use super::names::{HOST, RECEIVED, RTT, RTT_CLEAR, SENT, SEQ, SEQ_CLEAR, is_filler, unit, words};
+use super::names::{COUNTED, HOST, RECEIVED, RTT, RTT_CLEAR, SENT, SEQ, is_filler, unit, words};
 use crate::error::Fault;
 use crate::number::{Style, Unit, is_number};
 use crate::readable::quoted;
@@ -106,13 +106,14 @@ impl Candidate<'_> {
         })
     }
 
-    /// Whether it numbers the probes. `slow_count` and `device_id` do not, whatever their values. A
-    /// bare `count` or `id` does if it keeps counting, and repeats itself only for several hosts.
+    /// Whether it numbers the probes. `slow_count` and `device_id` do not, whatever their values.
+    /// `count` or `ping_no` does if it keeps counting, and repeats itself only for several hosts.
     pub(crate) fn is_sequence_number(&self, has_hosts: bool) -> bool {
-        let is_clear = self.rank(&SEQ[..SEQ_CLEAR]).is_some() && self.rank(&["count"]).is_none();
+        let is_clear = self.words.iter().any(|word| word.starts_with("seq"));
+        let is_named = self.is_only(&[&SEQ[..], &COUNTED].concat());
         let repeats = self.cells.windows(2).filter(|pair| pair[0] == pair[1]).count();
         let keeps_counting = self.is_series() && (has_hosts || 10 * repeats < self.cells.len());
-        self.is_counter() && (is_clear || (self.is_only(&SEQ) && keeps_counting))
+        self.is_counter() && (is_clear || self.is_only(&["req"]) || (is_named && keeps_counting))
     }
 
     /// Whether it often counts in steps of one.

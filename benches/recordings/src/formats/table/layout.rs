@@ -162,7 +162,9 @@ impl Layout {
         let (kind, value) = values(all, header.is_some())?;
         let is_other = |one: &Candidate<'_>| one.column != value.column;
         let others = || all.iter().filter(|one| is_other(one));
-        let has_hosts = others().any(|one| one.rank(&HOST).is_some());
+        let has_hosts = others().any(|one| {
+            one.rank(&HOST).is_some() && one.cells.iter().any(|cell| *cell != one.cells[0])
+        });
         let seq = match kind {
             Kind::Arrivals => only_named(all, &SEQ).filter(|one| is_other(one)),
             _ => by_name(all, &SEQ, |one| is_other(one) && one.is_sequence_number(has_hosts))

@@ -211,7 +211,7 @@ impl Table {
             return;
         }
         for column in &mut self.unused {
-            column.read_reply(line, cells);
+            column.read_reply(line, record.seq, cells);
         }
         if unused.iter().any(|column| names_failure(column.cell(cells))) {
             notes.line(

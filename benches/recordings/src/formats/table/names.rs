@@ -68,6 +68,9 @@ pub(crate) const SEQ: [&str; 12] = [
 ];
 /// So many of the first of these count requests. The others may count rows.
 pub(crate) const SEQ_CLEAR: usize = 4;
+/// What a sequence number may be said to count, as in `ping_no` or `request_id`.
+pub(crate) const COUNTED: [&str; 7] =
+    ["request", "probe", "ping", "attempt", "msg", "message", "sample"];
 pub(crate) const HOST: [&str; 13] = [
     "host",
     "hostname",

@@ -131,13 +131,13 @@ fn of_times(
     unit.map(numbers).ok_or(fault.at(line))
 }
 
-/// Whether times are days from 1982 to 2064 as a spreadsheet counts them, at most seven minutes
-/// apart. As seconds, they would be less than 5 ms apart.
+/// Whether times are days from 1982 to 2064 as a spreadsheet counts them, less than 13 minutes
+/// apart. As seconds, they would be less than 9 ms apart.
 fn are_serial_dates(times: &[(u64, &str)], style: Style) -> bool {
     let day = |(_, cell): &(u64, &str)| Some(style.scaled(cell, Unit::S.ns())? as f64 / 1e9);
     let days: Vec<f64> = times.iter().filter_map(day).collect();
     let [first, .., last] = days[..] else { return false };
-    (30_000.0..60_000.0).contains(&first) && (last - first).abs() < 0.005 * days.len() as f64
+    (30_000.0..60_000.0).contains(&first) && (last - first).abs() < 0.009 * days.len() as f64
 }
 
 /// The unit in which these times are about `interval_ns` apart.

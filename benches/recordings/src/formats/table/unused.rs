@@ -21,6 +21,9 @@ pub(super) struct Unused {
     /// Whether its name ends in `id`, so that its numbers are names too.
     has_ids: bool,
     replies: usize,
+    /// How many replies had no higher sequence number than the one before.
+    unordered: usize,
+    last_seq: u64,
     /// How often each name occurs, and its first line.
     names: BTreeMap<String, (usize, u64)>,
     /// How often the name differed from the one before.
@@ -36,6 +39,8 @@ impl Unused {
             has_ids: words(&column.name).last().is_some_and(|word| word == "id"),
             column,
             replies: 0,
+            unordered: 0,
+            last_seq: 0,
             names: BTreeMap::new(),
             changes: 0,
             last_name: String::new(),
@@ -44,15 +49,19 @@ impl Unused {
         }
     }
 
-    pub(super) fn read_reply(&mut self, line: u64, cells: &[&str]) {
+    pub(super) fn read_reply(&mut self, line: u64, seq: u64, cells: &[&str]) {
         let cell = self.column.cell(cells);
         self.replies += 1;
+        self.unordered += usize::from(seq <= self.last_seq);
+        self.last_seq = seq;
         if is_failure(cell) {
             self.failures += 1;
             self.first_failure.get_or_insert_with(|| (line, quoted(cell)));
         }
         let is_name = cell.starts_with(char::is_alphabetic) || is_address(cell) || is_domain(cell);
-        if !is_name && !self.has_ids {
+        // Rows that one sequence numbers are one link, whichever worker has written them.
+        let is_id = self.has_ids && 10 * self.unordered > self.replies.max(10);
+        if !is_name && !is_id {
             return;
         }
         if cell != self.last_name {
