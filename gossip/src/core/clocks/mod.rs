@@ -34,7 +34,7 @@ use crate::core::failure_detection::heartbeats::peer_clock::{PeerClock, offset};
 use crate::core::membership::Membership;
 use crate::core::types::identity::NodeId;
 use crate::core::types::time::{Moment, Now};
-use crate::core::types::view::View;
+use crate::core::types::view::{Epoch, View};
 use crate::wire::{Age, Heartbeat, Time};
 
 /// How many intervals a neighbour's clock sample, or this node's cluster time, stays valid without
@@ -71,6 +71,8 @@ pub(crate) struct Clocks {
     /// The cluster time that a neighbour last relayed, for use when this node does not hear a
     /// majority of the voters.
     relayed: Option<RelayedTime>,
+    /// The voter configuration on whose clocks these two rest, by its first epoch.
+    electorate: Option<Epoch>,
     disagreement: Debounce,
     /// Whether a majority of the voters' clocks may be within the limit. Otherwise no single clock
     /// is reported as wrong.
@@ -93,6 +95,7 @@ impl Default for Clocks {
             alarm: OffsetAlarm::default(),
             clock: Clock::UNKNOWN,
             relayed: None,
+            electorate: None,
             disagreement: Debounce::default(),
             agree: true,
         }
@@ -171,10 +174,13 @@ impl Clocks {
         };
         peer.expire(sent_at, beat.interval.get());
         peer.record_heartbeat(beat.sent.get(), sent_at, drift);
-        if let Some(time) = time {
+        let Some(survey) = &beat.survey else { return };
+        // A neighbour with another view may relay the clocks of other voters.
+        if let Some((time, contact)) = time.zip(survey.contact)
+            && Some(contact.electorate) == self.electorate
+        {
             self.adopt_relayed_time(cx, sent_at, time, beat.interval.get());
         }
-        let Some(survey) = &beat.survey else { return };
         let wall = survey.wall.map(Duration::from_micros);
         let step = peer.record_wall(wall, sent_at, drift, self.local.wall_drift.rate_max());
         if let Some(by) = step
@@ -241,8 +247,8 @@ impl Clocks {
     }
 
     /// The cluster time to relay to a neighbour that does not hear the voters.
-    pub(crate) fn time_to_relay(&self, cx: &Context) -> Option<Time> {
-        if !self.local.is_steady() {
+    pub(crate) fn time_to_relay(&self, cx: &Context, view: Option<&View>) -> Option<Time> {
+        if !self.local.is_steady() || self.electorate != electorate(view) {
             return None;
         }
         let used_for = offset::micros(RELAYED_USE_INTERVALS * cx.config.interval);
@@ -304,6 +310,7 @@ impl Clocks {
             }
         }
         if let Some(relayed) = self.relayed
+            && self.electorate == electorate(view)
             && now - relayed.as_of <= offset::micros(RELAY_TTL_INTERVALS * cx.config.interval)
         {
             let ahead = relayed.ahead.widened(offset::max_drift(drift, now - relayed.at));
@@ -325,6 +332,10 @@ impl Clocks {
         self.local.tick(cx.now.into(), drift);
         if let Some(ppm) = self.local.wall_drift.poll_report(offset::micros(cx.now.boot), drift) {
             cx.events.push(Event::ClockDrifts { ppm });
+        }
+        if self.electorate != electorate(view) {
+            self.electorate = electorate(view);
+            self.relayed = None;
         }
         self.clock = self.clock_for(RELAYED_USE_INTERVALS, cx, detection, view);
         if !surveys {
@@ -401,6 +412,10 @@ impl Clocks {
         }
         clocks
     }
+}
+
+fn electorate(view: Option<&View>) -> Option<Epoch> {
+    view.map(|view| view.electorate.since)
 }
 
 /// The other voters, `None` for each that is not a peer. They are matched by storage id, so that no

@@ -110,7 +110,7 @@ impl Node {
         }
         if surveys
             && !mesh
-            && let Some(time) = self.clocks.time_to_relay(&self.cx)
+            && let Some(time) = self.clocks.time_to_relay(&self.cx, self.voting.view())
         {
             // Updates have priority. If the time does not fit, the next survey carries it.
             encoder.push(&Item::More(More::Time(time)));

@@ -5,7 +5,6 @@
 //! delays and pauses. If all bounds contain the true value, the bounds of any two nodes overlap.
 
 use gossip::core::{Node, Now};
-use gossip::lease::Epoch;
 use gossip::{Event, NodeId};
 
 use super::check::Check;
@@ -20,8 +19,6 @@ pub struct ClockBounds {
     /// How many intervals pass between two checks of the same host. With 0, every step is checked.
     apart: Nanos,
     due: Vec<Nanos>,
-    /// The newest voter configuration on any node, and when it first appeared.
-    electorate: Option<(Epoch, Nanos)>,
     /// How many bounds contained the true value: on neighbours' clocks, and on cluster time.
     pub neighbours: u64,
     pub times: u64,
@@ -76,27 +73,19 @@ impl ClockBounds {
 
     /// The true cluster time, which is the median of the voters' wall clocks, if this node's bounds
     /// must contain it now.
-    fn truth(&mut self, world: &World, index: usize, node: &Node) -> Option<Nanos> {
+    fn truth(world: &World, index: usize, node: &Node) -> Option<Nanos> {
         let view = node.quorum().view()?;
-        let since = view.electorate.since;
-        if self.electorate.is_none_or(|(newest, _)| newest < since) {
-            self.electorate = Some((since, world.now));
-        }
         let mesh = world.hosts.len() <= world.full_mesh_max;
         let reported_at = world
             .now
             .saturating_sub(if mesh { Self::HEARD } else { Self::TOLD } * world.interval());
-        // Other nodes may have sent the median of another voter configuration.
-        let one = self
-            .electorate
-            .is_some_and(|(newest, at)| newest == since && (mesh || at < reported_at));
         let own = &world.hosts[index];
         let known = |voter: &&Host| {
             !was_slewed_since(world, [own, voter], reported_at)
                 && (std::ptr::eq(*voter, own) || !was_set_since(voter, reported_at))
         };
         let voters = view.electorate.voters.iter().filter_map(|(_, name)| world.host_called(name));
-        if !one || !voters.clone().all(|voter| known(&voter)) {
+        if !voters.clone().all(|voter| known(&voter)) {
             return None;
         }
         let mut clocks: Vec<Nanos> = voters.map(|voter| voter.wall(world.now)).collect();
@@ -106,7 +95,7 @@ impl ClockBounds {
 
     fn time(&mut self, world: &World, index: usize, node: &Node, now: Now) -> Result<(), String> {
         let Some(time) = node.clock().now(now) else { return Ok(()) };
-        let Some(truth) = self.truth(world, index, node) else { return Ok(()) };
+        let Some(truth) = Self::truth(world, index, node) else { return Ok(()) };
         let (earliest, latest) =
             (time.earliest.as_nanos() as Nanos, time.latest.as_nanos() as Nanos);
         if truth < earliest || latest < truth {
@@ -130,7 +119,8 @@ impl ClockBounds {
     ) -> Result<(), String> {
         let Some(host) = world.host_called(id) else { return Ok(()) };
         let recently = world.now.saturating_sub(Self::TOLD * world.interval());
-        let Some(truth) = self.truth(world, index, node).filter(|_| !was_set_since(host, recently))
+        let Some(truth) =
+            Self::truth(world, index, node).filter(|_| !was_set_since(host, recently))
         else {
             return Ok(());
         };
