@@ -25,6 +25,8 @@ pub(crate) struct Seeds {
     pub(crate) dead: DeadAddrs,
     /// The latest addresses that were contacted to reach a specific member, oldest first.
     expected: VecDeque<(SocketAddr, Key)>,
+    /// The last node whose request this one has ignored, because it was waiting for its own seeds.
+    deferred: Option<SocketAddr>,
     unmet: UnmetSeeds,
     departed: DepartedSeeds,
     /// When this incarnation started, and when its youth last caused a lookup of the seeds' names.
@@ -73,6 +75,11 @@ impl Seeds {
         self.departed.remove(addr);
     }
 
+    /// Notes a member of some cluster, to which this node turns if its own seeds stay silent.
+    pub(crate) fn defer(&mut self, addr: SocketAddr) {
+        self.deferred = Some(addr);
+    }
+
     /// Notes that the member at `addr` has left.
     pub(crate) fn note_leave(&mut self, cx: &mut Context, addr: SocketAddr) {
         if let Some(&seed) = self.addrs.iter().find(|&&seed| is_same_addr(seed, addr)) {
@@ -103,6 +110,11 @@ impl Seeds {
         let now = cx.now.boot;
         if now < self.started + YOUTH && now >= self.looked_up + YOUNG_LOOKUP_GAP {
             (self.outdated, self.looked_up) = (true, now);
+        }
+        if let Some(addr) = self.deferred.take_if(|_| !membership.awaits_seeds(cx))
+            && membership.members.len() == 1
+        {
+            membership.request_join(cx, addr);
         }
         self.unmet.tick(cx, membership, detection);
         self.departed.tick(cx, membership, &self.addrs);

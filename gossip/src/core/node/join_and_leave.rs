@@ -32,8 +32,13 @@ impl Node {
         // A sender that can state its cluster id must do so to this incarnation. Otherwise the
         // request may be a dead node's replay.
         let is_fresh = frame.reads < Minor::MORE || (cluster.is_some() && self.is_addressee(frame));
-        if is_fresh && !self.is_for_this_node(from, record, items) {
-            return;
+        if is_fresh && let Some(caller) = self.unknown_caller(from, record, items) {
+            if caller.addressee.is_some_and(|key| key != self.cx.key) {
+                return;
+            }
+            if caller.joined && self.membership.awaits_seeds(&self.cx) {
+                return self.seeds.defer(from);
+            }
         }
         let liveness = self.name_liveness(from, record);
         if liveness == Liveness::Unknown {
@@ -78,18 +83,15 @@ impl Node {
         }
     }
 
-    /// Whether a join request is for this node, and not for an earlier owner of its address in
-    /// another cluster of the same name.
-    fn is_for_this_node(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> bool {
+    /// What the sender of a join request says of itself, unless it is a seed or a member. It may be
+    /// looking for an earlier owner of this node's address, in another cluster of the same name.
+    fn unknown_caller(&self, from: SocketAddr, sender: &Record, items: &[Item]) -> Option<Caller> {
         if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
-            return true;
+            return None;
         }
         // Earlier releases do not say whether they have joined, but a cluster id implies it.
         let has_cluster_id = cluster_id_item(items).is_some_and(|item| item.genesis.is_some());
-        let Caller { joined, addressee } =
-            caller(items).unwrap_or(Caller { joined: has_cluster_id, addressee: None });
-        addressee.is_none_or(|key| key == self.cx.key)
-            && !(joined && self.membership.awaits_seeds(&self.cx))
+        Some(caller(items).unwrap_or(Caller { joined: has_cluster_id, addressee: None }))
     }
 
     /// Whether another process runs under the name in `claim`. Trust is no proof: a process can
@@ -304,10 +306,10 @@ impl Node {
         if let Refusal::OtherCluster { genesis: cluster_id } = reason {
             return self.report_foreign(by, frame.from, cluster_id);
         }
-        if reason == Refusal::NameConflict
-            && self.seeds.expected_at(by).is_some()
-            && self.is_stranger(frame.from)
-        {
+        // Without voters nobody is evicted, so a higher incarnation is that of a namesake too.
+        let has_namesake = reason == Refusal::NameConflict
+            || (matches!(reason, Refusal::Incarnation { .. }) && !self.membership.has_cluster_id());
+        if has_namesake && self.seeds.expected_at(by).is_some() && self.is_stranger(frame.from) {
             // A lost member's address may have gone to another cluster, in which this node's name
             // is used too.
             return;

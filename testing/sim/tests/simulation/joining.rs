@@ -70,7 +70,7 @@ fn a_node_at_the_address_of_another_clusters_member_joins_its_own_seeds() {
 /// first one's crashed n3.
 #[test]
 fn clusters_with_the_same_member_names_do_not_disturb_each_other() {
-    for (seed, pause_ms) in (0..6).zip([0, 300, 3_000].into_iter().cycle()) {
+    for (seed, pause_ms) in seed_range(0, 40).zip([0, 300, 3_000].into_iter().cycle()) {
         let config = Config::builder("sim").build().expect("valid");
         let mut world = World::new(config.clone(), 9, seed);
         (0..5).for_each(|host| start(&mut world, host, &config, &[0, 1, 2]));
@@ -105,14 +105,16 @@ fn clusters_with_the_same_member_names_do_not_disturb_each_other() {
 /// The seed has lost its state, and its own seeds are gone for good.
 #[test]
 fn a_seed_whose_own_seeds_are_silent_is_taken_in_after_a_while() {
-    let mut world = World::new(config(100).build().expect("valid"), 6, 1);
-    world.start_all();
-    world.run_for(Duration::from_secs(5));
-    (0..3).for_each(|host| world.crash(host));
-    world.start(0, 2);
-    world.drain(0);
-    world.run_for(Duration::from_secs(10));
-    assert_eq!(pools_are_exact(&world), Ok(()));
+    for seed in seed_range(0, 40) {
+        let mut world = World::new(config(100).build().expect("valid"), 6, seed);
+        world.start_all();
+        world.run_for(Duration::from_secs(5));
+        (0..3).for_each(|host| world.crash(host));
+        world.start(0, 2);
+        world.drain(0);
+        world.run_for(Duration::from_secs(10));
+        assert_eq!(pools_are_exact(&world), Ok(()), "seed {seed}");
+    }
 }
 
 #[test]
