@@ -13,6 +13,8 @@ pub enum Mutant {
     ForgetsReportedVerdicts,
     /// The bounds on a wall clock do not allow for its drift.
     IgnoresWallDrift,
+    /// No answer outweighs an accusation or a suspension.
+    IgnoresAnswers,
 }
 
 thread_local! {

@@ -58,7 +58,7 @@ fn play_lasting_fault(_: Run<'_>, _: u64) -> Result<(), String> {
 }
 
 /// The last lines of a log. If `SIM_LOG` names a file, the whole log is written there.
-fn end_of(log: &str) -> String {
+pub fn end_of(log: &str) -> String {
     if let Ok(file) = std::env::var("SIM_LOG") {
         std::fs::write(&file, log).unwrap_or_else(|why| eprintln!("cannot write {file}: {why}"));
     }

@@ -8,11 +8,14 @@ use crate::fingerprint::Fingerprint;
 use crate::invariants::Check as _;
 use crate::invariants::Checks;
 use crate::invariants::liveness::settled;
-use crate::invariants::membership::{converged, suspicions_are_withdrawn};
+use crate::invariants::membership::{converged, misses_end_of_flapping, suspicions_are_withdrawn};
 use crate::invariants::pools::pools_are_exact;
 use crate::invariants::state::state_has_converged;
 use crate::verdicts::AnnouncedVerdicts;
 use crate::world::{Next, Step, World, scenario_config};
+
+/// An update reaches all nodes of a healthy cluster within this time.
+const SPREAD_INTERVALS: u32 = 20;
 
 /// A violation, when it happened, and the log if one was kept.
 #[derive(Debug)]
@@ -128,6 +131,9 @@ impl<'a> Run<'a> {
     /// Runs the next step without checking it. Returns the hosts that it touched, with their
     /// events, or `None` if nothing was left before the end.
     pub fn advance(&mut self) -> Option<Vec<(usize, Vec<Event>)>> {
+        if !self.world.observers.command_events.is_empty() {
+            return Some(std::mem::take(&mut self.world.observers.command_events));
+        }
         Some(match self.world.step(self.end)? {
             Step::Nothing => Vec::new(),
             Step::Host(host, events) => vec![(host, events)],
@@ -165,6 +171,12 @@ impl<'a> Run<'a> {
         if let Some(until) = self.last_backoff_end() {
             self.end = self.end.max(until + self.scenario.end.saturating_sub(self.scenario.calm));
             while self.step()? {}
+        }
+        // The end of flapping is an update like any other, and takes time to spread.
+        for _ in 0..SPREAD_INTERVALS {
+            if misses_end_of_flapping(&self.world) {
+                self.run_for(self.world.interval())?;
+            }
         }
         self.check_counters()
             .and_then(|()| self.check_recovered())

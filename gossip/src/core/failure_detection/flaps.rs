@@ -5,6 +5,7 @@
 //! were built. Its neighbours stand for all members. The constants are for an interval of 100 ms or
 //! less, and grow with a longer one.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::time::Duration;
 
@@ -13,6 +14,7 @@ use crate::core::failure_detection::heartbeats::UNACKNOWLEDGED_INTERVALS;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::probing::{OUTAGE_NONCE, Permit, Prober};
+use crate::core::failure_detection::reachability::MEMBERS_MAX;
 use crate::core::types::exclusion::Flapping;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Status;
@@ -20,6 +22,7 @@ use crate::core::types::record::Status;
 /// The interval up to which the times below are fixed.
 const INTERVAL_MIN: Duration = Duration::from_millis(100);
 /// A neighbour is lost after this long without a heartbeat, which the reduced rate cannot explain.
+/// This time shrinks with a short interval, as it must end before the neighbour is unreachable.
 const LOST_INTERVALS: u32 = 5;
 /// An outage counts if it has provably lasted this long. It is about the detection time plus the
 /// default hold time, so a shorter one moves no key.
@@ -56,6 +59,12 @@ struct Outage {
     /// How many neighbours stand for a majority of the members.
     majority: usize,
     lost: Vec<Lost>,
+    /// The other members that have answered meanwhile, and how many make a majority with this node.
+    /// On rings, a rack can hold most neighbours of a node outside it.
+    reached: BTreeSet<Key>,
+    reached_needed: usize,
+    /// Whether so many had answered while the neighbours were still lost. The outage is theirs then.
+    is_with_majority: bool,
     /// What this node says if the outage counts. `None` for a first one.
     entry: Option<Flapping>,
 }
@@ -84,6 +93,7 @@ impl Outage {
 
     fn counts(&self, cx: &Context) -> bool {
         self.proven.end >= self.proven.start + intervals(cx, OUTAGE_INTERVALS)
+            && !self.is_with_majority
             && self.holds_for_most(|it| !it.has_failed)
     }
 
@@ -110,7 +120,13 @@ impl Flaps {
         let Some(outage) = self.latest.as_mut().filter(|it| it.ended.is_none()) else {
             return false;
         };
-        outage.lost.iter_mut().for_each(|lost| lost.is_back |= lost.key == key);
+        match outage.lost.iter_mut().find(|lost| lost.key == key) {
+            Some(lost) => lost.is_back = true,
+            None if outage.reached.len() < outage.reached_needed => {
+                outage.reached.insert(key);
+            }
+            None => {}
+        }
         if !outage.holds_for_most(|lost| !lost.is_back && !lost.has_failed) {
             outage.ended = Some(now);
             self.ignores_before = now;
@@ -138,6 +154,7 @@ impl Flaps {
         let repeats = known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into());
         if let Some(outage) = self.latest.as_ref().filter(|outage| outage.is_recent(cx))
             && outage.ended.is_some_and(|at| repeats || cx.now.boot <= at + cx.config.interval)
+            && !outage.is_with_majority
             && !known.detection.local_health.is_starved()
         {
             for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
@@ -164,6 +181,8 @@ impl Flaps {
         }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
             outage.extend(cx, known);
+            outage.is_with_majority |=
+                outage.reached.len() >= outage.reached_needed && !outage.is_pause;
             // The lost neighbours may be gone for good.
             outage.ended =
                 (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
@@ -191,7 +210,7 @@ impl Flaps {
         // After one more interval, all that were lost together have been silent for long enough.
         // The loss of a single witness does not count, but that one has to be told.
         if lost().count() < needed.min(witnesses().count())
-            || now < began + intervals(cx, LOST_INTERVALS + 1)
+            || now < began + (LOST_INTERVALS + 1) * cx.config.interval
         {
             return;
         }
@@ -201,8 +220,24 @@ impl Flaps {
         let (proven, lost) = (missed_at..missed_at, lost().collect());
         self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
         let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
-        let outage = Outage { began, ended: None, proven, is_pause, majority, lost, entry };
+        let outage = Outage {
+            began,
+            ended: None,
+            proven,
+            is_pause,
+            majority,
+            lost,
+            reached: BTreeSet::new(),
+            reached_needed: (known.members().len().min(MEMBERS_MAX) / 2).max(1),
+            is_with_majority: false,
+            entry,
+        };
         self.latest.insert(outage).extend(cx, known);
+    }
+
+    /// Whether an outage lasts of which the network is the cause.
+    pub(crate) fn is_in_network_outage(&self) -> bool {
+        self.latest.as_ref().is_some_and(|outage| outage.ended.is_none() && !outage.is_pause)
     }
 
     pub(crate) fn is_in_outage(&self) -> bool {
@@ -238,21 +273,27 @@ impl Lost {
     /// node.
     fn of(cx: &Context, known: Knowledge<'_>, peer: &Peer, earliest: Duration) -> Option<Self> {
         // The peer may have another profile.
-        let (now, interval) = (cx.now.boot, intervals(cx, 1).max(peer.silence.detector.interval()));
+        let (now, interval) =
+            (cx.now.boot, cx.config.interval.max(peer.silence.detector.interval()));
         let earliest = earliest.max(peer.silence.added_at());
         let heard = peer.silence.last_contact().max(earliest);
-        let was_silent = now >= heard + LOST_INTERVALS * interval;
-        let (since, missed_at) = if was_silent {
-            let due = peer.silence.skip_end() + interval;
-            peer.silence.paused_until().is_none().then_some((heard, due))?
-        } else {
+        let is_silent = now >= heard + LOST_INTERVALS * interval;
+        let unacknowledged = || {
             let acknowledged =
                 peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?.max(earliest);
-            if now < acknowledged + UNACKNOWLEDGED_INTERVALS * interval {
-                return None;
-            }
+            let is_lost = is_silent || now >= acknowledged + UNACKNOWLEDGED_INTERVALS * interval;
             let sent = known.detection.first_unanswered(peer, cx.config.interval)?;
-            (acknowledged, sent + peer.acks.rtt()? + interval)
+            is_lost.then_some((acknowledged, sent + peer.acks.rtt()? + interval))
+        };
+        let (was_silent, since, missed_at) = match unacknowledged() {
+            // A peer that does not hear this node stops sending after a while. It was lost before.
+            Some((since, missed_at)) if !is_silent || heard >= missed_at.max(since) + interval => {
+                (false, since, missed_at)
+            }
+            _ if is_silent && peer.silence.paused_until().is_none() => {
+                (true, heard, peer.silence.skip_end() + interval)
+            }
+            _ => return None,
         };
         Some(Self {
             key: peer.key,

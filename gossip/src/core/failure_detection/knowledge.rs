@@ -73,6 +73,11 @@ impl<'a> Knowledge<'a> {
         view.suspension(&slot.record.identity.id, slot.incarnation()).is_some()
     }
 
+    pub(crate) fn suspended(self) -> impl Iterator<Item = Key> {
+        let names = self.view.into_iter().flat_map(|view| view.suspended.keys());
+        names.map(|id| id.key()).filter(move |&key| self.is_suspended(key))
+    }
+
     /// Whether an observer's opinions may be current: neither this node nor two others doubt the
     /// observer.
     pub(crate) fn is_credible(self, observer: Key) -> bool {

@@ -18,11 +18,13 @@ pub(crate) struct Slot {
     /// How many observers suspect it or are unsure of it, for instance because they have never
     /// heard from it.
     pub(crate) doubted_by: u16,
+    /// How many suspicions of it have arrived so far, withdrawn ones included. It wraps around.
+    pub(crate) accusations: u16,
 }
 
 impl Slot {
     pub(super) fn new(record: Arc<Record>) -> Self {
-        Self { record, opinions: None, suspected_by: 0, doubted_by: 0 }
+        Self { record, opinions: None, suspected_by: 0, doubted_by: 0, accusations: 0 }
     }
 
     pub(crate) fn incarnation(&self) -> Incarnation {

@@ -30,8 +30,7 @@ impl Node {
             return BTreeMap::new();
         }
         let filter = Filter::default();
-        let members =
-            Vec::from_iter(self.members_before_exclusion().filter(|it| filter.admits(it)));
+        let members = Vec::from_iter(self.members_for_pools().filter(|it| filter.admits(it)));
         let records = || members.iter().map(|member| &member.record);
         let exclusion = exclusion_test(&Vec::from_iter(records().map(|it| &it.metadata)), hold);
         records()
@@ -81,7 +80,11 @@ impl Node {
         // caused the eviction may show only just after it.
         let ended = self.lifecycle.rejoin.ended_at();
         if ended.is_none_or(|at| self.cx.now.boot < at + 3 * self.cx.config.interval) {
+            let was_in_outage = self.flaps.is_in_outage();
             self.flaps.judge(&self.cx, known);
+            if !was_in_outage && self.flaps.is_in_network_outage() {
+                self.reachability.accusations.ask_all();
+            }
         }
         self.publish_flapping();
     }

@@ -109,9 +109,6 @@ impl Node {
             voting.send_held_views(&mut env);
         }
         self.apply_reports();
-        let is_active = self.mass_failure.is_active();
-        let (tracker, mut env) = self.reachability_and_surroundings();
-        tracker.verify_reports(&mut env, is_active);
     }
 
     pub(super) fn forward_reports(&mut self) {

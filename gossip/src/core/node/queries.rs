@@ -103,11 +103,19 @@ impl Node {
     }
 
     /// Like [`members`](Self::members), but none is suspected for being partially connected. Each
-    /// pool decides that for itself.
-    pub(crate) fn members_before_exclusion(&self) -> impl Iterator<Item = Member> {
+    /// pool decides that for itself. Nor does a suspension count that the member has outweighed.
+    pub(crate) fn members_for_pools(&self) -> impl Iterator<Item = Member> {
         let objections = self.objections();
         let members = self.membership.members.iter_listed();
-        members.map(move |(key, slot)| self.member_before_exclusion(key, slot, &objections))
+        members.map(move |(key, slot)| {
+            let mut member = self.member_before_exclusion(key, slot, &objections);
+            if matches!(member.verdict, Verdict::Suspended { .. })
+                && self.reachability.accusations.outweighs_suspension(self.knowledge(), key)
+            {
+                member.verdict = Verdict::Undecided;
+            }
+            member
+        })
     }
 
     fn member_of(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
@@ -139,9 +147,8 @@ impl Node {
     }
 
     fn objections(&self) -> Objections {
-        let known = self.knowledge();
         Objections {
-            accusers: known.members().suspicion_counts(|observer| known.is_credible(observer)),
+            accusers: self.reachability.accusations.counts(self.knowledge()),
             ..Objections::default()
         }
     }

@@ -34,7 +34,7 @@ impl Node {
         failed.extend(ReachabilityTracker::ended(env.cx, env.known));
         let has_failed = self.give_up_on(failed);
         let has_unrefuted =
-            self.give_up_on(ReachabilityTracker::unrefuted(&self.cx, self.knowledge()));
+            self.give_up_on(self.reachability.unrefuted(&self.cx, self.knowledge()));
         // The neighbours are chosen once for all of them, since hundreds may fail together.
         if has_failed || has_unrefuted {
             self.update_neighbours();

@@ -70,7 +70,7 @@ impl Tracker {
     /// has changed, if only in a member that it keeps out.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
         let ended = node.ended_members();
-        let members = node.members_before_exclusion().map(|member| {
+        let members = node.members_for_pools().map(|member| {
             // A member that takes work has not ended, which saves hashing its name.
             let has_ended =
                 !member.takes_work() && ended.contains(&member.record.identity.id.key());

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use gossip::core::Node;
 use gossip::{Event, Incarnation, NodeId};
 
 use super::check::Check;
@@ -11,8 +10,9 @@ use crate::world::World;
 
 /// A node never lists a crashed member that was forgotten well before the node started.
 ///
-/// Across a bad network, and in the overload that can follow it, some nodes may not have noticed the
-/// crash yet. So only members count that were forgotten after both.
+/// Across a bad network, some nodes may not have noticed the crash yet, so only members count that
+/// were forgotten after it. An overloaded node is slow to notice too. For a member that such a node
+/// still passes on, the time counts from when it stops.
 #[derive(Debug, Clone, Default)]
 pub struct ForgottenStayOut {
     /// When each crashed incarnation was first forgotten.
@@ -26,10 +26,16 @@ impl ForgottenStayOut {
 
 impl Check for ForgottenStayOut {
     fn after(&mut self, world: &World, host: usize, events: &[Event]) -> Result<(), String> {
-        let is_overloaded = world.hosts[host].node.as_ref().is_some_and(Node::is_overloaded);
-        if !world.network.rules.is_empty() || is_overloaded {
+        if !world.network.rules.is_empty() {
             self.forgotten.clear();
             return Ok(());
+        }
+        if let Some(node) = world.hosts[host].node.as_ref().filter(|node| node.is_overloaded()) {
+            for ((id, _), at) in &mut self.forgotten {
+                if node.reachable_members().any(|member| member.record.identity.id == *id) {
+                    *at = world.now;
+                }
+            }
         }
         for event in events {
             match event {

@@ -193,7 +193,17 @@ pub fn converged(world: &World) -> Result<(), String> {
     (0..world.hosts.len()).try_for_each(|host| converged_at(world, host))
 }
 
-/// The same for one host's knowledge.
+/// Whether some node lists a running member as flapping that no longer says so.
+pub fn misses_end_of_flapping(world: &World) -> bool {
+    let nodes = || world.hosts.iter().filter(|host| host.is_up()).flat_map(|host| &host.node);
+    let flaps = |metadata: &gossip::Metadata| metadata.value("gossip.flapping").is_some();
+    nodes().filter(|node| !flaps(&node.record().metadata)).any(|node| {
+        let mut copies = nodes().filter_map(|other| other.member(&node.identity().id));
+        copies.any(|copy| flaps(&copy.record.metadata))
+    })
+}
+
+/// [`converged`] for one host's knowledge.
 pub fn converged_at(world: &World, host: usize) -> Result<(), String> {
     match &world.hosts[host].node {
         Some(node) if world.hosts[host].is_up() => {

@@ -72,13 +72,18 @@ impl Pool {
         Some(format!("the pool of n{} has gained {}", self.host, seen(world, self.host, host)))
     }
 
-    /// The hosts that pass the filter, and that this pool's node has no verdict against.
+    /// The hosts that pass the filter, and that this pool's node has no verdict against. A
+    /// suspension is one only while the voters can lift it.
     fn candidates<'a>(&self, world: &'a World) -> impl Iterator<Item = (usize, &'a Node)> {
         let own = world.hosts[self.host].node.as_ref();
         active(world).filter(move |(_, node)| {
             let verdict = own.map(|own| own.verdict(&node.identity().id));
             self.filter.matches(&node.record().metadata)
-                && matches!(verdict, Some(Verdict::Alive | Verdict::Undecided))
+                && match verdict {
+                    Some(Verdict::Alive | Verdict::Undecided) => true,
+                    Some(Verdict::Suspended { .. }) => !world.can_decide(),
+                    _ => false,
+                }
         })
     }
 }
@@ -118,27 +123,28 @@ impl PoolRules {
         self.pools.iter_mut().for_each(|pool| pool.forbidden.clear());
     }
 
-    /// Names a member that a pool has gained or lost since `before`.
-    pub fn differs_from(&self, world: &World, before: &Self) -> Option<String> {
-        self.has_shrunk(world, before).or(before.has_shrunk(world, self))
+    /// Names a member that a pool has gained or lost since `before`, other than the `exempt` ones.
+    pub fn differs_from(&self, world: &World, before: &Self, exempt: &[NodeId]) -> Option<String> {
+        self.has_shrunk(world, before, exempt).or(before.has_shrunk(world, self, exempt))
     }
 
-    /// Names a member that a pool has lost since `before`.
-    pub fn has_shrunk(&self, world: &World, before: &Self) -> Option<String> {
+    /// The same for a member that a pool has lost.
+    pub fn has_shrunk(&self, world: &World, before: &Self, exempt: &[NodeId]) -> Option<String> {
         let mut pairs =
             self.pools.iter().zip(&before.pools).filter(|(pool, _)| pool.is_judged(world));
         pairs.find_map(|(pool, before)| {
-            let id = before.keeper.names().difference(pool.keeper.names()).next()?;
+            let mut lost = before.keeper.names().difference(pool.keeper.names());
+            let id = lost.find(|id| !exempt.contains(id))?;
             let member = seen(world, pool.host, id.as_str()[1..].parse().ok()?);
             Some(format!("the pool of n{} has changed in {member}", pool.host))
         })
     }
 
-    /// Names a node that says that it is flapping.
-    pub fn flapping(&self, world: &World) -> Option<String> {
-        let (host, _) = active(world)
-            .find(|(_, node)| node.record().metadata.value(Metadata::FLAPPING).is_some())?;
-        Some(format!("n{host} says that it is flapping"))
+    /// The nodes that say that they are flapping.
+    pub fn flapping(&self, world: &World) -> Vec<NodeId> {
+        let records = active(world).map(|(_, node)| node.record());
+        let flapping = records.filter(|it| it.metadata.value(Metadata::FLAPPING).is_some());
+        flapping.map(|record| record.identity.id.clone()).collect()
     }
 
     /// Whether a host has links to most voters, if there are any.
@@ -258,7 +264,9 @@ impl PoolRules {
             for member in node.members() {
                 let id = &member.record.identity.id;
                 let should_be_in = pool.filter.admits(&member) && !exclusions.contains_key(id);
-                if should_be_in != names.contains(id) {
+                // A suspension is a reason, but need not keep a member out.
+                let is_suspended = matches!(member.verdict, Verdict::Suspended { .. });
+                if should_be_in != names.contains(id) && !is_suspended {
                     return Some(format!(
                         "the pool of n{} contradicts what it says of {id}",
                         pool.host
@@ -310,6 +318,16 @@ impl PoolRules {
             }
         }
         None
+    }
+
+    /// Names one of the `hosts` that the default pool of another lacks, for whatever reason.
+    pub fn drops(&self, world: &World, hosts: &[usize]) -> Option<String> {
+        let pools = self.pools.iter().filter(|pool| pool.filter == Filter::default());
+        pools.filter(|pool| hosts.contains(&pool.host)).find_map(|pool| {
+            let names = pool.keeper.names();
+            let &host = hosts.iter().find(|&&host| !names.contains(&world.hosts[host].id))?;
+            Some(format!("the pool of n{} lacks {}", pool.host, seen(world, pool.host, host)))
+        })
     }
 
     /// The first of the `observers` whose default pool has the member.

@@ -2,21 +2,23 @@
 //! running, ready members.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
-use gossip::pool::Filter;
+use gossip::NodeId;
+use gossip::pool::{Filter, Tracker};
 use gossip::wire::Minor;
-use gossip::{NodeId, Verdict};
 
 use crate::host::Host;
 use crate::world::World;
 
-/// The names in a node's pool. Empty if the host runs no node.
+/// The names in a new pool of a node, whose hold time is too long to keep flapping members out.
+/// Empty if the host runs no node.
 pub fn pool(host: &Host) -> BTreeSet<NodeId> {
-    let (members, filter) = (host.node.iter().flat_map(|node| node.members()), Filter::default());
-    members
-        .filter(|member| filter.admits(member))
-        .map(|member| member.record.identity.id.clone())
-        .collect()
+    let mut tracker = Tracker::new(host.id.clone(), Filter::default(), Duration::MAX);
+    if let Some(node) = &host.node {
+        tracker.update_from(Duration::ZERO, node);
+    }
+    tracker.snapshot().iter().map(|peer| peer.id().clone()).collect()
 }
 
 /// Checks the pools of all running nodes, except those of releases that do not promise L5.
@@ -30,16 +32,11 @@ pub fn pools_are_exact(world: &World) -> Result<(), String> {
     };
     let ready = running().filter(|(_, node)| node.record().metadata.is_ready());
     let expected: BTreeSet<NodeId> = ready.map(|(host, _)| host.id.clone()).collect();
-    for (host, node) in
+    for (host, _) in
         running().filter(|(_, node)| Minor::announced(node.identity().boot) >= Minor::REACHABILITY)
     {
         let pool = pool(host);
-        // A suspension stays in force while the voters cannot decide. If they can, L2 demands that
-        // it ends.
-        let is_suspended = |id: &NodeId| {
-            matches!(node.verdict(id), Verdict::Suspended { .. }) && !pool.contains(id)
-        };
-        if let Some(id) = pool.symmetric_difference(&expected).find(|id| !is_suspended(id)) {
+        if let Some(id) = pool.symmetric_difference(&expected).next() {
             let fault = if pool.contains(id) { "offers" } else { "does not offer" };
             return Err(format!("L5: {} {fault} {id}", host.id));
         }

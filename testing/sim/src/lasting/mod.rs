@@ -41,13 +41,15 @@ pub enum LastingFault {
     Crash,
     /// One member accuses healthy neighbours. That raises no level elsewhere.
     BadObserver,
+    /// A minority is cut off or deaf again and again. The others stay in each other's pools.
+    Rack,
 }
 
 /// With fewer members, none can be a bridge or a witness.
 const MEMBERS_MIN: usize = 3;
 
 impl LastingFault {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::PartialLinks,
         Self::Flapping,
         Self::NarrowPath,
@@ -58,6 +60,7 @@ impl LastingFault {
         Self::OneLink,
         Self::Crash,
         Self::BadObserver,
+        Self::Rack,
     ];
 
     /// The fault that follows the schedule of this seed, if any. The modulus is a prime that no
@@ -82,6 +85,7 @@ impl LastingFault {
             Self::IdleSubnet => Stage::new(run, seed)?.idle_subnet().map(drop),
             Self::Flapping => Stage::new(run, seed)?.flapping().map(drop),
             Self::Stalls => Stage::new(run, seed)?.stalls().map(drop),
+            Self::Rack => Stage::new(run, seed)?.rack().map(drop),
             Self::Crash => levels::crash(run, sick, &others),
             Self::BadObserver => levels::bad_observer(run, sick, &others),
             Self::NarrowPath => narrow_path(run, sick, others, &mut rng),

@@ -223,7 +223,8 @@ impl World {
         }
         self.read_inbox(host, self.now);
         let taken = self.hosts[host].node.as_mut().is_some_and(|node| command(node, now));
-        self.drain(host);
+        let events = self.drain(host);
+        self.observers.command_events.push((host, events));
         taken
     }
 }

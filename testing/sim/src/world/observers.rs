@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use gossip::Config;
 use gossip::wire::{Head, InstanceId, Item, More, decode};
+use gossip::{Config, Event};
 
 use super::World;
 use crate::Nanos;
@@ -22,6 +22,8 @@ pub struct Observers {
     pub traffic: Option<Traffic>,
     /// When each host was paused, from and until.
     pub pauses: Vec<Vec<(Nanos, Nanos)>>,
+    /// What hosts have reported during commands, until the checkers take it.
+    pub command_events: Vec<(usize, Vec<Event>)>,
     /// Whether heartbeats are recorded, which takes memory for every pair of hosts.
     pub records_heartbeats: bool,
     /// The heartbeats that each host has received from each other.
@@ -46,6 +48,7 @@ impl Observers {
             fingerprint: None,
             traffic: None,
             pauses: vec![Vec::new(); hosts],
+            command_events: Vec::new(),
             records_heartbeats: true,
             heard: vec![Vec::new(); hosts],
             signs: BTreeMap::new(),

@@ -45,6 +45,7 @@ mod ordinary_networks;
 mod overload;
 mod partition_recovery;
 mod pools;
+mod racks;
 mod random_schedules;
 mod reconfiguration;
 mod refusals;

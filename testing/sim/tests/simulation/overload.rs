@@ -9,6 +9,7 @@ use gossip_sim::invariants::membership::converged;
 use gossip_sim::network::Rule;
 use gossip_sim::scale::zone::Zone;
 use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Shape, Trigger};
+use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
 
 fn slower(times: u32) -> Costs {
@@ -145,7 +146,7 @@ fn thirty_nodes_recover_with_three_times_their_idle_need() {
 /// Nodes that end their overloads too early start link tests, which overload the others again.
 #[test]
 fn fifty_nodes_with_a_limited_packet_rate_do_not_relapse() {
-    for seed in 1..=3 {
+    for seed in seed_range(1, 3) {
         let cluster = IdleCluster::new(Shape { nodes: 50, voters: 0, economy: false, seed });
         for trigger in [Trigger::Partition, Trigger::Crash] {
             assert_eq!(cluster.recovery(Bottleneck::Packets, 3.0, trigger).check(), Ok(()));

@@ -42,7 +42,8 @@ fn hold(batch: Batch) -> u64 {
         "{seeds} of the seeds {first} to {}, with crashes before and after {writes} writes",
         first + count - 1
     );
-    assert!(failures.is_empty(), "{} seeds failed, the first: {}", failures.len(), failures[0]);
+    let headlines = Vec::from_iter(failures.iter().filter_map(|failure| failure.lines().next()));
+    assert!(failures.is_empty(), "{} seeds failed:\n{}", failures.len(), headlines.join("\n"));
     assert!(seeds > 0, "no seed is as wanted");
     writes
 }

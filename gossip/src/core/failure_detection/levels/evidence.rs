@@ -68,18 +68,13 @@ impl Evidence<'_> {
 
     /// The members that two credible observers suspect. The cost grows with the published doubts.
     pub(super) fn accused(self) -> BTreeSet<Key> {
-        let counts = self.known.members().suspicion_counts(|it| self.known.is_credible(it));
+        let counts = self.reachability.accusations.counts(self.known);
         counts.into_iter().filter(|(_, count)| *count >= 2).map(|(key, _)| key).collect()
     }
 
     /// How many members some observer doubts or has reported. One may count twice.
     pub(super) fn doubted_count(self) -> usize {
         self.known.members().doubt_targets().len() + self.known.members().reports().len()
-    }
-
-    pub(super) fn suspended(self) -> impl Iterator<Item = Key> {
-        let names = self.known.view.into_iter().flat_map(|view| view.suspended.keys());
-        names.map(|id| id.key()).filter(move |&key| self.known.is_suspended(key))
     }
 
     /// Whether this node has tried in vain to hear a member.

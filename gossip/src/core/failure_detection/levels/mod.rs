@@ -88,7 +88,7 @@ impl Levels {
         }
         self.updated_at = revision;
         self.raise_overdue(evidence);
-        let mut reported = Vec::from_iter(evidence.suspended());
+        let mut reported = Vec::from_iter(evidence.known.suspended());
         if evidence.doubted_count() <= COUNTED_AT_ONCE_MAX {
             reported.extend(evidence.accused());
         }
@@ -250,7 +250,7 @@ impl Levels {
         self.heard.retain(|&key, until| now < *until && !known.detection.trusts(key));
         self.raise_overdue(evidence);
         let mut reported = evidence.accused();
-        reported.extend(evidence.suspended());
+        reported.extend(evidence.known.suspended());
         for &key in &reported {
             self.raise_unless_heard(evidence, key, LevelSource::Reports);
         }

@@ -36,10 +36,12 @@ impl ReachabilityTracker {
             Reach::Reachable => self.check_rumour(env, key, source),
             Reach::Forgotten if is_reachable => self.check(env, key, Cause::ReportedForgotten),
             Reach::Forgotten => return Some(Change::Forget(key)),
-            // Two observers have probed the member in vain. If every node did so again, a crash
-            // would cost probes from all of them.
+            // Two observers and this node have probed the member in vain, which saves a check.
             Reach::Unreachable
-                if is_recent && known.is_suspected_by_two(key) && !known.has_majority() =>
+                if is_recent
+                    && self.accusations.is_accused(known, key)
+                    && !self.accusations.is_pending(key)
+                    && !known.has_majority() =>
             {
                 return Some(Change::Unreachable(key));
             }

@@ -15,11 +15,13 @@
 //! | file | job |
 //! | --- | --- |
 //! | `entry` | the table of what probes have shown |
+//! | `accusations` | which accusations a member has answered |
 //! | `scheduler` | which probes leave |
 //! | `status` | whether a member counts as reachable, and why |
 //! | `suspects`, `retries`, `hearsay` | which members to check |
 //! | `partition`, `notice` | the test of all links, and how other nodes learn of it |
 
+mod accusations;
 mod entry;
 mod hearsay;
 mod notice;
@@ -33,6 +35,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use self::accusations::Accusations;
 use self::entry::{Entry, FRESH_INTERVALS, RELAYED_INTERVALS, ROUND_INTERVALS, Table};
 use self::partition::Partition;
 pub(crate) use self::partition::{MEMBERS_MAX, Prospect};
@@ -57,6 +60,7 @@ pub(crate) struct ReachabilityTracker {
     /// The number of intervals since this node has started.
     tick: u64,
     table: Table,
+    pub(crate) accusations: Accusations,
     checks: BTreeMap<Key, Check>,
     partition: Partition,
     /// Where the checks of members that this node does not observe go on.
@@ -105,6 +109,7 @@ impl ReachabilityTracker {
         }
         self.table.retain(|_, entry| entry.is_needed(self.tick));
         if !is_evicted {
+            self.accusations.tick(cx, known);
             self.probe_broken_link(cx, known);
         }
         self.test_links(cx, known, is_evicted);
@@ -132,15 +137,15 @@ impl ReachabilityTracker {
     }
 
     /// The members that are unreachable by their reports. Their observers would have heard a live
-    /// one, so this node sends no probe.
-    pub(crate) fn unrefuted(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
+    /// one, so this node makes no check.
+    pub(crate) fn unrefuted(&self, cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         if !known.members().reports().is_empty() && !known.has_majority() {
             let intervals = cx.budget.limits().unrefuted_intervals;
             for (key, entry) in
                 known.members().reported_for(intervals * cx.config.interval, cx.now.boot)
             {
-                if entry.is_reported_twice() {
+                if entry.is_reported_twice() && self.accusations.unanswered(known, key) >= 2 {
                     failures.push(Failure { key, forget: false });
                 }
             }
@@ -215,6 +220,10 @@ impl ReachabilityTracker {
     pub(crate) fn note_reply(&mut self, env: &mut Surroundings<'_>, key: Key, reply: Reply) {
         let now = self.tick;
         let Some(relay) = reply.relay else {
+            let is_answer = self.accusations.on_reply(env.cx, key, reply);
+            if is_answer {
+                self.set_needs_reply(env.cx, key, false);
+            }
             let Some(entry) = self.table.get_mut(&key) else { return };
             let before = entry.link_works;
             entry.note_reply(now);
@@ -346,7 +355,9 @@ impl ReachabilityTracker {
             is_relayed: entry.was_relayed(self.tick, FRESH_INTERVALS) && !entry.needs_reply,
             needs_reply: entry.needs_reply
                 || peer.is_some_and(|peer| !peer.presumed)
-                || (!is_own && known.detection.is_cut_off()),
+                || (!is_own
+                    && known.detection.is_cut_off()
+                    && !self.accusations.has_answered(known, key)),
         })
     }
 }

@@ -183,7 +183,7 @@ impl ReachabilityTracker {
     fn drop_outdated_replies(&mut self, known: Knowledge<'_>) {
         if known.membership.own().metadata.is_partially_connected() {
             let ended = known.members().ended(|observer| known.is_credible(observer));
-            let accusers = known.members().suspicion_counts(|it| known.is_credible(it));
+            let accusers = self.accusations.counts(known);
             for (key, entry) in &mut self.table {
                 entry.relayed.take_if(|_| ended.contains(key) || accusers.get(key) >= Some(&2));
             }

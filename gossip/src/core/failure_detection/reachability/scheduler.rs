@@ -8,7 +8,7 @@
 //! | a neighbour without a round trip | its heartbeats | one in each interval, for all of them |
 //!
 //! A node marks a member as unreachable, or as reachable again, when a check of its own says so.
-//! What other nodes report only starts a check.
+//! It saves the check if two observers suspect the member, and nothing has refuted that.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -52,7 +52,7 @@ pub(super) enum Cause {
     /// The member is unreachable or forgotten here, but this node, which may be the member itself,
     /// suggests that it runs.
     Rumoured(InstanceId),
-    /// The member is unreachable, forgotten or reported, and it is its turn to be probed.
+    /// The member is unreachable or forgotten, and it is its turn to be probed.
     Retry,
     /// The member was doubted, and takes no work until it answers. Silence has no effect.
     Unconfirmed,

@@ -3,7 +3,6 @@
 //! While a majority of the voters is available, they remove crashed members, and hardly any check
 //! starts here.
 
-use super::entry::ROUND_INTERVALS;
 use super::scheduler::{Cause, Target};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::context::budget::Work;
@@ -23,11 +22,6 @@ const VERDICT_TIMEOUT_INTERVALS: u32 = 300;
 /// How many members a new node probes as it learns of them. That covers a small cluster, and keeps
 /// a join to a large one cheap.
 const NEW_MEMBERS_PROBED_MAX: u32 = 32;
-/// A report is verified once it is this old. By then a member that has really failed has its
-/// verdict, with default leases.
-const VERIFIED_AFTER_INTERVALS: u32 = 15;
-/// The most reports that are verified in an interval, so that this costs about as much as heartbeats.
-const VERIFIED_MAX: usize = 16;
 
 impl ReachabilityTracker {
     /// Once an interval: starts the checks that are called for. Returns whether any neighbour is
@@ -123,38 +117,24 @@ impl ReachabilityTracker {
         for key in Vec::from_iter(waiting.map(|(&key, _)| key)) {
             if members.of(key).is_none() || known.detection.trusts(key) {
                 self.set_needs_reply(env.cx, key, false);
-            } else if !is_suspected(known, key) {
+            } else if !self.is_suspected(known, key) {
                 // With a majority, it is for the voters to give the member up.
                 let cause = if has_majority { Cause::Unconfirmed } else { Cause::Silent };
                 self.check(env, key, cause);
             }
         }
         for key in members.doubt_targets().chain(members.reported().map(|(key, _)| key)) {
-            if !has_majority && is_suspected(known, key) && !members.reports().is_refuted(key) {
+            if !has_majority && self.is_suspected(known, key) && !members.reports().is_refuted(key)
+            {
                 self.set_needs_reply(env.cx, key, true);
             }
         }
     }
 
-    /// Probes reported members, in case this node has missed a refutation. If others were refuted,
-    /// a partition may have healed, so it probes more and sooner.
-    pub(crate) fn verify_reports(&mut self, env: &mut Surroundings<'_>, is_mass_failure: bool) {
-        let (members, refuted) = (env.known.members(), env.known.members().reports().refuted());
-        let mut due = Vec::new();
-        if refuted > 0 || self.tick.is_multiple_of(ROUND_INTERVALS / 2) {
-            let age = if refuted > 0 { CHECK_AFTER_INTERVALS } else { VERIFIED_AFTER_INTERVALS };
-            let old = members.reported_for(age * env.cx.config.interval, env.cx.now.boot);
-            due.extend(old.map(|(key, _)| key));
-        }
-        if is_mass_failure {
-            // A withdrawal that was on its way is not forwarded, so suspicions can be stale too.
-            due.extend(
-                members.doubt_targets().filter(|&it| members.is_suspected_without_reports(it)),
-            );
-        }
-        for _ in 0..due.len().min(1 + refuted).min(VERIFIED_MAX) {
-            let key = due.swap_remove(env.cx.rng.below(due.len()));
-            self.check(env, key, Cause::Retry);
+    fn is_suspected(&self, known: Knowledge<'_>, key: Key) -> bool {
+        match known.detection.neighbour(key) {
+            Some(peer) => peer.opinion() == Opinion::Suspect,
+            None => self.accusations.is_accused(known, key),
         }
     }
 
@@ -194,11 +174,4 @@ impl ReachabilityTracker {
 fn runs_unobserved(known: Knowledge<'_>, key: Key) -> bool {
     known.detection.neighbour(key).is_none()
         && known.members().of(key).is_some_and(|slot| slot.record.status == Status::Running)
-}
-
-fn is_suspected(known: Knowledge<'_>, key: Key) -> bool {
-    match known.detection.neighbour(key) {
-        Some(peer) => peer.opinion() == Opinion::Suspect,
-        None => known.is_suspected_by_two(key),
-    }
 }

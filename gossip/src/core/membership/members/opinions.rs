@@ -126,6 +126,7 @@ impl Members {
         slot.doubted_by = before.saturating_add_signed(change);
         if doubt.is_suspicion() {
             slot.suspected_by = slot.suspected_by.saturating_add_signed(change);
+            slot.accusations = slot.accusations.wrapping_add(u16::from(change > 0));
         }
         // Only in a larger table can the counters saturate.
         debug_assert!(

@@ -48,6 +48,9 @@ impl Members {
         }
         let is_accepted = self.reports.add(observer, doubt, now, blocked);
         if is_accepted {
+            if let Some(slot) = self.slots.get_mut(doubt.target.0) {
+                slot.accusations = slot.accusations.wrapping_add(1);
+            }
             self.mark_dirty(doubt.target);
         }
         is_accepted

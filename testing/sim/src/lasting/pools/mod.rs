@@ -2,6 +2,7 @@
 //!
 //! Times are counted in *ticks*: the heartbeat interval, or 100 ms if that is shorter.
 
+mod rack;
 mod second_event;
 
 use gossip::Metadata;
@@ -23,6 +24,7 @@ const AGREE_TICKS: u32 = 35;
 const PROMPT_TICKS: u32 = 50;
 /// A flapping member is back this soon.
 const FLAPPING_TICKS: u32 = 300;
+const UPDATES_PER_TICK: u32 = 5;
 
 /// When the pools did what, for `simulate pools`.
 #[derive(Debug, Clone, Copy, Default)]
@@ -311,12 +313,14 @@ impl<'a, 'b> Stage<'a, 'b> {
         Ok(())
     }
 
-    /// Lets time pass, and updates the pools five times in each tick.
     fn pass(&mut self, ticks: u32) -> Result<(), Failure> {
-        for _ in 0..5 * ticks {
-            self.run.run_for(self.tick() / 5)?;
-            self.rules.update(&self.run.world);
-        }
+        (0..UPDATES_PER_TICK * ticks).try_for_each(|_| self.update())
+    }
+
+    /// Lets a part of a tick pass, and updates the pools.
+    fn update(&mut self) -> Result<(), Failure> {
+        self.run.run_for(self.tick() / Nanos::from(UPDATES_PER_TICK))?;
+        self.rules.update(&self.run.world);
         Ok(())
     }
 

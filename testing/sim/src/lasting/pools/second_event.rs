@@ -1,5 +1,7 @@
 //! A second event during a lasting fault, and the rules that it must not break.
 
+use std::collections::BTreeSet;
+
 use gossip::NodeId;
 
 use super::{AGREE_TICKS, SETTLE_TICKS, Stage};
@@ -47,7 +49,7 @@ impl Stage<'_, '_> {
         hosts.retain(|&host| Some(host) != bridge);
         let Some(&host) = hosts.first() else { return Ok(()) };
         let (active, before) = (self.active_hosts(), self.rules.clone());
-        let suspended = self.suspended();
+        let (suspended, flapping) = (self.suspended(), self.rules.flapping(&self.run.world));
         let starts: Vec<u64> = self.run.world.hosts.iter().map(|host| host.starts).collect();
         if event.passes() {
             self.rules.forbid_unreached(&self.run.world);
@@ -79,8 +81,10 @@ impl Stage<'_, '_> {
         self.await_calm()?;
 
         let world = &self.run.world;
-        if event.passes() && active == self.active_hosts() && suspended == self.suspended() {
-            self.rules.violate("order", self.rules.differs_from(world, &before));
+        if event.passes() && active == self.active_hosts() {
+            let mut exempt = flapping;
+            exempt.extend(&suspended ^ &self.suspended());
+            self.rules.violate("order", self.rules.differs_from(world, &before, &exempt));
         }
         if matches!(event, SecondEvent::Restart | SecondEvent::RollingUpdate) {
             let mut evicted = self.hosts.iter().filter(|host| !active.contains(host));
@@ -89,7 +93,8 @@ impl Stage<'_, '_> {
             });
             self.rules.violate("return", early.map(|host| format!("n{host} has rejoined")));
         }
-        self.rules.violate("flap", self.rules.flapping(world));
+        let flapping = self.rules.flapping(world).pop();
+        self.rules.violate("flap", flapping.map(|id| format!("{id} says that it is flapping")));
         self.rules.allow_all();
         if let Some(crash) = crash {
             self.faults.push(crash);
@@ -113,7 +118,7 @@ impl Stage<'_, '_> {
             if std::mem::replace(&mut epoch, newest) != newest {
                 quiet_from = quiet_from.max(tick + AGREE_TICKS);
             } else if let Some(before) = before {
-                self.rules.violate("calm", self.rules.has_shrunk(&self.run.world, &before));
+                self.rules.violate("calm", self.rules.has_shrunk(&self.run.world, &before, &[]));
             }
         }
         if quiet_from <= SETTLE_TICKS + AGREE_TICKS {
@@ -128,9 +133,9 @@ impl Stage<'_, '_> {
     }
 
     /// The members that the newest view suspends. A restart ends a suspension.
-    fn suspended(&self) -> Vec<NodeId> {
+    fn suspended(&self) -> BTreeSet<NodeId> {
         let views = self.hosts.iter().filter_map(|&host| self.run.world.view(host));
-        let Some(newest) = views.max_by_key(|view| view.epoch) else { return Vec::new() };
+        let Some(newest) = views.max_by_key(|view| view.epoch) else { return BTreeSet::new() };
         newest.suspended.iter().map(|(id, _)| id.clone()).collect()
     }
 

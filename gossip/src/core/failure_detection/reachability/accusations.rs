@@ -1,0 +1,270 @@
+//! Tests what other nodes say against a member, by probing it.
+//!
+//! A rack that is cut off or deaf suspects all members outside it. So an accusation stops counting
+//! once the accused has answered a probe that this node sent after the accusation arrived. Older
+//! evidence, such as this node's trust, never outweighs one: that would delay the news of a crash.
+//!
+//! The rack may also hold most neighbours of this node. So a node that has lost them probes the other
+//! members in the same way, before it takes itself for cut off.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::MEMBERS_MAX;
+use super::entry::ROUND_INTERVALS;
+use crate::core::context::Context;
+use crate::core::context::budget::Work;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::probing::{Permit, Prober, Reply};
+use crate::core::membership::slot::Slot;
+use crate::core::types::identity::{InstanceId, Key};
+use crate::core::types::view::Epoch;
+use crate::wire::Tag;
+
+/// With more members in doubt, they are reviewed once an interval instead of at each change.
+const REVIEWED_AT_ONCE_MAX: usize = 64;
+/// So many probes follow each other in consecutive intervals, or more on a lossy network. If all
+/// fail, an earlier answer is void.
+const PROBES_MIN: u32 = 3;
+/// The most unanswered probes in a burst. One more is allowed in each interval. So false accusations
+/// are tested at once, and a real mass failure costs few probes.
+const BURST: i32 = 16;
+/// Each answer allows more probes, up to a credit beyond the burst. With fewer, they would stop when
+/// half of the members are silent.
+const PROBES_PER_ANSWER: i32 = 3;
+const CREDIT_MAX: i32 = 112;
+
+/// A healthy cluster has no entries.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Accusations {
+    accused: BTreeMap<Key, Accused>,
+    /// The number of intervals since this node has started.
+    tick: u64,
+    /// The probes that count against [`BURST`]. It is negative after many answers.
+    debt: i32,
+    asks_all_until: u64,
+    /// The node's revision at the last review.
+    reviewed_at: u64,
+}
+
+/// What had arrived against a member at some moment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Arrived {
+    /// See [`Slot::accusations`].
+    accusations: u16,
+    suspension: Option<Epoch>,
+}
+
+#[derive(Debug, Clone)]
+struct Accused {
+    instance: InstanceId,
+    /// The nonce of the unanswered probes, and what had arrived before the first of them.
+    asked: Option<(Tag, Arrived)>,
+    unanswered: u32,
+    /// The tick of the next probe.
+    due: u64,
+    /// What the last answer outweighs.
+    outweighed: Option<Arrived>,
+}
+
+impl Arrived {
+    fn against(slot: &Slot, known: Knowledge<'_>) -> Self {
+        let id = &slot.record.identity.id;
+        let suspension = known.view.and_then(|view| view.suspension(id, slot.incarnation()));
+        Self { accusations: slot.accusations, suspension: suspension.map(|it| it.since) }
+    }
+}
+
+/// Inputs.
+impl Accusations {
+    /// After each input: probes the members against which something new has arrived.
+    pub(crate) fn update(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+        let members = known.members();
+        if self.reviewed_at != cx.revision()
+            && members.doubt_targets().len() + members.reports().len() <= REVIEWED_AT_ONCE_MAX
+        {
+            self.review(cx, known);
+        }
+    }
+
+    /// Once an interval: repeats the probes that are due.
+    pub(super) fn tick(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+        self.tick += 1;
+        self.debt -= self.debt.signum();
+        for accused in self.accused.values_mut() {
+            if accused.has_failed(known) && accused.outweighed.is_some() {
+                accused.outweighed = None;
+                cx.note_change();
+            }
+        }
+        self.review(cx, known);
+    }
+
+    /// Returns whether the reply of the member `key` answers one of these probes.
+    pub(super) fn on_reply(&mut self, cx: &mut Context, key: Key, reply: Reply) -> bool {
+        let Some(accused) = self.accused.get_mut(&key) else { return false };
+        let Some((_, arrived)) = accused.asked.take_if(|(nonce, _)| *nonce == reply.nonce) else {
+            return false;
+        };
+        accused.unanswered = 0;
+        accused.due = self.tick + ROUND_INTERVALS;
+        if accused.outweighed != Some(arrived) {
+            accused.outweighed = Some(arrived);
+            cx.note_change();
+        }
+        self.debt = (self.debt - PROBES_PER_ANSWER).max(-CREDIT_MAX);
+        self.reviewed_at = 0;
+        true
+    }
+
+    /// Starts to probe all members, to find out whether most of them are within reach.
+    pub(crate) fn ask_all(&mut self) {
+        self.asks_all_until = self.tick + u64::from(PROBES_MIN);
+        for accused in self.accused.values_mut().filter(|accused| accused.asked.is_none()) {
+            accused.due = 0;
+        }
+        self.reviewed_at = 0;
+    }
+
+    fn review(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+        let asks_all = !known.membership.is_full_mesh()
+            && (self.tick < self.asks_all_until || known.detection.is_cut_off());
+        self.accused.retain(|&key, accused| {
+            let stays = known.members().by_instance(accused.instance) == Some(key)
+                && needs_answer(known, key, asks_all);
+            if !stays && accused.outweighed.is_some() {
+                cx.note_change();
+            }
+            stays
+        });
+        self.reviewed_at = cx.revision();
+        if self.debt >= BURST {
+            return;
+        }
+        for (due, key) in self.due(known, asks_all) {
+            // A first probe cannot wait, as the pools' hold time is running. Repeats leave room for
+            // the next ones.
+            let (permit, debt_max) = match due {
+                0 => (Some(Permit::ESSENTIAL), BURST),
+                _ => (Permit::for_round(cx, Work::Checks), BURST / 2),
+            };
+            let Some(permit) = permit.filter(|_| self.debt < debt_max) else { break };
+            self.probe(cx, known, permit, key);
+        }
+    }
+
+    /// The members to probe, each with the tick since which that is due, or zero for news.
+    fn due(&self, known: Knowledge<'_>, asks_all: bool) -> BTreeSet<(u64, Key)> {
+        let members = known.members();
+        let reported = members.reported().map(|(key, _)| key);
+        let sample = asks_all.then(|| members.iter().take(MEMBERS_MAX).map(|(key, _)| key));
+        let in_doubt = members.doubt_targets().chain(reported).chain(known.suspended());
+        let mut all = BTreeSet::new();
+        for key in in_doubt.chain(sample.into_iter().flatten()) {
+            let Some(slot) = members.of(key).filter(|_| needs_answer(known, key, asks_all)) else {
+                continue;
+            };
+            let probed = self.accused.get(&key).filter(|accused| {
+                accused.asked.is_some() || accused.outweighed == Some(Arrived::against(slot, known))
+            });
+            let due = probed.map_or(0, |accused| accused.due);
+            if due <= self.tick {
+                all.insert((due, key));
+            }
+        }
+        all
+    }
+
+    fn probe(&mut self, cx: &mut Context, known: Knowledge<'_>, permit: Permit, key: Key) {
+        let Some(slot) = known.members().of(key) else { return };
+        let instance = slot.record.identity.instance_id();
+        let accused = self.accused.entry(key).or_insert(Accused::new(instance));
+        let (nonce, _) = *accused
+            .asked
+            .get_or_insert_with(|| (Prober::random_nonce(cx), Arrived::against(slot, known)));
+        accused.unanswered = accused.unanswered.saturating_add(1);
+        accused.due = self.tick + if accused.has_failed(known) { ROUND_INTERVALS } else { 1 };
+        self.debt += 1;
+        if let Some(route) = known.route_to(key) {
+            Prober::probe(cx, permit, route, nonce);
+        }
+    }
+}
+
+/// Findings.
+impl Accusations {
+    /// For each member, how many credible observers suspect it and are not outweighed. Zero counts
+    /// are omitted, and so is this node, which knows that it runs.
+    pub(crate) fn counts(&self, known: Knowledge<'_>) -> BTreeMap<Key, usize> {
+        let mut counts = known.members().suspicion_counts(|it| known.is_credible(it));
+        counts.retain(|&key, count| {
+            *count = self.unanswered(known, key).min(*count);
+            *count > 0 && key != known.own
+        });
+        counts
+    }
+
+    /// Whether two such observers suspect another member, which this node does not observe.
+    pub(super) fn is_accused(&self, known: Knowledge<'_>, key: Key) -> bool {
+        self.unanswered(known, key) >= 2 && known.is_suspected_by_two(key)
+    }
+
+    /// Whether the first probes of an accused member may still be answered.
+    pub(super) fn is_pending(&self, key: Key) -> bool {
+        self.accused.get(&key).is_some_and(|accused| accused.unanswered < PROBES_MIN)
+    }
+
+    pub(super) fn has_answered(&self, known: Knowledge<'_>, key: Key) -> bool {
+        self.outweighed(known, key).is_some()
+    }
+
+    /// Whether a member has answered since its suspension, which the voters cannot lift.
+    pub(crate) fn outweighs_suspension(&self, known: Knowledge<'_>, key: Key) -> bool {
+        let has_answered = self.outweighed(known, key).is_some_and(|(slot, outweighed)| {
+            outweighed.suspension == Arrived::against(slot, known).suspension
+        });
+        (has_answered || key == known.own) && !known.has_majority()
+    }
+
+    /// At most so many accusations have arrived since the last probe that the member has answered.
+    pub(super) fn unanswered(&self, known: Knowledge<'_>, key: Key) -> usize {
+        self.outweighed(known, key).map_or(usize::MAX, |(slot, outweighed)| {
+            slot.accusations.wrapping_sub(outweighed.accusations).into()
+        })
+    }
+
+    fn outweighed<'a>(&self, known: Knowledge<'a>, key: Key) -> Option<(&'a Slot, Arrived)> {
+        #[cfg(feature = "mutants")]
+        if crate::core::mutant::Mutant::IgnoresAnswers.is_active() {
+            return None;
+        }
+        let (accused, slot) = (self.accused.get(&key)?, known.members().of(key)?);
+        let is_current = accused.instance == slot.record.identity.instance_id();
+        Some((slot, accused.outweighed.filter(|_| is_current)?))
+    }
+}
+
+impl Accused {
+    fn new(instance: InstanceId) -> Self {
+        Self { instance, asked: None, unanswered: 0, due: 0, outweighed: None }
+    }
+
+    fn has_failed(&self, known: Knowledge<'_>) -> bool {
+        self.unanswered >= known.detection.probes_needed().max(PROBES_MIN)
+    }
+}
+
+/// Whether only the word of others keeps a member out of the pools, and an answer would outweigh it.
+fn needs_answer(known: Knowledge<'_>, key: Key, asks_all: bool) -> bool {
+    let members = known.members();
+    if key == known.own
+        || members.of(key).is_none()
+        || known.detection.neighbour(key).is_some_and(Peer::is_suspected)
+    {
+        return false;
+    }
+    if known.is_suspended(key) {
+        return !known.has_majority();
+    }
+    asks_all || members.accusers(key).saturating_add(members.reports().count(key).into()) >= 2
+}
