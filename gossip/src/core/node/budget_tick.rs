@@ -15,7 +15,7 @@ impl Node {
         self.cx.budget.tick(
             self.detection.idle_heartbeats(&self.cx),
             members.len() + members.unreachable().len(),
-            self.detection.trouble(&self.cx),
+            self.detection.trouble(&self.cx, |key| self.membership.is_unreachable(key)),
         );
         if self.is_overloaded() {
             self.cx.counters.overloaded_us += self.cx.config.interval.as_micros() as u64;

@@ -5,6 +5,7 @@ use std::time::Duration;
 use gossip::Metadata;
 use gossip_sim::invariants::pools::pools_are_exact;
 use gossip_sim::network::Rule;
+use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
 
 use crate::support::{default_cluster, run_under};
@@ -40,20 +41,29 @@ fn flaps(mut world: World, outage: Outage, count: u32, length_ms: u64, gap_ms: u
     })
 }
 
-#[test]
-fn outages_of_under_800_ms_never_count_and_those_of_1500_ms_do() {
+fn assert_flaps(seeds: u64, count: u32, length_ms: u64, expected: bool) {
     let mut wrong = Vec::new();
-    for (hosts, voters) in [(4, 0), (10, 0), (10, 3), (20, 0)] {
-        let world = default_cluster(hosts, voters, 1);
-        for outage in [Outage::Pause, Outage::Cut, Outage::Deaf, Outage::Mute] {
-            for (count, length_ms, counts) in [(6, 790, false), (2, 1_500, true)] {
-                if flaps(world.clone(), outage, count, length_ms, 6_000) != counts {
-                    wrong.push((hosts, voters, outage, length_ms));
+    for seed in seed_range(1, seeds) {
+        for (hosts, voters) in [(4, 0), (10, 0), (10, 3), (20, 0)] {
+            let world = default_cluster(hosts, voters, seed);
+            for outage in [Outage::Pause, Outage::Cut, Outage::Deaf, Outage::Mute] {
+                if flaps(world.clone(), outage, count, length_ms, 6_000) != expected {
+                    wrong.push((seed, hosts, voters, outage));
                 }
             }
         }
     }
     assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn outages_of_under_800_ms_never_count() {
+    assert_flaps(1, 6, 790, false);
+}
+
+#[test]
+fn outages_of_1500_ms_count() {
+    assert_flaps(5, 2, 1_500, true);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! only while there is more trouble than one or two crashes explain, or for a trial.
 
 /// So many neighbours can be silent or doubted without an alarm.
-const FEW_NEIGHBOURS: usize = 2;
+pub(super) const FEW_NEIGHBOURS: usize = 2;
 /// Traffic beyond this multiple of the idle rate raises the alarm. Full-rate heartbeats are four.
 const LOAD_MAX: f64 = 7.0;
 /// The traffic is averaged over about this time. With 10, the alarm comes too late to save a lease.
@@ -24,8 +24,10 @@ const BACKOFF_DECAY: f64 = 0.99;
 /// What the failure detector finds in an interval.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Trouble {
-    /// The neighbours that are silent or not trusted.
+    /// The neighbours that are silent or not trusted, and not yet unreachable.
     pub(crate) neighbours: usize,
+    /// Those that are heard and trusted.
+    pub(crate) working: usize,
     pub(crate) is_starved: bool,
 }
 

@@ -2,6 +2,17 @@
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Limits {
+    /// How many further heartbeats must be missing before a neighbour is probed. In an overload,
+    /// probing after each loss would use up the budget.
+    pub(crate) heartbeats_before_probes: Option<u32>,
+    /// How many rounds of probes do not wait for each other's replies. Four do not rule out heavy
+    /// loss that has only just begun.
+    pub(crate) overlapping_rounds: u32,
+    /// Where the budget stretches the rounds, so many must fail before a suspicion, and only these
+    /// ask relays. That gets around a burst of loss on one link.
+    pub(crate) counted_rounds: Option<u32>,
+    /// How many suspicions of a member are broadcast. The second takes its work away.
+    pub(crate) broadcast_suspicions: u16,
     /// For how long after the first probe of its sweep a voter waits for reports, before it polls
     /// the observers. It is the time that the misses take. Polls cost ten times as much.
     pub(crate) unsure_intervals: u32,
@@ -20,6 +31,10 @@ pub(crate) struct Limits {
 
 impl Limits {
     pub(super) const NORMAL: Self = Self {
+        heartbeats_before_probes: None,
+        overlapping_rounds: 8,
+        counted_rounds: None,
+        broadcast_suspicions: 2,
         unsure_intervals: 6,
         further_misses: 0,
         unrefuted_intervals: 6,
@@ -28,6 +43,10 @@ impl Limits {
     };
 
     pub(super) const OVERLOADED: Self = Self {
+        heartbeats_before_probes: Some(3),
+        overlapping_rounds: 0,
+        counted_rounds: Some(8),
+        broadcast_suspicions: 1,
         unsure_intervals: 150,
         further_misses: 2,
         unrefuted_intervals: 50,

@@ -18,7 +18,7 @@ use self::alarm::Alarm;
 pub(crate) use self::alarm::Trouble;
 use self::congestion::Congestion;
 pub(crate) use self::congestion::Signs;
-use self::limits::Limits;
+pub(crate) use self::limits::Limits;
 pub(crate) use self::work::Work;
 use crate::core::types::identity::Key;
 
@@ -251,7 +251,7 @@ impl Budget {
         if !self.alarm.is_raised() && !self.is_overloaded() {
             self.congestion.learn_usual_loss();
         }
-        let level = self.congestion.tick(trouble.is_starved);
+        let level = self.congestion.tick(trouble);
         self.may_be_stall_for = self.may_be_stall_for.saturating_sub(1);
         match self.overload {
             Some(overload) => self.overload = self.continued(overload, level),

@@ -23,7 +23,7 @@ fn run<const N: usize>(
                 *sent += 1.0;
             }
         }
-        budget.tick(IDLE.into(), 20, Trouble { neighbours: 10, is_starved: false });
+        budget.tick(IDLE.into(), 20, Trouble { neighbours: 10, ..Trouble::default() });
     }
     sent.map(|sent| sent / 200.0)
 }
@@ -92,7 +92,7 @@ fn overloaded_intervals(troubled_for: u32) -> u32 {
         }
         budget.meter((4 * IDLE).into());
         let neighbours = if interval < troubled_for { 3 } else { 2 };
-        budget.tick(IDLE.into(), 20, Trouble { neighbours, is_starved: false });
+        budget.tick(IDLE.into(), 20, Trouble { neighbours, ..Trouble::default() });
         overloaded += u32::from(budget.is_overloaded());
     }
     overloaded

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use super::Detection;
 use super::peer::Peer;
-use super::silence_probes::missed_at;
+use super::probe_schedule::missed_at;
 use crate::core::context::Context;
 use crate::core::context::budget::{Signs, Trouble};
-use crate::core::types::identity::InstanceId;
+use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::Heartbeat;
 
 /// A link works if it has had a round trip within this time, which covers two lost heartbeats at the
@@ -23,11 +23,19 @@ const RESUMED_DIVISOR: u32 = 20;
 const TROUBLED_INTERVALS: u32 = 3;
 
 impl Detection {
-    pub(crate) fn trouble(&self, cx: &Context) -> Trouble {
+    /// A voter stays a neighbour while it is unreachable, but is no sign of congestion then.
+    pub(crate) fn trouble(&self, cx: &Context, is_unreachable: impl Fn(Key) -> bool) -> Trouble {
         let length = TROUBLED_INTERVALS * cx.config.interval;
-        let is_troubled = |peer: &&Peer| !peer.is_trusted() || peer.is_silent(cx.now.boot, length);
-        let neighbours = self.peers.neighbours().filter(is_troubled).count();
-        Trouble { neighbours, is_starved: self.local_health.is_starved() }
+        let mut trouble =
+            Trouble { is_starved: self.local_health.is_starved(), ..Trouble::default() };
+        for peer in self.peers.neighbours() {
+            if peer.is_trusted() && !peer.is_silent(cx.now.boot, length) {
+                trouble.working += 1;
+            } else if !is_unreachable(peer.key) {
+                trouble.neighbours += 1;
+            }
+        }
+        trouble
     }
 
     /// Judges a fresh heartbeat of the peer at position `at`, before which some were `lost`.

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use super::detector::Detector;
 use super::peer::Peer;
-use super::silence_probes::missed_at;
+use super::probe_schedule::missed_at;
 use crate::core::context::is_same_addr;
 use crate::core::types::identity::{BootId, Key};
 

@@ -22,11 +22,12 @@ mod opinions;
 pub(crate) mod peer;
 pub(crate) mod peer_clock;
 mod port_unreachable;
+pub(crate) mod probe_schedule;
 mod reading;
 mod recent_lateness;
 mod relay_choice;
 mod retired_peers;
-pub(crate) mod silence_probes;
+mod silence_probes;
 mod suspicion;
 mod suspicion_broadcast;
 

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use super::Detection;
 use super::peer::Peer;
-use super::silence_probes::relay_timeout;
+use super::probe_schedule::ProbeSchedule;
 use crate::core::context::budget::Work;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::failure_detection::probing::{Permit, Prober};
@@ -76,7 +76,7 @@ impl Detection {
             Prober::probe_port_through(cx, permit, (relay.route(), relay.reads), peer.key, nonce);
             pending.push(relay.instance);
         }
-        let deadline = now + relay_timeout(peer, cx.config.interval);
+        let deadline = now + ProbeSchedule::of(cx, peer).relay_timeout_max();
         self.peers[at].refusals.start(nonce, now, needs_relay, pending, deadline);
         self.set_timer(cx);
     }

@@ -2,7 +2,7 @@
 
 use super::Detection;
 use super::peer::Peer;
-use super::silence_probes::missed_at;
+use super::probe_schedule::missed_at;
 use crate::core::context::Context;
 use crate::core::types::identity::InstanceId;
 

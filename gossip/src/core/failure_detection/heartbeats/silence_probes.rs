@@ -1,81 +1,18 @@
-//! When to probe a silent neighbour, and what its reply changes.
+//! Probing a silent neighbour, and what its reply changes.
 
 use std::time::Duration;
 
 use super::Detection;
 use super::local_health::read_delay_max;
-use super::peer::Peer;
-use super::peer::probe_rounds::ProbeRounds;
+use super::probe_schedule::{ProbeSchedule, shortest_silence};
 use crate::core::context::Context;
 use crate::core::context::budget::Work;
 use crate::core::failure_detection::probing::{Permit, Prober, Reply};
 use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 
-/// The time between two probe rounds for a neighbour that is already doubted. Its heartbeats show
-/// at once if it is back, so the probes only have to tell a bad link from a crash, and can be rare.
-const REPROBE_INTERVALS: u32 = 4;
-
-/// The probe rounds that must time out before a suspicion, so that the first delay of a punctual
-/// node is not taken for a crash. Each further round would add half a default interval to every
-/// detection.
-pub(super) const ROUNDS_MIN: u32 = 2;
-
-/// An overloaded node asks relays only in so many rounds, which is enough to get around a burst of
-/// loss on one link. Against random loss, direct probes are far cheaper.
-pub(super) const OVERLOAD_RELAY_ROUNDS: u32 = 8;
-
 /// The weight of another observer's suspicion, as a fraction of the threshold. It must stay well
 /// below one, so that a single sick observer cannot make others suspect a node.
 const SUSPICION_WEIGHT: f64 = 0.5;
-
-/// How soon a live neighbour normally replies. It may wait for a CPU, and an older release reads
-/// datagrams only periodically.
-pub(super) fn reply_timeout(peer: &Peer, interval: Duration) -> Duration {
-    read_delay_max(interval).max(with_margin(peer.acks.rtt().unwrap_or_default(), interval))
-}
-
-/// Three times a round trip, but at most one interval more than it: most of a long round trip is
-/// distance, which does not vary.
-fn with_margin(round_trip: Duration, interval: Duration) -> Duration {
-    round_trip + interval.min(2 * round_trip)
-}
-
-/// The earliest time at which to probe a peer.
-pub(super) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
-    match peer.opinion() {
-        Opinion::Trust => peer.silence.reaches(interval + read_delay_max(interval) / 4),
-        // The reply of a doubted peer is not urgent.
-        _ => missed_at(peer, interval),
-    }
-}
-
-/// The time at which scheduling delay no longer explains a peer's late heartbeat.
-pub(crate) fn missed_at(peer: &Peer, interval: Duration) -> Duration {
-    peer.silence.reaches(interval + read_delay_max(interval))
-}
-
-/// No peer is suspected after a shorter silence: its heartbeat is [missed](missed_at), and so are
-/// the replies to some probes.
-pub(crate) fn shortest_silence(interval: Duration) -> Duration {
-    interval + (1 + ROUNDS_MIN) * read_delay_max(interval)
-}
-
-/// When a peer's silence is too long, whatever its level. Outages and congestion can explain a long
-/// silence, but not one in which the peer's host refuses datagrams.
-pub(super) fn silence_limit(cx: &Context, peer: &Peer) -> Duration {
-    let longest = match peer.judgement.reason() {
-        Some(_) => cx.config.lease.min(cx.config.silence_max),
-        None => cx.config.silence_max,
-    };
-    peer.silence.reaches(longest)
-}
-
-/// How soon a relay normally replies. Both the relay and the target may leave the datagram unread
-/// for a while.
-pub(super) fn relay_timeout(peer: &Peer, interval: Duration) -> Duration {
-    let rtt = peer.acks.rtt().unwrap_or_default();
-    2 * read_delay_max(interval) + 2 * rtt + rtt.min(interval)
-}
 
 impl Detection {
     /// Sends a round of probes to a silent peer, if one is due. Returns when the next is, or when
@@ -84,23 +21,15 @@ impl Detection {
         &mut self,
         cx: &mut Context,
         at: usize,
-        uses_relays: bool,
+        phi: f64,
     ) -> Option<Duration> {
-        let (now, interval) = (cx.now.boot, cx.config.interval);
+        let now = cx.now.boot;
         let fresh = Prober::random_nonce(cx);
         let peer = &mut self.peers[at];
-        let relay_wait = relay_timeout(peer, interval);
-        // While the neighbour is trusted, the reply is urgent, unless two other observers have
-        // probed it in vain.
-        let is_urgent = peer.is_trusted() && !peer.is_reported_twice();
-        let gap =
-            if is_urgent { reply_timeout(peer, interval) } else { REPROBE_INTERVALS * interval };
-        let uses_relays = if cx.budget.is_overloaded() {
-            let rounds = peer.probes.as_ref().map_or(0, ProbeRounds::unanswered);
-            (1..OVERLOAD_RELAY_ROUNDS).contains(&rounds) && !peer.is_reported_twice()
-        } else {
-            uses_relays && !peer.is_reported()
-        };
+        let schedule = ProbeSchedule::of(cx, peer);
+        let (gap, relay_wait) = (schedule.gap(), schedule.relay_timeout());
+        let uses_relays = schedule.asks_relays(phi >= cx.config.probe_threshold);
+        let expects_reply = schedule.expects_reply();
         let (route, instance, target) = (peer.route(), peer.instance, peer.key);
 
         let probes = peer.probes.get_or_insert_default();
@@ -117,7 +46,9 @@ impl Detection {
         let permit = Permit::for_round(cx, work)?;
         let nonce = probes.start_round(now, fresh);
         let mut relays_due = probes.relays_due(relay_wait);
-        peer.silence.detector.on_probe_sent(now);
+        if expects_reply {
+            peer.silence.detector.on_probe_sent(now);
+        }
         Prober::probe(cx, permit, route, nonce);
 
         // New relays are asked only after the previous ones have timed out.

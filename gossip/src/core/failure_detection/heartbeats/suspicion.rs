@@ -11,9 +11,8 @@ use super::detector::Detector;
 use super::local_health::read_delay_max;
 use super::peer::Peer;
 use super::peer::probe_rounds::ProbeRounds;
-use super::silence_probes::{
-    OVERLOAD_RELAY_ROUNDS, ROUNDS_MIN, first_probe_at, missed_at, reply_timeout, shortest_silence,
-    silence_limit,
+use super::probe_schedule::{
+    ProbeSchedule, first_probe_at, missed_at, shortest_silence, silence_limit,
 };
 use super::{Detection, DetectorReading};
 use crate::core::context::Context;
@@ -45,9 +44,6 @@ const EXAMINATIONS_PER_INTERVAL: u32 = 16;
 /// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a
 /// slow network is the likelier cause.
 const SHARED_LATENESS_DELAYS: u32 = 6;
-/// An overloaded node probes a neighbour only when so many further heartbeats are missing. Probing
-/// after each loss would use up its budget.
-const OVERLOAD_HEARTBEATS: u32 = 3;
 
 /// Scheduling.
 impl Detection {
@@ -135,17 +131,12 @@ impl Detection {
 
         let peer = &self.peers[at];
         let limit = silence_limit(cx, peer);
-        if cx.budget.is_overloaded() {
-            let missed = (1 + OVERLOAD_HEARTBEATS * peer.rate.peer_period()) * interval;
-            let mut probe_at = peer.silence.reaches(missed).min(limit);
-            if let Some(answered) = peer.probes.as_ref().and_then(ProbeRounds::answered)
-                && !peer.is_trusted()
-            {
-                probe_at = probe_at.max(answered + missed);
-            }
-            if now < probe_at {
+        if let Some(until) = ProbeSchedule::of(cx, peer).postponed_until() {
+            // A doubted peer may be past the limit, and must not be probed all the time.
+            let until = if peer.is_trusted() { until.min(limit) } else { until };
+            if now < until {
                 // The overload may end before that.
-                return probe_at.min(now + interval);
+                return until.min(now + interval);
             }
         }
         let phi = peer.silence.detector.phi(now);
@@ -170,9 +161,7 @@ impl Detection {
             // heartbeats refute the reports.
             now + REEXAMINE_INTERVALS * interval
         } else {
-            // A doubted peer may be reachable only through relays.
-            let uses_relays = phi >= cx.config.probe_threshold || !peer.is_trusted();
-            match self.probe_silent_peer(cx, at, uses_relays) {
+            match self.probe_silent_peer(cx, at, phi) {
                 Some(next_probe) => next_probe,
                 // A probe that was not sent is no evidence. The random wait lets peers take turns.
                 None if now < limit => {
@@ -344,12 +333,13 @@ impl Detection {
                 .silence
                 .reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
         };
-        let direct_fail_at = since + ROUNDS_MIN * reply_timeout(peer, interval);
-        if cx.budget.is_overloaded() && !peer.is_reported_twice() {
+        let schedule = ProbeSchedule::of(cx, peer);
+        let direct_fail_at = since + schedule.direct_timeout();
+        if let Some(rounds) = cx.budget.limits().counted_rounds
+            && !peer.is_reported_twice()
+        {
             // The budget stretches the rounds, so they are counted.
-            if probes.map_or(0, ProbeRounds::unanswered)
-                > self.probes_needed().max(OVERLOAD_RELAY_ROUNDS)
-            {
+            if probes.map_or(0, ProbeRounds::unanswered) > self.probes_needed().max(rounds) {
                 return direct_fail_at;
             }
             return next_probe.max(cx.now.boot + Duration::from_nanos(1));
@@ -365,9 +355,7 @@ impl Detection {
             // The next round may still ask relays.
             None if self.has_relays(cx, peer.instance) => direct_fail_at.max(next_probe),
             // Direct probes alone have to rule out loss.
-            None => {
-                direct_fail_at.max(since + self.probes_needed() * reply_timeout(peer, interval))
-            }
+            None => direct_fail_at.max(since + self.probes_needed() * schedule.reply_timeout()),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The suspicion broadcast, which does not wait for heartbeats.
 //!
-//! Each node forwards the first suspicion of a member to all its neighbours at once, and batches
-//! those that arrive together.
+//! Each node forwards the first two suspicions of a member to all its neighbours at once, and
+//! batches those that arrive together.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -33,7 +33,7 @@ struct Queued {
 }
 
 impl Detection {
-    /// Queues opinions that contain the first suspicion of a member, for all trusted neighbours.
+    /// Queues opinions that contain such a suspicion, for all trusted neighbours.
     pub(crate) fn broadcast_suspicion(&mut self, cx: &mut Context, opinions: &Arc<Opinions>) {
         let waiting = &mut self.suspicions.waiting;
         waiting.retain(|older| older.opinions.observer != opinions.observer);

@@ -64,7 +64,7 @@ impl MassFailure {
     }
 
     /// Takes note of an observer's newly merged `opinions`, which replace `before`. Returns whether
-    /// to broadcast them, as a first suspicion is unless it is part of a mass failure.
+    /// to broadcast them, as the first suspicions of a member are outside a mass failure.
     pub(crate) fn on_opinions(
         &mut self,
         cx: &mut Context,
@@ -72,7 +72,8 @@ impl MassFailure {
         before: Option<&Opinions>,
         opinions: &Opinions,
     ) -> bool {
-        if self.is_active() || !membership.members.has_first_suspicion(before, opinions) {
+        let first = cx.budget.limits().broadcast_suspicions;
+        if self.is_active() || !membership.members.has_early_suspicion(first, before, opinions) {
             return false;
         }
         for doubt in opinions.doubts.iter() {

@@ -19,7 +19,7 @@ use crate::core::context::timers::Timer;
 use crate::core::context::{Context, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::heartbeats::silence_probes::shortest_silence;
+use crate::core::failure_detection::heartbeats::probe_schedule::shortest_silence;
 use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober};
 use crate::core::membership::Membership;
 use crate::core::membership::members::Members;

@@ -164,16 +164,17 @@ impl Members {
         (!self.is_refuted(set, member) && self.is_current(doubt)).then_some(doubt)
     }
 
-    /// Whether newly merged `opinions` contain the only suspicion of some member, and `before` did
-    /// not contain it.
-    pub(crate) fn has_first_suspicion(
+    /// Whether newly merged `opinions` contain one of the `first` so many suspicions of some
+    /// member, and `before` did not contain it.
+    pub(crate) fn has_early_suspicion(
         &self,
+        first: u16,
         before: Option<&Opinions>,
         opinions: &Opinions,
     ) -> bool {
         for doubt in opinions.doubts.iter() {
             if doubt.is_suspicion()
-                && self.accusers(doubt.target) == 1
+                && (1..=first).contains(&self.accusers(doubt.target))
                 && !before.and_then(|set| set.of(doubt.target)).is_some_and(Doubt::is_suspicion)
             {
                 return true;

@@ -1,0 +1,158 @@
+//! When a silent neighbour is probed, and how long its reply may take.
+
+use std::time::Duration;
+
+use super::local_health::read_delay_max;
+use super::peer::Peer;
+use super::peer::probe_rounds::ProbeRounds;
+use crate::core::context::Context;
+use crate::core::context::budget::Limits;
+use crate::core::types::opinion::Opinion;
+
+/// The time between two probe rounds for a neighbour that is already doubted. Its heartbeats show
+/// at once if it is back, so the probes only have to tell a bad link from a crash, and can be rare.
+const REPROBE_INTERVALS: u32 = 4;
+
+/// The probe rounds that must time out before a suspicion, so that the first delay of a punctual
+/// node is not taken for a crash. Each further round would add half a default interval to every
+/// detection.
+const ROUNDS_MIN: u32 = 2;
+
+/// The schedule for one neighbour, as of now.
+#[derive(Clone, Copy)]
+pub(super) struct ProbeSchedule<'a> {
+    peer: &'a Peer,
+    now: Duration,
+    interval: Duration,
+    limits: Limits,
+}
+
+impl<'a> ProbeSchedule<'a> {
+    pub(super) fn of(cx: &Context, peer: &'a Peer) -> Self {
+        Self { peer, now: cx.now.boot, interval: cx.config.interval, limits: cx.budget.limits() }
+    }
+
+    /// Until when probes wait for further heartbeats, if they do.
+    pub(super) fn postponed_until(self) -> Option<Duration> {
+        let heartbeats = self.limits.heartbeats_before_probes?;
+        let wait = (1 + heartbeats * self.peer.rate.peer_period()) * self.interval;
+        let replied_at = self.peer.replied_at().filter(|_| !self.peer.is_trusted());
+        Some(self.peer.silence.reaches(wait)).max(replied_at.map(|at| at + wait))
+    }
+
+    /// The time from the last round to the next.
+    ///
+    /// The detector learns how long replies take, retries included. So on a lossy link, its timeout
+    /// is a multiple of the first gaps.
+    pub(super) fn gap(self) -> Duration {
+        let longest = read_delay_max(self.interval);
+        if !self.is_urgent() {
+            REPROBE_INTERVALS * self.interval
+        } else if self.rounds() < self.limits.overlapping_rounds {
+            self.peer.acks.rtt().map_or(longest, |rtt| (2 * rtt).clamp(longest / 4, longest))
+        } else {
+            self.reply_timeout()
+        }
+    }
+
+    /// How soon a live neighbour normally replies. It may wait for a CPU, and an older release reads
+    /// datagrams only periodically.
+    pub(super) fn reply_timeout(self) -> Duration {
+        // Most of a long round trip is distance, which does not vary.
+        let margin = self.interval.min(2 * self.rtt());
+        read_delay_max(self.interval).max(self.rtt() + margin)
+    }
+
+    /// The time from the first round until [`ROUNDS_MIN`] have timed out.
+    pub(super) fn direct_timeout(self) -> Duration {
+        let gap_max =
+            if self.overlaps() { read_delay_max(self.interval) } else { self.reply_timeout() };
+        (ROUNDS_MIN - 1) * gap_max + self.reply_timeout()
+    }
+
+    /// Whether the next round also goes through relays, given whether the level calls for that.
+    pub(super) fn asks_relays(self, is_level_high: bool) -> bool {
+        if let Some(rounds) = self.limits.counted_rounds {
+            return (1..rounds).contains(&self.rounds()) && !self.peer.is_reported_twice();
+        }
+        // If relays waited for the level alone, the detector would learn to wait out the bursts of
+        // loss that they can get around.
+        let is_overdue = self.now >= self.first_round() + read_delay_max(self.interval);
+        // A doubted peer may be reachable only through relays.
+        (is_level_high || is_overdue || !self.peer.is_trusted()) && !self.peer.is_reported()
+    }
+
+    /// How long to wait for a relay. Across a broken link, relays are asked again and again, and
+    /// some are slow. So a peer that has replied in this silence gets the longest wait.
+    pub(super) fn relay_timeout(self) -> Duration {
+        if self.is_urgent() && self.overlaps() && self.peer.replied_at().is_none() {
+            let delay = read_delay_max(self.interval);
+            delay + delay.max(2 * self.rtt())
+        } else {
+            self.relay_timeout_max()
+        }
+    }
+
+    /// Allows for a longer path, and for the relay and the target both reading late.
+    pub(super) fn relay_timeout_max(self) -> Duration {
+        2 * read_delay_max(self.interval) + 2 * self.rtt() + self.rtt().min(self.interval)
+    }
+
+    /// Whether a reply can arrive between a round that leaves now and the next. The detector is
+    /// told of no earlier one, or it would extrapolate from the distance.
+    pub(super) fn expects_reply(self) -> bool {
+        self.now + self.gap() >= self.first_round() + self.peer.acks.base_rtt().unwrap_or_default()
+    }
+
+    /// While the neighbour is trusted, its reply is urgent, unless two other observers have probed
+    /// it in vain.
+    fn is_urgent(self) -> bool {
+        self.peer.is_trusted() && !self.peer.is_reported_twice()
+    }
+
+    fn overlaps(self) -> bool {
+        self.limits.overlapping_rounds > 0
+    }
+
+    fn rounds(self) -> u32 {
+        self.peer.probes.as_ref().map_or(0, ProbeRounds::unanswered)
+    }
+
+    fn first_round(self) -> Duration {
+        self.peer.probes.as_ref().and_then(ProbeRounds::unanswered_since).unwrap_or(self.now)
+    }
+
+    fn rtt(self) -> Duration {
+        self.peer.acks.rtt().unwrap_or_default()
+    }
+}
+
+/// The earliest time at which to probe a peer.
+pub(super) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
+    match peer.opinion() {
+        Opinion::Trust => peer.silence.reaches(interval + read_delay_max(interval) / 4),
+        // The reply of a doubted peer is not urgent.
+        _ => missed_at(peer, interval),
+    }
+}
+
+/// The time at which scheduling delay no longer explains a peer's late heartbeat.
+pub(crate) fn missed_at(peer: &Peer, interval: Duration) -> Duration {
+    peer.silence.reaches(interval + read_delay_max(interval))
+}
+
+/// No peer is suspected after a shorter silence: its heartbeat is [missed](missed_at), and so are
+/// the replies to some probes.
+pub(crate) fn shortest_silence(interval: Duration) -> Duration {
+    interval + (1 + ROUNDS_MIN) * read_delay_max(interval)
+}
+
+/// When a peer's silence is too long, whatever its level. Outages and congestion can explain a long
+/// silence, but not one in which the peer's host refuses datagrams.
+pub(super) fn silence_limit(cx: &Context, peer: &Peer) -> Duration {
+    let longest = match peer.judgement.reason() {
+        Some(_) => cx.config.lease.min(cx.config.silence_max),
+        None => cx.config.silence_max,
+    };
+    peer.silence.reaches(longest)
+}
