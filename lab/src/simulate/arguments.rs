@@ -87,7 +87,7 @@ pub(super) enum Command {
     Zone(Zone),
     /// How soon a cluster behind a full link, a packet rate or a shared CPU recovers from a fault
     Overload(Overload),
-    /// Detection, drains, mistakes and traffic on sixteen ordinary networks; then `lossy-pools`
+    /// Detection, drains, mistakes and traffic on twenty ordinary networks; then `lossy-pools`
     /// and `overload`
     Networks(Networks),
     /// Drains, flapping and partial partitions on links that also lose datagrams

@@ -6,10 +6,13 @@ use crate::rng::Rng;
 use crate::{MS, Nanos, SECOND};
 
 /// The hosts that save power, if any do. They are no voters.
-const SLEEPING_HOSTS: Range<usize> = 3..5;
+pub const SLEEPING_HOSTS: Range<usize> = 3..5;
 const BEACONS_MISSED: f64 = 0.05;
 /// A detour lasts this long, and so does the time between two.
 const DETOUR_LENGTH: Nanos = 60 * SECOND;
+/// The mean length of a burst of loss, and the resolution of its start and end.
+const BURST_LENGTH: Nanos = 300 * MS;
+const BURST_SLOT: Nanos = 20 * MS;
 
 /// All times are for one way.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -19,6 +22,10 @@ pub struct OrdinaryNetwork {
     /// The mean of an exponential delay on top.
     jitter: Nanos,
     loss: f64,
+    /// Whether each direction of a link loses its share in bursts.
+    has_bursts: bool,
+    /// The mean of the exponential time for which each process stalls about once a minute.
+    pub(crate) pause: Option<Nanos>,
     gaps: Option<Gaps>,
     /// What a change of the route adds to the delay in every second minute.
     detour: Nanos,
@@ -36,7 +43,7 @@ struct Gaps {
 }
 
 impl OrdinaryNetwork {
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 20] = [
         Self::new("lan"),
         Self::new("loss0.1").loss(0.001),
         Self::new("loss1").loss(0.01),
@@ -44,6 +51,10 @@ impl OrdinaryNetwork {
         Self::new("loss5").loss(0.05),
         Self::new("loss10").loss(0.1),
         Self::new("loss20").loss(0.2),
+        Self::new("loss30").loss(0.3),
+        Self { has_bursts: true, ..Self::new("bursts").loss(0.1) },
+        Self { pause: Some(80 * MS), ..Self::new("pauses") },
+        Self::new("distant").delay(40 * MS, 0).loss(0.01),
         Self::new("wan").delay(40 * MS, 3 * MS).loss(0.005),
         Self::new("wifi").delay(2 * MS, 8 * MS).loss(0.01).stalls(120 * MS, 10 * SECOND),
         Self::new("lte").delay(40 * MS, 20 * MS).loss(0.01).stalls(150 * MS, 30 * SECOND),
@@ -59,12 +70,27 @@ impl OrdinaryNetwork {
         Self::ALL.into_iter().find(|network| network.name == name)
     }
 
+    /// Whether it loses so much that nodes take that for congestion.
+    pub fn has_heavy_loss(&self) -> bool {
+        self.loss > 0.2
+    }
+
     pub fn saves_power(&self) -> bool {
         self.beacon.is_some()
     }
 
     const fn new(name: &'static str) -> Self {
-        Self { name, delay: 0, jitter: 0, loss: 0.0, gaps: None, detour: 0, beacon: None }
+        Self {
+            name,
+            delay: 0,
+            jitter: 0,
+            loss: 0.0,
+            has_bursts: false,
+            pause: None,
+            gaps: None,
+            detour: 0,
+            beacon: None,
+        }
     }
 
     const fn loss(self, loss: f64) -> Self {
@@ -105,7 +131,16 @@ impl OrdinaryNetwork {
             let next = time.div_ceil(beacon);
             time = (next + u64::from(rng_of(to, next).chance(BEACONS_MISSED))) * beacon;
         }
-        (!rng.chance(self.loss)).then_some(time)
+        let is_lost =
+            if self.has_bursts { self.is_in_burst(from, to, now) } else { rng.chance(self.loss) };
+        (!is_lost).then_some(time)
+    }
+
+    /// In each slot, a link draws its state anew with a small probability. The last draw holds.
+    fn is_in_burst(&self, from: usize, to: usize, now: Nanos) -> bool {
+        let draws = BURST_SLOT as f64 / BURST_LENGTH as f64 / (1.0 - self.loss);
+        let mut slots = (0..=now / BURST_SLOT).rev().map(|slot| rng_of(from << 12 | to, slot));
+        slots.find_map(|mut rng| rng.chance(draws).then(|| rng.chance(self.loss))) == Some(true)
     }
 }
 

@@ -27,6 +27,9 @@ const LOST_INTERVALS: u32 = 5;
 /// An outage counts if it has provably lasted this long. It is about the detection time plus the
 /// default hold time, so a shorter one moves no key.
 const OUTAGE_INTERVALS: u32 = 8;
+/// For how long after an outage was found the other members' answers count. Later ones may only show
+/// its end.
+const ANSWER_INTERVALS: u32 = 3;
 /// For how long after an outage the nodes tell each other of it. They may have to rejoin first.
 const NOTICE_INTERVALS: u32 = 25;
 /// Two outages that begin within this time count as flapping. With less, a node that fails once a
@@ -52,6 +55,7 @@ struct Outage {
     /// The last contact before it, and the first round trips after it.
     began: Duration,
     ended: Option<Duration>,
+    found_at: Duration,
     /// The part of that time in which heartbeats were certainly missed.
     proven: Range<Duration>,
     /// Whether this process was paused, so that the network is not the cause.
@@ -181,8 +185,9 @@ impl Flaps {
         }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
             outage.extend(cx, known);
-            outage.is_with_majority |=
-                outage.reached.len() >= outage.reached_needed && !outage.is_pause;
+            outage.is_with_majority |= outage.reached.len() >= outage.reached_needed
+                && !outage.is_pause
+                && now <= outage.found_at + ANSWER_INTERVALS * cx.config.interval;
             // The lost neighbours may be gone for good.
             outage.ended =
                 (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
@@ -223,6 +228,7 @@ impl Flaps {
         let outage = Outage {
             began,
             ended: None,
+            found_at: now,
             proven,
             is_pause,
             majority,

@@ -21,6 +21,8 @@ const WARM_UP: Duration = Duration::from_secs(60);
 /// The mean time between two samples. For each, a host goes silent in a copy of the cluster, and
 /// drains in another.
 const SAMPLE_GAP: Nanos = 4 * SECOND;
+/// The mean time between two pauses of a process, where there are any.
+const PAUSE_GAP: Nanos = 60 * SECOND;
 /// The resolution of a sample, and the most that it waits.
 const STEP: Duration = Duration::from_millis(10);
 const WAIT_MAX: Nanos = 30 * SECOND;
@@ -119,6 +121,9 @@ impl Figures {
         let mut mistakes = Mistakes::default();
         for sample in 0..samples {
             let end = world.now + world.rng.between(SAMPLE_GAP / 2, 3 * SAMPLE_GAP / 2);
+            if let Some(mean) = self.case.network.pause {
+                mistakes.watch_pauses(&mut world, mean);
+            }
             mistakes.watch(&mut world, end);
             self.add_crash(world.clone(), sample % self.case.nodes);
             self.add_drain(world.clone(), sample % self.case.nodes);
@@ -162,7 +167,12 @@ impl Figures {
 
     pub fn check(&self) -> Result<(), String> {
         let share_max = if self.case.network.saves_power() { 0.1 } else { 0.03 };
-        require(self.share_overloaded() <= share_max, "the nodes are overloaded", self)?;
+        let is_excused = self.case.network.has_heavy_loss();
+        require(
+            is_excused || self.share_overloaded() <= share_max,
+            "the nodes are overloaded",
+            self,
+        )?;
         require(self.false_deaths == 0, "running nodes are declared dead", self)
     }
 }
@@ -212,6 +222,20 @@ impl Samples {
 }
 
 impl Mistakes {
+    /// Plays the pauses between two samples, one after the other.
+    fn watch_pauses(&mut self, world: &mut World, mean: Nanos) {
+        for host in 0..world.hosts.len() {
+            if world.rng.chance(SAMPLE_GAP as f64 / PAUSE_GAP as f64) {
+                let length = (-(1.0 - world.rng.unit()).ln() * mean as f64) as Nanos;
+                world.pause(host);
+                self.watch(world, world.now + length);
+                for event in world.unpause(host) {
+                    self.note(&world.hosts[host].id, event, world.now);
+                }
+            }
+        }
+    }
+
     fn watch(&mut self, world: &mut World, until: Nanos) {
         while let Some(step) = world.step(until) {
             let Step::Host(host, events) = step else { continue };

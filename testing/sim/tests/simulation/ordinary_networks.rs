@@ -3,11 +3,16 @@
 
 use std::time::Duration;
 
-use gossip_sim::ordinary::OrdinaryNetwork;
+use gossip_sim::network::Rule;
+use gossip_sim::ordinary::{OrdinaryNetwork, SLEEPING_HOSTS};
 use gossip_sim::scenarios::lossy_pools::{
     changes_by_flapping, changes_in_partial_partition, drain_time,
 };
 use gossip_sim::scenarios::ordinary::Case;
+use gossip_sim::seeds::seed_range;
+use gossip_sim::world::World;
+
+use crate::support::{default_cluster, run_under};
 
 /// An overloaded node would take about two seconds.
 #[test]
@@ -23,6 +28,52 @@ fn a_silent_host_is_detected_in_time() {
         assert!(figures.drain.quantile(1.0) < Some(0.4), "{figures}");
         assert!(figures.kilobytes() < kilobytes_max, "{figures}");
         assert_eq!((figures.false_suspicions, figures.lost_leases), (0, 0), "{figures}");
+    }
+}
+
+#[test]
+fn a_silent_host_loses_its_work_within_the_published_medians() {
+    for (name, median_max) in [("lan", 0.28), ("loss10", 0.5), ("distant", 0.58), ("lte", 1.3)] {
+        let network = OrdinaryNetwork::named(name).expect("a network");
+        let figures = Case { network, nodes: 20, voters: 5 }.measure(1, 15);
+        assert!(figures.detection.quantile(0.5) <= Some(median_max), "{figures}");
+    }
+}
+
+fn time_overloaded(world: &World, host: usize) -> Duration {
+    let node = world.hosts[host].node.as_ref().expect("it runs");
+    Duration::from_micros(node.counters().overloaded_us)
+}
+
+#[test]
+fn two_members_on_wifi_overload_no_wired_one() {
+    for seed in seed_range(0, 4) {
+        let mut world = default_cluster(10, if seed % 2 == 0 { 3 } else { 0 }, seed);
+        let network = OrdinaryNetwork::named("powersave").expect("a network");
+        world.network.rules.push((0, Rule::Ordinary(network)));
+        for (seconds, crashed) in [(45, 9), (8, 8)] {
+            world.run_for(Duration::from_secs(seconds));
+            world.crash(crashed);
+        }
+        world.run_for(Duration::from_secs(8));
+        for host in (0..8).filter(|host| !SLEEPING_HOSTS.contains(host)) {
+            assert_eq!(time_overloaded(&world, host), Duration::ZERO, "n{host}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn absent_voters_do_not_turn_mild_loss_into_an_overload() {
+    for seed in seed_range(0, 3) {
+        let mut world = default_cluster(7, 5, seed);
+        (0..3).for_each(|voter| world.crash(voter));
+        world.run_for(Duration::from_secs(4));
+        run_under(&mut world, Rule::Loss(0.15), Duration::from_secs(80));
+        for host in 3..7 {
+            // That leaves room for the trials.
+            let time = time_overloaded(&world, host);
+            assert!(time < Duration::from_secs(20), "n{host}, seed {seed}: {time:?}");
+        }
     }
 }
 

@@ -53,7 +53,7 @@ fn link_interval(cx: &Context, peer: &Peer) -> Duration {
     cx.config.interval.max(peer.silence.detector.interval())
 }
 
-fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
+pub(super) fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
     peer.acks.advanced_at().is_some() && !is_broken(cx, peer)
 }
 

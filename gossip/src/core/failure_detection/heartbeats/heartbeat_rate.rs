@@ -8,7 +8,7 @@ use crate::wire::Pace;
 
 /// How long a link stays at the full rate after it was created or had a fault. Its detector gets
 /// that many samples quickly, and a second fault is seen without delay.
-const FULL_RATE_INTERVALS: u64 = 20;
+const FULL_RATE_INTERVALS: u64 = 10;
 
 /// One end of a link. Times are this node's heartbeat numbers.
 #[derive(Debug, Clone, Default)]
@@ -160,9 +160,9 @@ mod tests {
         let mut rate = reduced();
         assert_eq!(sent(&mut rate, 4..6), [4]);
         rate.use_full_rate(5);
-        assert_eq!(sent(&mut rate, 6..25).len(), 19);
+        assert_eq!(sent(&mut rate, 6..15).len(), 9);
         assert_eq!(rate.announced(), Some(Pace::new(0, 0)));
-        assert_eq!(sent(&mut rate, 25..33), [25, 28, 32]);
+        assert_eq!(sent(&mut rate, 15..25), [15, 16, 20, 24]);
     }
 
     #[test]

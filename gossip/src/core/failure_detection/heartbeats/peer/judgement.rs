@@ -7,8 +7,8 @@ use crate::core::types::opinion::{Level, Opinion, SuspicionReason};
 /// Suspicions that are further apart than this do not count as consecutive. A minute at the default
 /// interval covers a link that flaps, and forgives one that failed once.
 const STREAK_INTERVALS: u32 = 600;
-/// Each consecutive suspicion doubles the heartbeats that a peer needs to regain trust, at most so
-/// often. A healed peer then waits 32 intervals at the worst.
+/// From the third on, each consecutive suspicion doubles the heartbeats that a peer needs to regain
+/// trust, at most so often. A healed peer then waits 32 intervals at the worst.
 const DOUBLINGS_MAX: u32 = 5;
 /// After this many heartbeats, voters hear that a suspect is trusted, since its leases might expire
 /// before it fully regains trust. A single one could be a delayed datagram of a crashed process.
@@ -188,7 +188,7 @@ impl Judgement {
             self.note_return(now);
         }
         self.recovery_beats += 1;
-        let doublings = self.recent_suspicions(now, interval).saturating_sub(1).min(DOUBLINGS_MAX);
+        let doublings = self.recent_suspicions(now, interval).saturating_sub(2).min(DOUBLINGS_MAX);
         self.recovery_beats >= 1 << doublings
     }
 
