@@ -179,6 +179,10 @@ impl Observations for LocalObservations<'_> {
         self.cx.budget.is_overloaded()
     }
 
+    fn probes_before_polls(&self) -> bool {
+        true
+    }
+
     fn may_poll(&self) -> bool {
         self.cx.budget.allows(Work::Polls)
     }

@@ -65,6 +65,12 @@ pub trait Observations {
         false
     }
 
+    /// Whether a voter probes a subject that is not suspended shortly before it polls the observers.
+    /// Most of them may have been cut off from it until a moment ago. False by default.
+    fn probes_before_polls(&self) -> bool {
+        false
+    }
+
     /// In an overload: whether this node's traffic budget has room for an observer poll.
     fn may_poll(&self) -> bool {
         true

@@ -1,6 +1,7 @@
 //! Sums up the signs of congestion: loss, queueing delay and a lack of CPU time.
 
-use super::alarm::{FEW_NEIGHBOURS, Trouble};
+use super::alarm::Trouble;
+use super::weak_links::WeakLinks;
 use crate::core::types::identity::Key;
 
 /// The weight that a heartbeat keeps from one interval to the next. At the reduced rate, about the
@@ -14,9 +15,9 @@ const QUEUE_WEIGHT: f64 = 4.0;
 /// loses nothing, so a short burst of work is best finished at once.
 const LATENESS_WEIGHT: f64 = 0.25;
 const LATENESS_LEVEL_MAX: f64 = 0.6;
-/// Signs count only if more than a few links have shown them within this time. So members behind bad
-/// links do not slow down their neighbours.
-const SIGN_INTERVALS: u64 = 10;
+/// Signs count only if two links have shown them within this time. So one member behind a bad link
+/// does not slow down its neighbours.
+const SECOND_LINK_INTERVALS: u64 = 10;
 /// For how long a new process ignores loss. At 50 % loss, a hundred nodes need their full traffic
 /// for that long to form a cluster.
 const JOINING_INTERVALS: u64 = 150;
@@ -43,20 +44,27 @@ pub(super) struct Congestion {
     usual_loss: f64,
     /// The local pauses since the last tick, in intervals.
     lateness: f64,
-    /// The peers with the latest signs, each once, and the ticks of these.
-    latest_signs: [Option<(Key, u64)>; FEW_NEIGHBOURS + 1],
+    /// The peer and the tick of the last sign.
+    last_sign: Option<(Key, u64)>,
+    is_on_two_links_until: u64,
+    weak_links: WeakLinks,
 }
 
 impl Congestion {
     pub(super) fn note_heartbeat(&mut self, peer: Key, signs: Signs) {
+        let has_sign = signs.losses > 0 || signs.was_queued;
+        let is_weak = has_sign && self.weak_links.note_sign(peer);
+        if is_weak {
+            return;
+        }
         self.heartbeats += 1.0;
         self.losses += f64::from(signs.losses);
         self.queued += f64::from(signs.was_queued);
-        if signs.losses > 0 || signs.was_queued {
-            let signs = &mut self.latest_signs;
-            let known = signs.iter().position(|sign| sign.is_some_and(|(key, _)| key == peer));
-            signs[..=known.unwrap_or(FEW_NEIGHBOURS)].rotate_right(1);
-            signs[0] = Some((peer, self.tick));
+        if has_sign {
+            let previous = self.last_sign.replace((peer, self.tick));
+            if let Some((_, tick)) = previous.filter(|(other, _)| *other != peer) {
+                self.is_on_two_links_until = tick + SECOND_LINK_INTERVALS;
+            }
         }
     }
 
@@ -73,10 +81,7 @@ impl Congestion {
     /// Ends an interval, and returns its level: 0 without congestion, and 1 or more if it is severe.
     pub(super) fn tick(&mut self, trouble: Trouble) -> f64 {
         let mut level: f64 = 0.0;
-        let signs = self.latest_signs.iter().flatten();
-        let links = signs.filter(|(_, tick)| self.tick < tick + SIGN_INTERVALS).count();
-        // Two links are enough if no other works.
-        if links >= trouble.working.clamp(2, FEW_NEIGHBOURS + 1) {
+        if self.tick < self.is_on_two_links_until {
             let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
             level = QUEUE_WEIGHT * self.queued / heartbeats;
             if self.tick >= JOINING_INTERVALS {
@@ -86,6 +91,7 @@ impl Congestion {
         if trouble.is_starved {
             level = level.max((LATENESS_WEIGHT * self.lateness).min(LATENESS_LEVEL_MAX));
         }
+        self.weak_links.tick(trouble.working);
         self.tick += 1;
         self.lateness = 0.0;
         for sum in [&mut self.heartbeats, &mut self.losses, &mut self.queued] {

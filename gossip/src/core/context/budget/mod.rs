@@ -12,6 +12,7 @@ mod congestion;
 mod limits;
 #[cfg(test)]
 mod tests;
+mod weak_links;
 mod work;
 
 use self::alarm::Alarm;
@@ -40,8 +41,8 @@ const NORMAL_PER_MEMBER: f64 = 0.25;
 const NORMAL_BURST_INTERVALS: f64 = 4.0;
 const NORMAL_BURST_MIN: f64 = 256.0;
 /// Up to this size, a node may probe all members at once, as its pools wait for that. A rate limiter
-/// can drop a longer burst and spare the heartbeats. That gives no sign of congestion, and looks like
-/// broken links, so the probes go on.
+/// can drop a longer burst and spare the heartbeats. That looks like broken links until the
+/// node notices the overload.
 const LARGE_ABOVE_MEMBERS: f64 = 128.0;
 /// About the probes of a failed check. When most members crash, a survivor checks them all.
 const CHECK_PROBES: f64 = 8.0;

@@ -90,6 +90,18 @@ impl Detection {
         cx.budget.note_heartbeat(peer.key, Signs { losses, was_queued });
     }
 
+    /// Notes that a member has left so many probes unanswered, one in each interval. If it has
+    /// acknowledged a later heartbeat, they were lost. A rate limiter can drop bursts of probes and
+    /// spare the heartbeats, and then gives no other sign.
+    pub(crate) fn note_unanswered_probes(&self, cx: &mut Context, key: Key, count: u32) {
+        let Some(peer) = self.peers.get(key) else { return };
+        let first_sent = cx.now.boot.saturating_sub(count * cx.config.interval);
+        if self.answered(peer, cx.config.interval) > Some(first_sent) {
+            let losses = u8::try_from(count).unwrap_or(u8::MAX);
+            cx.budget.note_heartbeat(key, Signs { losses, was_queued: false });
+        }
+    }
+
     /// Notes a datagram other than a heartbeat. If its sender's heartbeat is missing, that was lost.
     /// Without this, a link so full that no heartbeat passes would give no sign.
     pub(crate) fn note_other_datagram(&mut self, cx: &mut Context, sender: InstanceId) {

@@ -18,6 +18,9 @@ const REPROBE_INTERVALS: u32 = 4;
 /// detection.
 const ROUNDS_MIN: u32 = 2;
 
+/// Neighbours that fail together are found silent within this time, also at the reduced rate.
+const TOGETHER_INTERVALS: u32 = 10;
+
 /// The schedule for one neighbour, as of now.
 #[derive(Clone, Copy)]
 pub(super) struct ProbeSchedule<'a> {
@@ -30,6 +33,23 @@ pub(super) struct ProbeSchedule<'a> {
 impl<'a> ProbeSchedule<'a> {
     pub(super) fn of(cx: &Context, peer: &'a Peer) -> Self {
         Self { peer, now: cx.now.boot, interval: cx.config.interval, limits: cx.budget.limits() }
+    }
+
+    /// The schedule beside these neighbours. If another has just stopped replying, many may have, and
+    /// overlapping rounds could fill a link before an overload is noticed.
+    pub(super) fn beside(mut self, mut neighbours: impl Iterator<Item = &'a Peer>) -> Self {
+        let has_just_stopped = |other: Self| {
+            let waited = self.now.saturating_sub(other.first_round());
+            other.peer.replied_at().is_none()
+                && other.rounds() >= ROUNDS_MIN
+                && (other.reply_timeout()..TOGETHER_INTERVALS * self.interval).contains(&waited)
+        };
+        if neighbours
+            .any(|peer| peer.key != self.peer.key && has_just_stopped(Self { peer, ..self }))
+        {
+            self.limits.overlapping_rounds = 0;
+        }
+        self
     }
 
     /// Until when probes wait for further heartbeats, if they do.
@@ -80,7 +100,8 @@ impl<'a> ProbeSchedule<'a> {
         let is_overdue =
             self.now + self.gap() > self.first_round() + read_delay_max(self.interval) * 3 / 2;
         // A doubted peer may be reachable only through relays.
-        (is_level_high || is_overdue || !self.peer.is_trusted()) && !self.peer.is_reported()
+        (is_level_high || (is_overdue && self.overlaps()) || !self.peer.is_trusted())
+            && !self.peer.is_reported()
     }
 
     /// How long to wait for a relay. Across a broken link, relays are asked again and again, and

@@ -25,11 +25,11 @@ impl Detection {
     ) -> Option<Duration> {
         let now = cx.now.boot;
         let fresh = Prober::random_nonce(cx);
-        let peer = &mut self.peers[at];
-        let schedule = ProbeSchedule::of(cx, peer);
+        let schedule = ProbeSchedule::of(cx, &self.peers[at]).beside(self.peers.neighbours());
         let (gap, relay_wait) = (schedule.gap(), schedule.relay_timeout());
         let uses_relays = schedule.asks_relays(phi >= cx.config.probe_threshold);
         let expects_reply = schedule.expects_reply();
+        let peer = &mut self.peers[at];
         let (route, instance, target) = (peer.route(), peer.instance, peer.key);
 
         let probes = peer.probes.get_or_insert_default();

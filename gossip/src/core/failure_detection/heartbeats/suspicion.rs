@@ -333,7 +333,7 @@ impl Detection {
                 .silence
                 .reaches(MIN_HALF_INTERVALS * interval / 2 + peer.rate.skips_max() * interval);
         };
-        let schedule = ProbeSchedule::of(cx, peer);
+        let schedule = ProbeSchedule::of(cx, peer).beside(self.peers.neighbours());
         let direct_fail_at = since + schedule.direct_timeout();
         if let Some(rounds) = cx.budget.limits().counted_rounds
             && !peer.is_reported_twice()

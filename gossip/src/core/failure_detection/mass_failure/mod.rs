@@ -72,8 +72,15 @@ impl MassFailure {
         before: Option<&Opinions>,
         opinions: &Opinions,
     ) -> bool {
-        let first = cx.budget.limits().broadcast_suspicions;
-        if self.is_active() || !membership.members.has_early_suspicion(first, before, opinions) {
+        if self.is_active() {
+            return false;
+        }
+        // If several members fail together, more broadcasts could fill a link.
+        let members = &membership.members;
+        let is_single =
+            members.doubt_targets().filter(|&it| members.accusers(it) > 0).nth(1).is_none();
+        let first = if is_single { cx.budget.limits().broadcast_suspicions } else { 1 };
+        if !members.has_early_suspicion(first, before, opinions) {
             return false;
         }
         for doubt in opinions.doubts.iter() {

@@ -138,15 +138,21 @@ impl Accusations {
             stays
         });
         self.reviewed_at = cx.revision();
-        if self.debt >= BURST {
+        // On a saturated machine, the probes of all its nodes would delay the verdicts.
+        if self.debt >= BURST || known.detection.local_health.is_starved() {
             return;
         }
+        // Repeats leave room for the next first probes. When many members fail, they are rare.
+        let is_sparing = cx.budget.is_overloaded() || !known.members().reports().is_empty();
+        let repeats_max = match is_sparing {
+            true => i32::from(self.tick.is_multiple_of(ROUND_INTERVALS / 2)),
+            false => BURST / 2,
+        };
         for (due, key) in self.due(known, asks_all) {
-            // A first probe cannot wait, as the pools' hold time is running. Repeats leave room for
-            // the next ones.
+            // A first probe cannot wait, as the pools' hold time is running.
             let (permit, debt_max) = match due {
                 0 => (Some(Permit::ESSENTIAL), BURST),
-                _ => (Permit::for_round(cx, Work::Checks), BURST / 2),
+                _ => (Permit::for_round(cx, Work::Checks), repeats_max),
             };
             let Some(permit) = permit.filter(|_| self.debt < debt_max) else { break };
             self.probe(cx, known, permit, key);
@@ -209,9 +215,11 @@ impl Accusations {
         self.unanswered(known, key) >= 2 && known.is_suspected_by_two(key)
     }
 
-    /// Whether the first probes of an accused member may still be answered.
+    /// Whether the first probe of an accused member may still be answered.
     pub(super) fn is_pending(&self, key: Key) -> bool {
-        self.accused.get(&key).is_some_and(|accused| accused.unanswered < PROBES_MIN)
+        self.accused
+            .get(&key)
+            .is_some_and(|accused| accused.unanswered == 1 && self.tick <= accused.due)
     }
 
     pub(super) fn has_answered(&self, known: Knowledge<'_>, key: Key) -> bool {

@@ -214,6 +214,9 @@ impl ReachabilityTracker {
         due.truncate(room.max(1));
         for (&key, entry) in due {
             if let Some(route) = known.route_to(key) {
+                if entry.is_silent() && !entry.is_broken() {
+                    known.detection.note_unanswered_probes(cx, key, entry.unanswered);
+                }
                 entry.note_probe(self.tick);
                 Prober::probe(cx, permit, route, self.partition.notice.nonce());
             }

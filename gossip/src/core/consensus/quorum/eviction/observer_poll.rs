@@ -25,6 +25,18 @@ const TRIES: u32 = 3;
 const SILENCE_MARGIN_DIVISOR: u32 = 8;
 /// The budget is charged only when requests leave, so this bounds how far polls overdraw it.
 const POLLS_IN_OVERLOAD_MAX: usize = 12;
+/// A first probe leaves an interval divided by this before the poll, so that its reply comes first.
+const HEAD_START_DIVISOR: u32 = 8;
+
+/// If the subject is probed first: how long after that the observers are polled.
+fn wait_after_probe(cx: &Context, evidence: Evidence<'_>, subject: &Subject) -> Option<Duration> {
+    if evidence.observations.is_overloaded() {
+        return Some(cx.settings.ballot_timeout / TRIES);
+    }
+    let is_suspended = cx.voting().is_some_and(|view| subject.suspended_since(view).is_some());
+    (evidence.observations.probes_before_polls() && !is_suspended)
+        .then(|| cx.settings.interval / HEAD_START_DIVISOR)
+}
 
 impl Eviction {
     /// Polls the observers of a subject on behalf of a voter's query.
@@ -50,11 +62,13 @@ impl Eviction {
                 askers: vec![by],
                 ..ObserverPoll::default()
             };
-            if evidence.observations.is_overloaded() && !poll.observers.is_empty() {
+            if let Some(wait) = wait_after_probe(cx, evidence, of)
+                && !poll.observers.is_empty()
+            {
                 // If the subject answers, one probe has replaced the whole poll.
                 cx.outputs.push(Output::Call { member: of.id.key(), question: poll.number }, 0);
                 poll.has_probed_first = true;
-                poll.until += cx.settings.ballot_timeout / TRIES;
+                poll.until += wait;
             }
             self.polls.insert(of.clone(), poll);
             self.advance_polls(cx, evidence);

@@ -24,7 +24,7 @@ pub(super) struct ObserverPoll {
     /// Whether those probes could not be sent, because this voter does not know the subject's
     /// address.
     pub(super) address_unknown: bool,
-    /// Whether an overloaded voter has probed the subject before it polled the observers.
+    /// Whether the voter has probed the subject before it polled the observers.
     pub(super) has_probed_first: bool,
 }
 
