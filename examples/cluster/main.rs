@@ -55,8 +55,9 @@ struct Args {
         value_parser = clap::value_parser!(u64).range(10..=60_000)
     )]
     interval_ms: u64,
-    /// Suspicion level φ at which a node suspects another. A higher one makes false suspicions
-    /// rarer and detection slower
+    /// Suspicion level φ at which a node suspects another. A higher one detects later. A step of 1
+    /// does not make false suspicions ten times rarer, as pauses and outages cause them too. Beyond
+    /// the threshold, a level rises with time and is no probability
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
     /// Run a scripted demonstration that checks itself: crash, restart, pause, partition, leases,

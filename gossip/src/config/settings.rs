@@ -57,6 +57,8 @@ settings! {
     /// To get about one false suspicion per neighbour in time T, use log₁₀(T / interval). Outages
     /// beyond [`silence_max`](Self::silence_max) come on top of that, at any threshold. Processes
     /// that stall were suspected several times as often, and adding 2 only halved that.
+    ///
+    /// Beyond the threshold, a member's level rises with time and is no probability.
     threshold: f64 = 5.0, check number(1.0, 100.0);
 
     /// Sets the suspicion level at which an observer starts indirect probes. Default 0.5 ×

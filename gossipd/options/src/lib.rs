@@ -99,8 +99,9 @@ pub struct NodeOptions {
     /// Notice failures in half the time, for twice the traffic. Leases still last a second
     #[arg(long)]
     pub fast: bool,
-    /// Suspicion level φ at which this member suspects another. Each step up by 1 makes mistakes
-    /// ten times rarer, and detection slower
+    /// Suspicion level φ at which this member suspects another. A higher one detects later. A step
+    /// of 1 does not make false suspicions ten times rarer, as pauses and outages cause them too.
+    /// Beyond the threshold, a level rises with time and is no probability
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
     /// Suspect a member that is silent for longer, whatever its suspicion level, 5 intervals to 24h

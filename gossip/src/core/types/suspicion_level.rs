@@ -22,8 +22,9 @@ pub struct SuspicionLevel {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum LevelSource {
-    /// This node's detector has measured it. Only such a level is calibrated: a live member reaches
-    /// φ about once in 10^φ heartbeats. It waits just below the threshold until probes have failed.
+    /// This node's detector has measured it. Only such a level estimates how rare the silence is
+    /// for a live member. It is not strictly calibrated, because another observer's suspicion
+    /// raises it to half the threshold. It waits just below the threshold until probes have failed.
     Detector,
     /// This node measures nothing. The level is 0, or rises from the threshold while two observers
     /// suspect the member, or the voters have suspended it.
