@@ -114,8 +114,8 @@
 //!   versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached
 //!   the node. [`Node::suspicion_level`] gives one level for each member, which keeps rising after
 //!   a crash.
-//! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is
-//!   unsure instead of suspicious.
+//! - **Local pauses** are subtracted from every peer's silence. A node with three or more
+//!   neighbours is unsure instead of suspicious if they all fall silent together.
 //! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without
 //!   [`voters`], they are forgotten after [`ConfigBuilder::forget_after`], and their tombstones are
 //!   retried.

@@ -68,7 +68,7 @@ settings! {
     /// more probes are unnecessary.
     ///
     /// A direct probe is sent earlier: once a heartbeat is later than nine in ten, and late by
-    /// 50 ms, or by half an interval if that is shorter.
+    /// 12.5 ms, or by an eighth of an interval if that is shorter.
     probe_threshold: f64 = 0.5 * threshold, check up_to_threshold(0.5, threshold);
 
     /// Sets the longest silence that is tolerated, whatever its suspicion level. Default 50
