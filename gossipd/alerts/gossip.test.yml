@@ -19,7 +19,7 @@ tests:
   - {series: 'gossip_members{job="g",instance="a"}', values: '4x100'}
   - {series: 'gossip_members{job="g",instance="b"}', values: '4x100'}
   - {series: 'gossip_members_usable{job="g",instance="a"}', values: '4x100'}
-  - {series: 'gossip_phi_max{job="g",instance="a"}', values: '0.5x100'}
+  - {series: 'gossip_member_suspicion_level{job="g",instance="a",member="b"}', values: '0.5x100'}
   - {series: 'gossip_rtt_seconds{job="g",instance="a",of="median"}', values: '0.001x100'}
   - {series: 'gossip_quorum_left_seconds{job="g",instance="a"}', values: '0.9x100'}
   - {series: 'gossip_view_info{job="g",instance="a",genesis="00"}', values: '1x100'}
@@ -38,7 +38,7 @@ tests:
   - {expr: 'max by (job) (gossip_members)', eval_time: 20m, exp_samples: [{labels: '{job="g"}', value: 4}]}
   - {expr: 'min by (job) (gossip_members_usable)', eval_time: 20m, exp_samples: [{labels: '{job="g"}', value: 4}]}
   - {expr: 'max by (job) (gossip_voters_in_touch)', eval_time: 20m, exp_samples: [{labels: '{job="g"}', value: 3}]}
-  - {expr: 'max by (instance) (gossip_phi_max)', eval_time: 20m, exp_samples: [{labels: '{instance="a"}', value: 0.5}]}
+  - {expr: 'max by (instance) (gossip_member_suspicion_level)', eval_time: 20m, exp_samples: [{labels: '{instance="a"}', value: 0.5}]}
   - {expr: 'min by (instance) (gossip_quorum_left_seconds)', eval_time: 20m, exp_samples: [{labels: '{instance="a"}', value: 0.9}]}
   - {expr: 'gossip_rtt_seconds{of="median"}', eval_time: 20m, exp_samples: [{labels: 'gossip_rtt_seconds{job="g",instance="a",of="median"}', value: 0.001}]}
   - {expr: 'sum by (instance) (rate(gossip_bytes_total{direction="sent"}[5m]))', eval_time: 20m, exp_samples: [{labels: '{instance="a"}', value: 3200}]}

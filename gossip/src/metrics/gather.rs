@@ -77,7 +77,7 @@ const MEMBER_LEVEL: (&str, &str) = (
     "gossip_member_suspicion_level",
     "Suspicion level of a member, which keeps rising after a crash",
 );
-const MEMBER_PHI: (&str, &str) = ("gossip_member_phi", "Suspicion level of a neighbour");
+const MEMBER_PHI: (&str, &str) = ("gossip_member_phi", "Phi of the link to a neighbour");
 const MEMBER_TIMEOUT: (&str, &str) =
     ("gossip_member_timeout_seconds", "The silence after which this node would doubt a neighbour");
 
@@ -166,7 +166,7 @@ impl Node {
         all.gauge("gossip_accusers", "Nodes that suspect this one", accusers as f64);
         all.gauge(
             "gossip_phi_max",
-            "Highest suspicion level of a neighbour",
+            "Highest phi of the links to current neighbours",
             self.phi_max(now.boot),
         );
         rtts.sort_unstable();
