@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result, ensure};
 use crate::network::{FAR, Far};
 use crate::node::addr;
 
-/// What Linux grants at most unless `net.core.rmem_max` is raised.
+/// What older Linux kernels grant at most unless `net.core.rmem_max` is raised.
 const BUFFER_DEFAULT: usize = 212_992;
 pub const BUFFER_LARGE: usize = 4 << 20;
 const ANSWER_MAX: Duration = Duration::from_secs(30);
