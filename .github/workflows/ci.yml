@@ -31,7 +31,7 @@ jobs:
         fetch-depth: 0
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component clippy,rustfmt
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: |
           ~/.cargo/registry
@@ -41,7 +41,7 @@ jobs:
     # It fetches programs for tests only as root.
     - run: sudo .ci/tools && sudo chown -R "$USER" .
     # With it, .ci/run gets etcd and kube-apiserver.
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
     # The pods run in user namespaces, which Ubuntu restricts.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: .ci/run
@@ -57,7 +57,7 @@ jobs:
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: |
           ~/.cargo/registry
@@ -78,7 +78,7 @@ jobs:
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: |
           ~/.cargo/registry

@@ -25,7 +25,7 @@ jobs:
       with:
         persist-credentials: false
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
     # The runner has runc from Docker. The package of that name would remove Docker.
     - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends buildah podman busybox-static
     - run: .ci/deny
@@ -37,7 +37,7 @@ jobs:
         docker build --tag "localhost/gossipd:$version" --file gossipd/deploy/Dockerfile .
         docker build --tag "localhost/gossipd-demo:$version" --file gossipd/deploy/Dockerfile.demo .
         docker run --rm "localhost/gossipd-demo:$version" gossipd --version
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v6
       with:
         name: gossipd-${{ github.ref_name }}
         path: target/release-files
