@@ -23,8 +23,8 @@ pub struct SuspicionLevel {
 #[non_exhaustive]
 pub enum LevelSource {
     /// This node's detector has measured it. Only such a level estimates how rare the silence is
-    /// for a live member. It is not strictly calibrated, because another observer's suspicion
-    /// raises it to half the threshold. It waits just below the threshold until probes have failed.
+    /// for a live member. It is not strictly calibrated, because another observer's suspicion can
+    /// raise it to half the threshold. It waits just below the threshold until probes have failed.
     Detector,
     /// This node measures nothing. The level is 0, or rises from the threshold while two observers
     /// suspect the member, or the voters have suspended it.
