@@ -3,7 +3,8 @@
 //! Each node has two answers to whether another member still runs:
 //!
 //! - A **suspicion level** ([`Node::suspicion_level`]) is its own. It comes from a φ accrual failure
-//!   detector, stays near 0 while the member is heard, and keeps rising after a crash.
+//!   detector, stays near 0 while the member is heard, and keeps rising after a crash. That rise
+//!   measures time, and is no probability.
 //! - A **verdict** ([`Node::verdict`]) rests on a majority of the [`voters`]. Only they can declare
 //!   a member dead, and all nodes learn their decisions in the same order.
 //!
@@ -113,8 +114,8 @@
 //!   versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached
 //!   the node. [`Node::suspicion_level`] gives one level for each member, which keeps rising after
 //!   a crash.
-//! - **Local pauses** are subtracted from every peer's silence, and a node that hears no peer is
-//!   unsure instead of suspicious.
+//! - **Local pauses** are subtracted from every peer's silence. A node with three or more
+//!   neighbours is unsure instead of suspicious if they all fall silent together.
 //! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without
 //!   [`voters`], they are forgotten after [`ConfigBuilder::forget_after`], and their tombstones are
 //!   retried.

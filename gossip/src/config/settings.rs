@@ -57,6 +57,8 @@ settings! {
     /// To get about one false suspicion per neighbour in time T, use log₁₀(T / interval). Outages
     /// beyond [`silence_max`](Self::silence_max) come on top of that, at any threshold. Processes
     /// that stall were suspected several times as often, and adding 2 only halved that.
+    ///
+    /// Beyond the threshold, a member's level rises with time and is no probability.
     threshold: f64 = 5.0, check number(1.0, 100.0);
 
     /// Sets the suspicion level at which an observer starts indirect probes. Default 0.5 ×
@@ -66,7 +68,7 @@ settings! {
     /// more probes are unnecessary.
     ///
     /// A direct probe is sent earlier: once a heartbeat is later than nine in ten, and late by
-    /// 50 ms, or by half an interval if that is shorter.
+    /// 12.5 ms, or by an eighth of an interval if that is shorter.
     probe_threshold: f64 = 0.5 * threshold, check up_to_threshold(0.5, threshold);
 
     /// Sets the longest silence that is tolerated, whatever its suspicion level. Default 50
