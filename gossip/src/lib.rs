@@ -105,8 +105,8 @@
 //!   heartbeat acknowledges the latest one from its recipient.
 //! - **Records** hold a node's identity, address and metadata. Only the node writes its record, and
 //!   a version counter orders them.
-//! - **Updates** are piggybacked on a limited number of heartbeats, but the first suspicion of a
-//!   member is sent at once. Anti-entropy repairs missed updates. It costs four bytes while two
+//! - **Updates** are piggybacked on a limited number of heartbeats, but the first suspicions of a
+//!   member are sent at once. Anti-entropy repairs missed updates. It costs four bytes while two
 //!   nodes agree, and its datagrams never exceed 1,200 bytes.
 //! - **Suspicion** is a level φ = −log₁₀ P(a live node is silent this long), computed from
 //!   heartbeats and replies to probes. As it rises, the observer probes the node directly and

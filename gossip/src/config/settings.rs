@@ -65,7 +65,8 @@ settings! {
     /// `threshold`; 0.5 up to `threshold`.
     ///
     /// The further this is below `threshold`, the more time the replies have to arrive, but the
-    /// more probes are unnecessary.
+    /// more probes are unnecessary. They are also sent below this level, once direct probes have
+    /// gone unanswered for about 75 ms.
     ///
     /// A direct probe is sent earlier: once a heartbeat is later than nine in ten, and late by
     /// 12.5 ms, or by an eighth of an interval if that is shorter.

@@ -37,8 +37,13 @@ impl Node {
         if !matches!(incoming, Incoming::Heartbeat(_)) {
             // More is likely to follow, so the driver must keep reading promptly.
             self.last_exchange = self.cx.now.boot;
-            // An evicted node gets replies, but no heartbeats.
-            if !self.is_evicted() {
+            // An evicted node gets replies, but no heartbeats. A member that doubts this node may
+            // have stopped them too.
+            let members = &self.membership.members;
+            let sender = members.by_instance(frame.from);
+            if !self.is_evicted()
+                && sender.is_none_or(|it| members.doubt(it, self.cx.key).is_none())
+            {
                 self.detection.note_other_datagram(&mut self.cx, frame.from);
             }
         }

@@ -24,6 +24,9 @@ pub struct Member {
     /// others doubt does not count: a crashed node's last opinions remain until it returns, and it
     /// has never heard members that started since. In a partial partition, none counts against a
     /// member that this node reaches.
+    ///
+    /// A suspicion stops counting once the member has answered a probe that this node sent after
+    /// the suspicion arrived. For this node itself, the count is always 0.
     pub accusers: usize,
     /// The link to the member, if this node observes it and has heard it.
     pub link: Option<Link>,
@@ -35,6 +38,9 @@ impl Member {
     /// Whether to send this member work: it is running, has no verdict against it, and neither this
     /// node nor two others suspect it. False for an [unreachable](crate::Event::Unreachable)
     /// member, and for a neighbour that this node has never heard and no relay reaches.
+    ///
+    /// It stays false for a suspended member that has [returned to the
+    /// pools](crate::pool::Tracker::update_from) while the voters have no majority.
     ///
     /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just
     /// crashed, so be ready to retry with another.

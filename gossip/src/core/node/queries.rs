@@ -58,7 +58,7 @@ impl Node {
         &self.cx.config
     }
 
-    /// The highest suspicion level of any neighbour.
+    /// The highest φ of any neighbour.
     pub(crate) fn phi_max(&self, now: Duration) -> f64 {
         let neighbours = self.detection.peers().neighbours();
         neighbours.map(|peer| peer.silence.detector.phi(now)).fold(0.0, f64::max)

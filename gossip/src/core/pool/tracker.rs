@@ -68,6 +68,9 @@ impl Tracker {
 
     /// Reads the members of `node` at `now`, on any monotonic clock. Returns true if the snapshot
     /// has changed, if only in a member that it keeps out.
+    ///
+    /// While `node` is out of touch with the voters' majority, a suspended member is in the pool if
+    /// it answers probes.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
         let ended = node.ended_members();
         let members = node.members_for_pools().map(|member| {
@@ -81,7 +84,7 @@ impl Tracker {
 
     /// Like [`update_from`](Self::update_from), with nothing but a list of all members. That does
     /// not say why they are suspected. So the hold time always applies, and a partially connected
-    /// member is kept out whenever the default pool keeps it out.
+    /// member is kept out whenever the default pool keeps it out. A suspended one stays out.
     pub fn update(&mut self, now: Duration, members: impl IntoIterator<Item = Member>) -> bool {
         self.apply(now, members.into_iter().map(|member| (member, false)))
     }

@@ -32,6 +32,8 @@ pub struct Args {
     pub profile: Profile,
     /// All times that the profile sets are so many quarters as long.
     pub quarters: u32,
+    /// Replaces the threshold of a library whose detector has one.
+    pub threshold: Option<u8>,
 }
 
 impl Args {
@@ -82,6 +84,11 @@ impl Args {
                 None => 4,
                 Some(Ok(quarters @ 1..=400)) => quarters,
                 Some(_) => return Err("--quarters: write a number from 1 to 400".into()),
+            },
+            threshold: match values.get("--threshold").map(|text| text.parse()) {
+                None => None,
+                Some(Ok(threshold @ 1..=100)) => Some(threshold),
+                Some(_) => return Err("--threshold: write a whole number from 1 to 100".into()),
             },
         })
     }

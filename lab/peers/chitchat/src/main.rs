@@ -15,16 +15,18 @@ const GOSSIP_INTERVAL: Duration = Duration::from_secs(1);
 const GOSSIP_INTERVAL_TUNED_MS: u64 = 100;
 
 /// The detector's settings: the defaults, or, tuned, a shorter initial interval and a shorter
-/// longest interval, to match the faster gossip.
+/// longest interval, to match the faster gossip. Both keep the threshold of 8, unless one is given.
 fn detector(args: &Args) -> FailureDetectorConfig {
-    match args.profile {
+    let config = match args.profile {
         Profile::Default => FailureDetectorConfig::default(),
         Profile::Tuned => FailureDetectorConfig {
             initial_interval: args.ms(200),
             max_interval: args.ms(1_000),
             ..FailureDetectorConfig::default()
         },
-    }
+    };
+    let phi_threshold = args.threshold.map_or(config.phi_threshold, f64::from);
+    FailureDetectorConfig { phi_threshold, ..config }
 }
 
 fn config(args: &Args) -> ChitchatConfig {

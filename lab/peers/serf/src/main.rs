@@ -78,6 +78,7 @@ mod tests {
             bind: "10.77.0.2:7946".parse().unwrap(),
             seeds: vec!["10.77.0.1:7946".parse().unwrap()],
             profile: Profile::Tuned,
+            threshold: None,
             quarters: 4,
         };
         let options = options(&args);

@@ -52,6 +52,11 @@ impl Peer {
         self.program.is_none()
     }
 
+    /// The thresholds to try below its default, if its detector has one. They cost no traffic.
+    pub(super) fn lower_thresholds(&self) -> &'static [u8] {
+        if self.name == "chitchat" { &[3, 4, 5, 6, 7] } else { &[] }
+    }
+
     /// Why the project cannot run here, if it cannot.
     pub(crate) fn obstacle(&self) -> Option<String> {
         let Installed { name, advice, .. } = self.program.as_ref()?;

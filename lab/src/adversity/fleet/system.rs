@@ -30,6 +30,8 @@ enum Kind {
     Peer(&'static Peer, &'static str),
     /// The same, with all its times so many quarters as long.
     Stretched(&'static Peer, &'static str, u8),
+    /// A tuned peer with this threshold.
+    Threshold(&'static Peer, u8),
 }
 
 /// The settings of a peer that can be tuned, as quarters of its tuned times.
@@ -71,7 +73,8 @@ impl System {
         self.stretched(SLOWER_QUARTERS)
     }
 
-    /// A tuned peer with its times multiplied. Any other system stays as it is.
+    /// A tuned peer with its times multiplied, and with lower thresholds. Any other system stays as
+    /// it is.
     fn stretched(&self, quarters: [u8; 3]) -> Vec<Self> {
         let peer = match self.kind {
             Kind::Peer(peer, "tuned") if peer.can_be_tuned() => peer,
@@ -85,7 +88,12 @@ impl System {
                 ..self.clone()
             },
         };
-        quarters.map(setting).into()
+        let lowered = peer.lower_thresholds().iter().map(|&threshold| Self {
+            label: format!("{}, threshold {threshold}", self.label),
+            kind: Kind::Threshold(peer, threshold),
+            ..self.clone()
+        });
+        quarters.map(setting).into_iter().chain(lowered).collect()
     }
 
     /// How long a detector needs before it knows its peer. Until then it is slow on purpose, which
@@ -101,7 +109,7 @@ impl System {
         let config = match self.kind {
             Kind::Economy => builder.economy(),
             Kind::Fast => builder.fast(),
-            Kind::Ours | Kind::Peer(..) | Kind::Stretched(..) => builder,
+            Kind::Ours | Kind::Peer(..) | Kind::Stretched(..) | Kind::Threshold(..) => builder,
         };
         config.build().ok()
     }
@@ -119,7 +127,9 @@ impl System {
     /// The peer whose agent this is. `None` for our node.
     pub(crate) fn peer(&self) -> Option<&'static Peer> {
         match self.kind {
-            Kind::Peer(peer, _) | Kind::Stretched(peer, ..) => Some(peer),
+            Kind::Peer(peer, _) | Kind::Stretched(peer, ..) | Kind::Threshold(peer, _) => {
+                Some(peer)
+            }
             Kind::Ours | Kind::Economy | Kind::Fast => None,
         }
     }
@@ -171,6 +181,9 @@ impl System {
             Kind::Peer(_, profile) => push(&["--profile", profile]),
             Kind::Stretched(_, profile, quarters) => {
                 push(&["--profile", profile, "--quarters", &quarters.to_string()]);
+            }
+            Kind::Threshold(_, threshold) => {
+                push(&["--profile", "tuned", "--threshold", &threshold.to_string()]);
             }
             kind => {
                 if let Some(data) = data {

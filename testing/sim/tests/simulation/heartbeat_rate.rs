@@ -34,8 +34,9 @@ fn a_node_that_only_watches_sends_a_quarter_of_its_heartbeats_and_all_on_bad_lin
         world.run_for(4 * INTERVAL);
         world.network.rules.clear();
         let repaired = world.hosts[10].sent;
-        world.run_for(20 * INTERVAL);
-        assert!(2 * (world.hosts[10].sent - repaired) >= all * 9 / 10);
+        world.run_for(10 * INTERVAL);
+        assert!(4 * (world.hosts[10].sent - repaired) >= all * 9 / 10);
+        world.run_for(10 * INTERVAL);
     }
     world.run_for(40 * INTERVAL);
     assert!(sent(&mut world, 10) <= all * 28 / 100);

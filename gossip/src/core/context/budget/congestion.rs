@@ -1,6 +1,6 @@
 //! Sums up the signs of congestion: loss, queueing delay and a lack of CPU time.
 
-use super::alarm::Trouble;
+use super::alarm::{FEW_NEIGHBOURS, Trouble};
 use super::weak_links::WeakLinks;
 use crate::core::types::identity::Key;
 
@@ -15,9 +15,9 @@ const QUEUE_WEIGHT: f64 = 4.0;
 /// loses nothing, so a short burst of work is best finished at once.
 const LATENESS_WEIGHT: f64 = 0.25;
 const LATENESS_LEVEL_MAX: f64 = 0.6;
-/// Signs count only if two links have shown them within this time. So one member behind a bad link
-/// does not slow down its neighbours.
-const SECOND_LINK_INTERVALS: u64 = 10;
+/// Signs count only if several links have shown them within this time. So one member behind a bad
+/// link does not slow down its neighbours.
+const SIGN_INTERVALS: u64 = 10;
 /// For how long a new process ignores loss. At 50 % loss, a hundred nodes need their full traffic
 /// for that long to form a cluster.
 const JOINING_INTERVALS: u64 = 150;
@@ -44,9 +44,8 @@ pub(super) struct Congestion {
     usual_loss: f64,
     /// The local pauses since the last tick, in intervals.
     lateness: f64,
-    /// The peer and the tick of the last sign.
-    last_sign: Option<(Key, u64)>,
-    is_on_two_links_until: u64,
+    /// The peers with the latest signs, each once, and the ticks of these.
+    latest_signs: [Option<(Key, u64)>; 3],
     weak_links: WeakLinks,
 }
 
@@ -61,10 +60,11 @@ impl Congestion {
         self.losses += f64::from(signs.losses);
         self.queued += f64::from(signs.was_queued);
         if has_sign {
-            let previous = self.last_sign.replace((peer, self.tick));
-            if let Some((_, tick)) = previous.filter(|(other, _)| *other != peer) {
-                self.is_on_two_links_until = tick + SECOND_LINK_INTERVALS;
-            }
+            let signs = &mut self.latest_signs;
+            let known = signs.iter().position(|sign| sign.is_some_and(|(key, _)| key == peer));
+            let replaced = known.unwrap_or(signs.len() - 1);
+            signs[..=replaced].rotate_right(1);
+            signs[0] = Some((peer, self.tick));
         }
     }
 
@@ -81,7 +81,11 @@ impl Congestion {
     /// Ends an interval, and returns its level: 0 without congestion, and 1 or more if it is severe.
     pub(super) fn tick(&mut self, trouble: Trouble) -> f64 {
         let mut level: f64 = 0.0;
-        if self.tick < self.is_on_two_links_until {
+        let signs = self.latest_signs.iter().flatten();
+        let links = signs.filter(|(_, tick)| self.tick < tick + SIGN_INTERVALS).count();
+        // Two are enough if many other neighbours are in trouble, or no other link works.
+        let needs_three = trouble.neighbours <= FEW_NEIGHBOURS && trouble.working > 2;
+        if links >= if needs_three { 3 } else { 2 } {
             let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
             level = QUEUE_WEIGHT * self.queued / heartbeats;
             if self.tick >= JOINING_INTERVALS {

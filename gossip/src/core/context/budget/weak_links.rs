@@ -5,10 +5,12 @@
 use super::alarm::FEW_NEIGHBOURS;
 use crate::core::types::identity::Key;
 
-/// The weight that a sign keeps from one interval to the next. It halves in 70.
-const DECAY: f64 = 0.99;
-/// A weak link has so many times the signs of an ordinary one, and at least so many.
+/// The weight that a sign keeps from one interval to the next. It halves in 350.
+const DECAY: f64 = 0.998;
+/// A weak link has so many times the signs of an ordinary one.
 const RATIO: f64 = 3.0;
+/// It has also had an earlier sign that is not forgotten yet.
+const SIGNS_MIN: f64 = 1.2;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct WeakLinks {
@@ -25,7 +27,7 @@ impl WeakLinks {
         let count = 1.0 + known.map_or(0.0, |at| self.signs[at].1);
         self.signs[known.unwrap_or(FEW_NEIGHBOURS + 1)] = (Some(peer), count);
         self.signs.sort_unstable_by(|one, other| other.1.total_cmp(&one.1));
-        count > RATIO * self.signs[self.ordinary].1.max(1.0)
+        count > (RATIO * self.signs[self.ordinary].1).max(SIGNS_MIN)
     }
 
     /// Runs once per interval. At most half of the `working` links can be weak.

@@ -42,7 +42,7 @@ impl<'a> ProbeSchedule<'a> {
             let waited = self.now.saturating_sub(other.first_round());
             other.peer.replied_at().is_none()
                 && other.rounds() >= ROUNDS_MIN
-                && (other.reply_timeout()..TOGETHER_INTERVALS * self.interval).contains(&waited)
+                && (other.direct_timeout()..TOGETHER_INTERVALS * self.interval).contains(&waited)
         };
         if neighbours
             .any(|peer| peer.key != self.peer.key && has_just_stopped(Self { peer, ..self }))
@@ -100,8 +100,7 @@ impl<'a> ProbeSchedule<'a> {
         let is_overdue =
             self.now + self.gap() > self.first_round() + read_delay_max(self.interval) * 3 / 2;
         // A doubted peer may be reachable only through relays.
-        (is_level_high || (is_overdue && self.overlaps()) || !self.peer.is_trusted())
-            && !self.peer.is_reported()
+        (is_level_high || is_overdue || !self.peer.is_trusted()) && !self.peer.is_reported()
     }
 
     /// How long to wait for a relay. Across a broken link, relays are asked again and again, and
