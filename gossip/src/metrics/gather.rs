@@ -134,18 +134,13 @@ impl Node {
     }
 
     fn collect_members(&self, all: &mut Collector, now: Now) {
-        let id = &self.identity().id;
         let mut members = 0_u32;
         let mut usable = 0_u32;
-        let mut accusers = 0;
         let mut rtts = Vec::new();
         for member in self.members() {
             members += 1;
             usable += u32::from(member.takes_work());
             rtts.extend(member.link.and_then(|link| link.rtt));
-            if member.record.identity.id == *id {
-                accusers = member.accusers;
-            }
         }
         all.gauge("gossip_members", "Members, this node included", members.into());
         all.gauge(
@@ -163,7 +158,7 @@ impl Node {
             let until = exclusion.until().and_then(|until| until.duration_since(UNIX_EPOCH).ok());
             all.add(Kind::Gauge, EXCLUDED_UNTIL, &labels, until.unwrap_or_default().as_secs_f64());
         }
-        all.gauge("gossip_accusers", "Nodes that suspect this one", accusers as f64);
+        all.gauge("gossip_accusers", "Nodes that suspect this one", self.own_accusers() as f64);
         all.gauge(
             "gossip_phi_max",
             "Highest phi of the links to current neighbours",

@@ -55,7 +55,8 @@ struct Outage {
     /// The last contact before it, and the first round trips after it.
     began: Duration,
     ended: Option<Duration>,
-    found_at: Duration,
+    /// Until when other members' answers can show that it is none. It does not count meanwhile.
+    answers_until: Duration,
     /// The part of that time in which heartbeats were certainly missed.
     proven: Range<Duration>,
     /// Whether this process was paused, so that the network is not the cause.
@@ -98,6 +99,7 @@ impl Outage {
     fn counts(&self, cx: &Context) -> bool {
         self.proven.end >= self.proven.start + intervals(cx, OUTAGE_INTERVALS)
             && !self.is_with_majority
+            && (self.ended.is_some() || cx.now.boot >= self.answers_until)
             && self.holds_for_most(|it| !it.has_failed)
     }
 
@@ -185,14 +187,18 @@ impl Flaps {
         }
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
             outage.extend(cx, known);
-            outage.is_with_majority |= outage.reached.len() >= outage.reached_needed
-                && !outage.is_pause
-                && now <= outage.found_at + ANSWER_INTERVALS * cx.config.interval;
+            outage.is_with_majority |=
+                outage.reached.len() >= outage.reached_needed && now < outage.answers_until;
             // The lost neighbours may be gone for good.
             outage.ended =
                 (outage.length(cx) >= intervals(cx, REMEMBERED_INTERVALS)).then_some(now);
-            self.ignores_before = now;
-            return;
+            if outage.ended.is_some()
+                || outage.is_pause
+                || outage.length(cx) < intervals(cx, NOTICE_INTERVALS)
+            {
+                self.ignores_before = now;
+                return;
+            }
         }
         // An announced pause is no fault.
         if known.membership.own().status != Status::Running {
@@ -203,7 +209,11 @@ impl Flaps {
         let neighbours = || known.detection.peers().neighbours();
         let newest =
             neighbours().filter_map(|peer| peer.acks.advanced_at()).max().unwrap_or_default();
-        let oldest = newest.saturating_sub(intervals(cx, NOTICE_INTERVALS));
+        let mut oldest = newest.saturating_sub(intervals(cx, NOTICE_INTERVALS));
+        if self.is_in_outage() {
+            // The neighbours that have worked since can be lost in the next one.
+            oldest = oldest.max(self.ignores_before);
+        }
         let witnesses = || neighbours().filter(|peer| peer.acks.advanced_at() >= Some(oldest));
         let lost = || witnesses().filter_map(|peer| Lost::of(cx, known, peer, self.ignores_before));
         let Some(began) = lost().map(|lost| lost.since).max() else { return };
@@ -223,12 +233,15 @@ impl Flaps {
         let missed_at =
             lost().map(|lost| lost.missed_at).filter(|&at| at >= began).min().unwrap_or(began);
         let (proven, lost) = (missed_at..missed_at, lost().collect());
-        self.previous = self.latest.take().filter(|it| it.counts(cx)).or(self.previous.take());
+        // Neighbours that never came back may have crashed, so their loss does not count.
+        let ended = self.latest.take().filter(|it| it.ended.is_some() && it.counts(cx));
+        self.previous = ended.or(self.previous.take());
         let entry = self.entry_for(cx, began, known.detection.local_health.is_starved());
+        let asks = !is_pause && !known.membership.is_full_mesh();
         let outage = Outage {
             began,
             ended: None,
-            found_at: now,
+            answers_until: if asks { now + ANSWER_INTERVALS * cx.config.interval } else { now },
             proven,
             is_pause,
             majority,
@@ -241,9 +254,11 @@ impl Flaps {
         self.latest.insert(outage).extend(cx, known);
     }
 
-    /// Whether an outage lasts of which the network is the cause.
-    pub(crate) fn is_in_network_outage(&self) -> bool {
-        self.latest.as_ref().is_some_and(|outage| outage.ended.is_none() && !outage.is_pause)
+    /// Whether answers of other members would show that the present outage is none.
+    pub(crate) fn awaits_answers(&self, now: Duration) -> bool {
+        self.latest
+            .as_ref()
+            .is_some_and(|outage| outage.ended.is_none() && now < outage.answers_until)
     }
 
     pub(crate) fn is_in_outage(&self) -> bool {

@@ -82,6 +82,11 @@ impl Unreachable {
         self.forgotten.by_key.get(&key)
     }
 
+    /// The tombstones, beginning with the newest.
+    pub(crate) fn forgotten(&self) -> impl Iterator<Item = &Mark> {
+        self.forgotten.by_age.iter().rev().filter_map(|(_, key)| self.tombstone(*key))
+    }
+
     pub(crate) fn mark_or_tombstone(&self, key: Key) -> Option<&Mark> {
         self.mark(key).or_else(|| self.tombstone(key))
     }

@@ -47,13 +47,9 @@ impl Node {
                 self.detection.note_other_datagram(&mut self.cx, frame.from);
             }
         }
-        if self.membership.has_unreachable()
-            && let Some(key) = self.membership.members.by_instance(frame.from)
-        {
-            // The datagram may be a replay, so the sender must answer a probe before it counts as
-            // reachable.
+        if self.membership.members.unreachable().newest().is_some() {
             let (tracker, mut env) = self.reachability_and_surroundings();
-            tracker.check_rumour(&mut env, key, frame.from);
+            tracker.check_sender(&mut env, frame.from);
         }
         if self.membership.stale.is_active()
             && let Some(key) = self.membership.members.by_instance(frame.from)

@@ -80,9 +80,9 @@ impl Node {
         // caused the eviction may show only just after it.
         let ended = self.lifecycle.rejoin.ended_at();
         if ended.is_none_or(|at| self.cx.now.boot < at + 3 * self.cx.config.interval) {
-            let was_in_outage = self.flaps.is_in_outage();
+            let has_asked = self.flaps.awaits_answers(self.cx.now.boot);
             self.flaps.judge(&self.cx, known);
-            if !was_in_outage && self.flaps.is_in_network_outage() {
+            if !has_asked && self.flaps.awaits_answers(self.cx.now.boot) {
                 self.reachability.accusations.ask_all();
             }
         }

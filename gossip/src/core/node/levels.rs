@@ -66,8 +66,8 @@ impl Node {
     /// Ends each input that may have changed what this node thinks of a member.
     pub(super) fn update_levels_and_trust(&mut self) {
         if !self.is_leaving() {
-            let (tracker, env) = self.reachability_and_surroundings();
-            tracker.accusations.update(env.cx, env.known);
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.probe_accused(&mut env);
         }
         self.with_levels(Levels::update);
         while let Some(key) = self.membership.withdrawals.pop_due() {

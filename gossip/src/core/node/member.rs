@@ -40,7 +40,7 @@ impl Member {
     /// member, and for a neighbour that this node has never heard and no relay reaches.
     ///
     /// It stays false for a suspended member that has [returned to the
-    /// pools](crate::pool::Tracker::update_from) while the voters have no majority.
+    /// pools](crate::pool::Tracker::update_from).
     ///
     /// Unlike [`Verdict::Alive`], this needs no majority of voters. The member may have just
     /// crashed, so be ready to retry with another.

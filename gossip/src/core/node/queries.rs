@@ -153,6 +153,13 @@ impl Node {
         }
     }
 
+    /// How many credible observers suspect this node.
+    pub(crate) fn own_accusers(&self) -> usize {
+        let known = self.knowledge();
+        let counts = known.members().suspicion_counts(|observer| known.is_credible(observer));
+        counts.get(&self.cx.key).copied().unwrap_or_default()
+    }
+
     /// The members whose processes are known to have ended.
     pub(crate) fn ended_members(&self) -> BTreeSet<Key> {
         let known = self.knowledge();

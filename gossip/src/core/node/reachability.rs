@@ -151,9 +151,7 @@ impl Node {
         let addr = self.knowledge().addr_of(key, &slot.record);
         self.reachability.cancel_check(key);
         // Its suspicions become void now, and the last test of its link would outweigh the rest.
-        if self.reachability.is_reached(key) && self.has_ended(key) {
-            self.reachability.drop_link_result(key);
-        }
+        self.reachability.drop_link_result(key);
         self.report_opinions();
         // Heartbeats to the voters go on, so that leases and ballots resume as soon as the network
         // allows.
@@ -162,12 +160,6 @@ impl Node {
         }
         self.with_levels(|levels, evidence| levels.on_unreachable(evidence, key));
         self.membership.mark_unreachable(&mut self.cx, key, addr)
-    }
-
-    /// Whether this node or others have had refusals or an exit notice for the member's process.
-    fn has_ended(&self, key: Key) -> bool {
-        self.detection.neighbour(key).is_some_and(|peer| peer.judgement.reason().is_some())
-            || self.ended_members().contains(&key)
     }
 
     /// Notes that a member has just been heard at `addr`.

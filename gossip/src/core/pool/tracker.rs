@@ -69,8 +69,8 @@ impl Tracker {
     /// Reads the members of `node` at `now`, on any monotonic clock. Returns true if the snapshot
     /// has changed, if only in a member that it keeps out.
     ///
-    /// While `node` is out of touch with the voters' majority, a suspended member is in the pool if
-    /// it answers probes.
+    /// A suspended member is in the pool if it has answered a probe since, as the voters may be
+    /// unable to restore it.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
         let ended = node.ended_members();
         let members = node.members_for_pools().map(|member| {

@@ -201,9 +201,15 @@ impl Reading<'_> {
         suspects || (is_accused && is_unheard && has_rejoined(host))
     }
 
-    /// Whether the target is a trusted neighbour whose heartbeat has just been read.
+    /// Whether the target is a trusted neighbour whose heartbeat has just been read. A dead
+    /// incarnation stays high, also on a node that has rejoined without its view.
     fn is_heard(&self) -> bool {
-        self.member.as_ref().is_some_and(|member| member.opinion == Some(Opinion::Trust))
+        let is_dead = |member: &Member| {
+            let identity = &member.record.identity;
+            let mut views = (0..self.world.hosts.len()).filter_map(|host| self.world.view(host));
+            views.any(|view| view.is_gone(&identity.id, identity.incarnation))
+        };
+        self.member.as_ref().is_some_and(|it| it.opinion == Some(Opinion::Trust) && !is_dead(it))
             && self.runs()
             && self.world.hosts[self.host].inbox.is_empty()
             && self.world.now < self.world.heard(self.host, self.target) + self.world.interval()

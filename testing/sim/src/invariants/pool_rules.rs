@@ -72,18 +72,16 @@ impl Pool {
         Some(format!("the pool of n{} has gained {}", self.host, seen(world, self.host, host)))
     }
 
-    /// The hosts that pass the filter, and that this pool's node has no verdict against. A
-    /// suspension is one only while the voters can lift it.
+    /// The hosts that pass the filter, and that this pool's node has no final verdict against.
     fn candidates<'a>(&self, world: &'a World) -> impl Iterator<Item = (usize, &'a Node)> {
         let own = world.hosts[self.host].node.as_ref();
         active(world).filter(move |(_, node)| {
             let verdict = own.map(|own| own.verdict(&node.identity().id));
             self.filter.matches(&node.record().metadata)
-                && match verdict {
-                    Some(Verdict::Alive | Verdict::Undecided) => true,
-                    Some(Verdict::Suspended { .. }) => !world.can_decide(),
-                    _ => false,
-                }
+                && matches!(
+                    verdict,
+                    Some(Verdict::Alive | Verdict::Undecided | Verdict::Suspended { .. })
+                )
         })
     }
 }
@@ -264,9 +262,17 @@ impl PoolRules {
             for member in node.members() {
                 let id = &member.record.identity.id;
                 let should_be_in = pool.filter.admits(&member) && !exclusions.contains_key(id);
-                // A suspension is a reason, but need not keep a member out.
-                let is_suspended = matches!(member.verdict, Verdict::Suspended { .. });
-                if should_be_in != names.contains(id) && !is_suspended {
+                // A suspension is a reason, but does not keep out a member that answers.
+                let answers = |(host, it): (usize, &Host)| {
+                    let is_path = |&relay: &usize| {
+                        world.network.connects(pool.host, relay)
+                            && world.network.connects(relay, host)
+                    };
+                    it.id == *id && it.is_up() && self.hosts.iter().any(is_path)
+                };
+                let may_return = matches!(member.verdict, Verdict::Suspended { .. })
+                    && world.hosts.iter().enumerate().any(answers);
+                if should_be_in != names.contains(id) && !may_return {
                     return Some(format!(
                         "the pool of n{} contradicts what it says of {id}",
                         pool.host

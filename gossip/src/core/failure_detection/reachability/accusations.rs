@@ -10,7 +10,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::MEMBERS_MAX;
-use super::entry::ROUND_INTERVALS;
+use super::entry::{FRESH_INTERVALS, ROUND_INTERVALS};
 use crate::core::context::Context;
 use crate::core::context::budget::Work;
 use crate::core::failure_detection::heartbeats::peer::Peer;
@@ -63,8 +63,9 @@ struct Accused {
     unanswered: u32,
     /// The tick of the next probe.
     due: u64,
-    /// What the last answer outweighs.
+    /// What the last answer outweighs, and its tick.
     outweighed: Option<Arrived>,
+    answered_at: u64,
 }
 
 impl Arrived {
@@ -78,7 +79,7 @@ impl Arrived {
 /// Inputs.
 impl Accusations {
     /// After each input: probes the members against which something new has arrived.
-    pub(crate) fn update(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(super) fn update(&mut self, cx: &mut Context, known: Knowledge<'_>) {
         let members = known.members();
         if self.reviewed_at != cx.revision()
             && members.doubt_targets().len() + members.reports().len() <= REVIEWED_AT_ONCE_MAX
@@ -92,7 +93,9 @@ impl Accusations {
         self.tick += 1;
         self.debt -= self.debt.signum();
         for accused in self.accused.values_mut() {
-            if accused.has_failed(known) && accused.outweighed.is_some() {
+            // There may be no room for the probes that would fail.
+            let is_old = self.tick >= accused.answered_at + FRESH_INTERVALS;
+            if (is_old || accused.has_failed(known)) && accused.outweighed.is_some() {
                 accused.outweighed = None;
                 cx.note_change();
             }
@@ -107,6 +110,7 @@ impl Accusations {
             return false;
         };
         accused.unanswered = 0;
+        accused.answered_at = self.tick;
         accused.due = self.tick + ROUND_INTERVALS;
         if accused.outweighed != Some(arrived) {
             accused.outweighed = Some(arrived);
@@ -152,9 +156,12 @@ impl Accusations {
             // A first probe cannot wait, as the pools' hold time is running.
             let (permit, debt_max) = match due {
                 0 => (Some(Permit::ESSENTIAL), BURST),
+                _ if self.has_answered(known, key) => {
+                    (Permit::for_round(cx, Work::Checks), BURST / 2)
+                }
                 _ => (Permit::for_round(cx, Work::Checks), repeats_max),
             };
-            let Some(permit) = permit.filter(|_| self.debt < debt_max) else { break };
+            let Some(permit) = permit.filter(|_| self.debt < debt_max) else { continue };
             self.probe(cx, known, permit, key);
         }
     }
@@ -194,6 +201,13 @@ impl Accusations {
         if let Some(route) = known.route_to(key) {
             Prober::probe(cx, permit, route, nonce);
         }
+        // A suspension may last for ever, and one bad link must move no key meanwhile.
+        if accused.unanswered > 1 && known.is_suspended(key) && !has_two_accusers(known, key) {
+            let relays = Vec::from_iter(known.detection.trusted().filter(|peer| peer.key != key));
+            if let Some(relay) = relays.get(self.tick as usize % relays.len().max(1)) {
+                Prober::probe_through(cx, permit, relay.route(), key, nonce);
+            }
+        }
     }
 }
 
@@ -226,12 +240,13 @@ impl Accusations {
         self.outweighed(known, key).is_some()
     }
 
-    /// Whether a member has answered since its suspension, which the voters cannot lift.
+    /// Whether a member has answered since its suspension. The voters may be unable to lift that, for
+    /// lack of a majority, of working disks or of links.
     pub(crate) fn outweighs_suspension(&self, known: Knowledge<'_>, key: Key) -> bool {
         let has_answered = self.outweighed(known, key).is_some_and(|(slot, outweighed)| {
             outweighed.suspension == Arrived::against(slot, known).suspension
         });
-        (has_answered || key == known.own) && !known.has_majority()
+        has_answered || key == known.own
     }
 
     /// At most so many accusations have arrived since the last probe that the member has answered.
@@ -254,7 +269,7 @@ impl Accusations {
 
 impl Accused {
     fn new(instance: InstanceId) -> Self {
-        Self { instance, asked: None, unanswered: 0, due: 0, outweighed: None }
+        Self { instance, asked: None, unanswered: 0, due: 0, outweighed: None, answered_at: 0 }
     }
 
     fn has_failed(&self, known: Knowledge<'_>) -> bool {
@@ -271,8 +286,11 @@ fn needs_answer(known: Knowledge<'_>, key: Key, asks_all: bool) -> bool {
     {
         return false;
     }
-    if known.is_suspended(key) {
-        return !known.has_majority();
-    }
-    asks_all || members.accusers(key).saturating_add(members.reports().count(key).into()) >= 2
+    asks_all || known.is_suspended(key) || has_two_accusers(known, key)
+}
+
+/// This counts all that have arrived, credible or not.
+fn has_two_accusers(known: Knowledge<'_>, key: Key) -> bool {
+    let members = known.members();
+    members.accusers(key).saturating_add(members.reports().count(key).into()) >= 2
 }

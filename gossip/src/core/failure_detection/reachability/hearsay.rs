@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use super::scheduler::{Cause, Target};
-use super::{Change, ReachabilityTracker, Surroundings};
+use super::{Change, MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::context::route_to;
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
@@ -60,6 +60,18 @@ impl ReachabilityTracker {
     ) {
         if let Some(mark) = env.known.members().unreachable().mark_or_tombstone(key) {
             self.start_check(env, Target::of(mark, Cause::Rumoured(source)));
+        }
+    }
+
+    /// The same for the sender of a datagram, which may be a replay.
+    pub(crate) fn check_sender(&mut self, env: &mut Surroundings<'_>, sender: InstanceId) {
+        let members = env.known.members();
+        let forgotten = || {
+            let mut newest = members.unreachable().forgotten().take(MEMBERS_MAX);
+            Some(newest.find(|mark| mark.instance == sender)?.key)
+        };
+        if let Some(key) = members.by_instance(sender).or_else(forgotten) {
+            self.check_rumour(env, key, sender);
         }
     }
 

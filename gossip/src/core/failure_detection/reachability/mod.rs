@@ -59,6 +59,8 @@ const ENDED_UNREACHABLE_AFTER: Duration = Duration::from_millis(800);
 pub(crate) struct ReachabilityTracker {
     /// The number of intervals since this node has started.
     tick: u64,
+    /// As of the last tick. An evicted node hears of no crash, so old replies must not count.
+    is_evicted: bool,
     table: Table,
     pub(crate) accusations: Accusations,
     checks: BTreeMap<Key, Check>,
@@ -108,11 +110,23 @@ impl ReachabilityTracker {
             cx.note_change();
         }
         self.table.retain(|_, entry| entry.is_needed(self.tick));
+        if self.is_evicted != is_evicted {
+            self.is_evicted = is_evicted;
+            self.accusations = Accusations::default();
+            cx.note_change();
+        }
         if !is_evicted {
             self.accusations.tick(cx, known);
             self.probe_broken_link(cx, known);
         }
         self.test_links(cx, known, is_evicted);
+    }
+
+    /// After each input: probes the members that have just been accused or suspended.
+    pub(crate) fn probe_accused(&mut self, env: &mut Surroundings<'_>) {
+        if !self.is_evicted {
+            self.accusations.update(env.cx, env.known);
+        }
     }
 
     /// Once an interval: sends the next round of each check, and returns those that have failed.
@@ -219,8 +233,8 @@ impl ReachabilityTracker {
     /// Enters the reply of the member `key` to a probe of any purpose into the table.
     pub(crate) fn note_reply(&mut self, env: &mut Surroundings<'_>, key: Key, reply: Reply) {
         let now = self.tick;
+        let is_answer = self.accusations.on_reply(env.cx, key, reply);
         let Some(relay) = reply.relay else {
-            let is_answer = self.accusations.on_reply(env.cx, key, reply);
             if is_answer {
                 self.set_needs_reply(env.cx, key, false);
             }
@@ -301,11 +315,6 @@ impl ReachabilityTracker {
         self.set_needs_reply(cx, key, false);
     }
 
-    /// Whether the test of a member's link has shown that it works.
-    pub(crate) fn is_reached(&self, key: Key) -> bool {
-        self.table.get(&key).is_some_and(Entry::is_reached)
-    }
-
     /// Forgets that a member's link has worked, since the member has failed after that reply.
     pub(crate) fn drop_link_result(&mut self, key: Key) {
         if let Some(entry) = self.table.get_mut(&key) {
@@ -348,6 +357,7 @@ impl ReachabilityTracker {
             is_partial: record.metadata.is_partially_connected()
                 && (!is_unreachable || self.tick < entry.renewed_until),
             is_excused: (entry.is_reached() || entry.relayed.is_some())
+                && !self.is_evicted
                 && known.membership.own().metadata.is_partially_connected(),
             link_works: link_works.filter(|_| self.partition.decides_since.is_some()),
             is_unreachable,

@@ -296,7 +296,19 @@ impl ReachabilityTracker {
         if matches!(targets[..], [] | [(_, Opinion::Suspect)]) {
             return;
         }
-        let relays: Vec<Route> = known.detection.working_links(cx).map(Peer::route).collect();
+        let mut relays: Vec<Route> = known.detection.working_links(cx).map(Peer::route).collect();
+        if relays.len() < targets.len() && !known.membership.is_full_mesh() {
+            // The only member with a path to them may be no neighbour.
+            let recent =
+                self.table.values().filter(|it| it.was_relayed(self.tick, ROUND_INTERVALS));
+            relays.extend(recent.filter_map(|entry| Some(entry.relayed?.1)));
+            let others = known.members().iter().take(MEMBERS_MAX).map(|(key, _)| key);
+            let others = Vec::from_iter(
+                others.filter(|&key| key != known.own && known.detection.neighbour(key).is_none()),
+            );
+            let next = others.get(self.tick as usize % others.len().max(1));
+            relays.extend(next.and_then(|&key| known.route_to(key)));
+        }
         if !relays.is_empty() && !cx.budget.is_overloaded() {
             let (target, _) = targets[self.tick as usize % targets.len()];
             let relay = relays[cx.rng.below(relays.len())];
