@@ -48,6 +48,10 @@ impl Alarm {
         self.raised_for > 0
     }
 
+    pub(super) fn has_high_load(&self) -> bool {
+        self.load > LOAD_MAX
+    }
+
     pub(super) fn allows_overload(&self) -> bool {
         self.is_raised() || self.excess_for >= TRIAL_AFTER_INTERVALS + self.backoff
     }
@@ -56,7 +60,7 @@ impl Alarm {
     pub(super) fn tick(&mut self, load: f64, trouble: Trouble, is_overloaded: bool) {
         self.load += (load - self.load) / LOAD_INTERVALS;
         let has_cause =
-            trouble.neighbours > FEW_NEIGHBOURS || self.load > LOAD_MAX || trouble.is_starved;
+            trouble.neighbours > FEW_NEIGHBOURS || self.has_high_load() || trouble.is_starved;
         self.cause_for =
             if has_cause && is_overloaded { self.cause_for.saturating_add(1) } else { 0 };
         self.raised_for = self.raised_for.saturating_sub(1);

@@ -79,12 +79,14 @@ impl Congestion {
     }
 
     /// Ends an interval, and returns its level: 0 without congestion, and 1 or more if it is severe.
-    pub(super) fn tick(&mut self, trouble: Trouble) -> f64 {
+    pub(super) fn tick(&mut self, trouble: Trouble, has_high_load: bool) -> f64 {
         let mut level: f64 = 0.0;
         let signs = self.latest_signs.iter().flatten();
         let links = signs.filter(|(_, tick)| self.tick < tick + SIGN_INTERVALS).count();
+        // A node that sends so much cannot blame the other ends.
+        let working = if has_high_load { 0 } else { trouble.working };
         // Two are enough if many other neighbours are in trouble, or no other link works.
-        let needs_three = trouble.neighbours <= FEW_NEIGHBOURS && trouble.working > 2;
+        let needs_three = trouble.neighbours <= FEW_NEIGHBOURS && working > 2;
         if links >= if needs_three { 3 } else { 2 } {
             let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
             level = QUEUE_WEIGHT * self.queued / heartbeats;
@@ -95,7 +97,7 @@ impl Congestion {
         if trouble.is_starved {
             level = level.max((LATENESS_WEIGHT * self.lateness).min(LATENESS_LEVEL_MAX));
         }
-        self.weak_links.tick(trouble.working);
+        self.weak_links.tick(working);
         self.tick += 1;
         self.lateness = 0.0;
         for sum in [&mut self.heartbeats, &mut self.losses, &mut self.queued] {

@@ -252,7 +252,7 @@ impl Budget {
         if !self.alarm.is_raised() && !self.is_overloaded() {
             self.congestion.learn_usual_loss();
         }
-        let level = self.congestion.tick(trouble);
+        let level = self.congestion.tick(trouble, self.alarm.has_high_load());
         self.may_be_stall_for = self.may_be_stall_for.saturating_sub(1);
         match self.overload {
             Some(overload) => self.overload = self.continued(overload, level),

@@ -6,9 +6,12 @@
 
 use crate::wire::Pace;
 
-/// How long a link stays at the full rate after it was created or had a fault. Its detector gets
-/// that many samples quickly, and a second fault is seen without delay.
+/// How long a link stays at the full rate after a fault, so that a second one is seen without
+/// delay. With 20, bursts of loss cost a sixth more traffic.
 const FULL_RATE_INTERVALS: u64 = 10;
+/// The same for a new link, whose detector gets that many samples quickly. With 10, stalls of a link
+/// cause three times as many suspicions.
+const NEW_LINK_INTERVALS: u64 = 20;
 
 /// One end of a link. Times are this node's heartbeat numbers.
 #[derive(Debug, Clone, Default)]
@@ -42,9 +45,14 @@ impl HeartbeatRate {
         self.round = round;
     }
 
+    /// Starts a new link at the full rate.
+    pub(super) fn start_at_full_rate(&mut self, seq: u64) {
+        self.use_full_rate(seq + NEW_LINK_INTERVALS - FULL_RATE_INTERVALS);
+    }
+
     /// Switches both directions to the full rate for a while.
     pub(super) fn use_full_rate(&mut self, seq: u64) {
-        self.full_rate_until = seq + FULL_RATE_INTERVALS;
+        self.full_rate_until = self.full_rate_until.max(seq + FULL_RATE_INTERVALS);
     }
 
     pub(super) fn end_full_rate(&mut self) {

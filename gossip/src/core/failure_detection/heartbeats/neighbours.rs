@@ -68,7 +68,7 @@ impl Detection {
         // When many members fail, every node gets several new links. Their detectors then rely on
         // the pooled statistics.
         if !self.expects_failures {
-            peer.rate.use_full_rate(self.schedule.seq());
+            peer.rate.start_at_full_rate(self.schedule.seq());
         }
         peer.silence.start_pause(record, cx.config.pause_max, now);
         self.peers.add(peer);

@@ -33,8 +33,9 @@ impl ReachabilityTracker {
     }
 
     pub(super) fn retry_queued(&mut self, env: &mut Surroundings<'_>) {
-        for _ in 0..QUEUED_PER_INTERVAL {
-            if !env.cx.budget.allows(Work::Checks) {
+        for sent in 0..QUEUED_PER_INTERVAL {
+            // The pools wait for these, so one leaves in any case.
+            if sent > 0 && !env.cx.budget.allows(Work::Checks) {
                 return;
             }
             let Some(key) = self.retry_queue.pop() else { return };

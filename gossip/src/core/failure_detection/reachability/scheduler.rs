@@ -146,8 +146,9 @@ impl ReachabilityTracker {
     /// Sends a direct probe and, from the second round on, indirect ones.
     fn send_round(&mut self, env: &mut Surroundings<'_>, key: Key) {
         let Some(check) = self.checks.get_mut(&key) else { return };
-        // A round that is postponed does not count.
-        let Some(permit) = Permit::for_round(env.cx, Work::Checks) else { return };
+        // A round that is postponed does not count. Retries have a pace of their own.
+        let own_pace = (check.target.cause == Cause::Retry).then_some(Permit::ESSENTIAL);
+        let Some(permit) = Permit::for_round(env.cx, Work::Checks).or(own_pace) else { return };
         check.rounds += 1;
         check.sent = env.cx.now.boot;
         let Check { target, nonce, rounds, .. } = *check;
