@@ -109,8 +109,10 @@ impl Node {
         let members = self.membership.members.iter_listed();
         members.map(move |(key, slot)| {
             let mut member = self.member_before_exclusion(key, slot, &objections);
+            // Only some nodes get answers from a partially connected member, but all pools must agree.
             if matches!(member.verdict, Verdict::Suspended { .. })
-                && self.reachability.accusations.outweighs_suspension(self.knowledge(), key)
+                && (slot.record.metadata.is_partially_connected()
+                    || self.reachability.accusations.outweighs_suspension(self.knowledge(), key))
             {
                 member.verdict = Verdict::Undecided;
             }

@@ -103,6 +103,11 @@ impl PoolRules {
         for pool in &mut self.pools {
             pool.keeper.update(&world.hosts[pool.host], world.now);
             unfounded = unfounded.or(pool.unfounded_member(world));
+            if !pool.is_judged(world) {
+                // What it may take back now stays for the hold time when it is judged again.
+                let names = pool.keeper.names();
+                pool.forbidden.retain(|&(host, _)| !names.contains(&world.hosts[host].id));
+            }
             pool.forbid(world, &crashed);
         }
         self.violate("evidence", unfounded);

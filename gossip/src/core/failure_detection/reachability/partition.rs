@@ -63,7 +63,7 @@ impl ReachabilityTracker {
     pub(super) fn test_links(&mut self, cx: &mut Context, known: Knowledge<'_>, is_evicted: bool) {
         let now = self.tick;
         let is_out = is_evicted || known.membership.own().metadata.is_partially_connected();
-        if known.detection.trusted().next().is_none() {
+        if known.detection.is_cut_off() || known.detection.working_links(cx).next().is_none() {
             self.partition.notices.hold(now);
         }
         let is_told = self.partition.notices.is_told(now);
