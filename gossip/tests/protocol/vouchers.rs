@@ -345,11 +345,13 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
             return since;
         }
     };
-    // A node that was suspected before has to deliver a second heartbeat, which gives the voter
-    // time to send one of its own.
-    cut_off(&mut pair);
-    pair.network.carried = Carried::Everything;
-    pair.run(1000 * MS);
+    // A node that was suspected twice before has to deliver a second heartbeat, which gives the
+    // voter time to send one of its own.
+    for _ in 0..2 {
+        cut_off(&mut pair);
+        pair.network.carried = Carried::Everything;
+        pair.run(1000 * MS);
+    }
     let since = cut_off(&mut pair);
     pair.network.carried = Carried::AllButVouchers;
     let heard = pair[VOTER].counters().heartbeats;
