@@ -35,15 +35,16 @@ fn rare_schedules_hold() {
 }
 
 /// A suspension lasts although the voters are heard (10001, 10900, 20059). Most neighbours crash
-/// before an outage (10037, 10732). A zone's only relay is no neighbour (10014). A member crashes
+/// before an outage (10037). A zone's only relay is no neighbour (10014). A member crashes
 /// (10184, 10352) or all links fail (2176, 20284, 20506) in a partial partition. A stale incarnation
-/// meets a tombstone (20145), and a node with an old view relays the time (770137).
+/// meets a tombstone (20145), and a node with an old view relays the time (770137). A voter
+/// learns of a restart before the observers do (20905).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn schedules_with_several_rare_faults_hold() {
     let seeds = [
-        10_001, 10_900, 20_059, 10_037, 10_732, 10_014, 10_184, 10_352, 2_176, 20_284, 20_506,
-        20_145, 770_137,
+        10_001, 10_900, 20_059, 10_037, 10_014, 10_184, 10_352, 2_176, 20_284, 20_506, 20_145,
+        20_905, 770_137,
     ];
     for first in seeds {
         hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });

@@ -119,9 +119,11 @@ impl Eviction {
     ) {
         let probed =
             self.polls.iter().find(|(subject, poll)| poll.has_probed(number) && subject.id == *id);
-        let Some((subject, _)) = probed else { return };
+        let Some((subject, poll)) = probed else { return };
         let subject = subject.clone();
-        if incarnation > subject.incarnation {
+        // A first probe ends a poll only with trust. Observers that have not heard of a restart yet
+        // would undo a suspension at once.
+        if incarnation > subject.incarnation && poll.probes > 0 {
             // A later incarnation has replied, so this one has ended. There is no silence to wait
             // for.
             self.conclude(cx, &subject, Opinion::Suspect);
