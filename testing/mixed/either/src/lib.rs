@@ -5,6 +5,7 @@
 
 pub mod mix;
 mod node;
+pub mod pool;
 pub mod state;
 #[cfg(feature = "earlier")]
 mod v0_1;

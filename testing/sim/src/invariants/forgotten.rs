@@ -32,7 +32,7 @@ impl Check for ForgottenStayOut {
         }
         if let Some(node) = world.hosts[host].node.as_ref().filter(|node| node.is_overloaded()) {
             for ((id, _), at) in &mut self.forgotten {
-                if node.reachable_members().any(|member| member.record.identity.id == *id) {
+                if node.member(id).is_some() && !world.hosts[host].suspicions.is_unreachable(id) {
                     *at = world.now;
                 }
             }

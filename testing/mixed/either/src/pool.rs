@@ -1,0 +1,35 @@
+//! As today's, but the tracker reads a node of any version.
+
+use std::time::Duration;
+
+pub use today::pool::*;
+use today::{NodeId, Verdict};
+
+use crate::node::Node;
+
+#[derive(Debug)]
+pub struct Tracker(today::pool::Tracker);
+
+impl Tracker {
+    pub fn new(local: NodeId, filter: Filter, hold: Duration) -> Self {
+        Self(today::pool::Tracker::new(local, filter, hold))
+    }
+
+    /// No release takes a suspended member back into its pools, so it is not blamed for that.
+    pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
+        if let Node::Today(node) = node {
+            return self.0.update_from(now, node);
+        }
+        let members = node.members().map(|mut member| {
+            if matches!(member.verdict, Verdict::Suspended { .. }) {
+                member.verdict = Verdict::Undecided;
+            }
+            member
+        });
+        self.0.update(now, members)
+    }
+
+    pub fn snapshot(&self) -> &Snapshot {
+        self.0.snapshot()
+    }
+}
