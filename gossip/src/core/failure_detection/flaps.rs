@@ -13,7 +13,7 @@ use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::UNACKNOWLEDGED_INTERVALS;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::{OUTAGE_NONCE, Permit, Prober};
+use crate::core::failure_detection::probing::{Notice, Permit, Prober, Purpose};
 use crate::core::failure_detection::reachability::MEMBERS_MAX;
 use crate::core::types::exclusion::Flapping;
 use crate::core::types::identity::Key;
@@ -164,7 +164,12 @@ impl Flaps {
             && !known.detection.local_health.is_starved()
         {
             for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
-                Prober::probe(cx, Permit::ESSENTIAL, route, OUTAGE_NONCE);
+                Prober::probe(
+                    cx,
+                    Permit::essential(Purpose::OutageNotice),
+                    route,
+                    Notice::Outage.nonce(),
+                );
             }
         }
     }

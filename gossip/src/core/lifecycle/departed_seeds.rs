@@ -7,9 +7,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::seed_load::is_chosen;
-use crate::core::context::budget::Work;
 use crate::core::context::{Context, is_same_addr};
-use crate::core::failure_detection::probing::{Permit, Prober};
+use crate::core::failure_detection::probing::{Permit, Prober, Purpose};
 use crate::core::membership::Membership;
 use crate::wire::Tag;
 
@@ -52,7 +51,7 @@ impl DepartedSeeds {
         self.next_round = now + PROBE_GAP;
         for seed in &self.seeds {
             if is_chosen(cx, membership)
-                && let Some(permit) = Permit::for_round(cx, Work::Joins)
+                && let Some(permit) = Permit::for_round(cx, Purpose::DepartedSeed)
             {
                 Prober::probe(cx, permit, (seed.addr, Tag::default()), seed.nonce);
             }

@@ -38,17 +38,8 @@ impl Node {
             .collect()
     }
 
-    /// Once an interval: judges this node's links and outages.
+    /// Once an interval: says whether this node is flapping or partially connected.
     pub(super) fn tick_exclusion(&mut self) {
-        let is_evicted = self.is_evicted();
-        self.detection.judge_links(&self.cx);
-        let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
-        self.reachability.tick(&mut self.cx, known, is_evicted);
-        self.flaps.send_notices(&mut self.cx, known);
-        let has_other_contacts = self.reachability.choose_contacts(self.cx.key, is_evicted);
-        if has_other_contacts {
-            self.update_neighbours();
-        }
         // In this order, the record that is sent to all members is the newest.
         self.judge_outage();
         self.publish_connectivity();

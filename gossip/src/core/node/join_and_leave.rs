@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::Node;
 use crate::core::events::event::{Event, Refusal};
-use crate::core::failure_detection::heartbeats::name_conflict_probe::Liveness;
 use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::probing::name_conflict::Liveness;
 use crate::core::membership::join_messages::{caller, cluster_id_item};
 use crate::core::membership::members::Merged;
 use crate::core::types::identity::{Identity, InstanceId, Key};

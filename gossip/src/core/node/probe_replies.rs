@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::failure_detection::probing::{NO_NONCE, OUTAGE_NONCE, Reply};
+use crate::core::failure_detection::probing::{NO_NONCE, Notice, Reply};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Item};
 
@@ -50,9 +50,12 @@ impl Node {
             Head::Ping { nonce, origin }
                 if self.is_addressee(frame) && members.by_instance(frame.from) == Some(origin) =>
             {
-                self.reachability.on_probe(nonce, self.detection.slowness(&self.cx));
-                if nonce == OUTAGE_NONCE {
-                    self.flaps.note_failure_of(&self.cx, origin);
+                match Notice::of(nonce) {
+                    Some(Notice::Outage) => self.flaps.note_failure_of(&self.cx, origin),
+                    Some(notice) => {
+                        self.reachability.on_notice(notice, self.detection.slowness(&self.cx))
+                    }
+                    None => {}
                 }
             }
             Head::Probe { nonce: NO_NONCE, target }

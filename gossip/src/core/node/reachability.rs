@@ -27,6 +27,19 @@ impl Node {
         (reachability, Surroundings { cx, known })
     }
 
+    /// Once an interval: judges and tests this node's links.
+    pub(super) fn tick_links(&mut self) {
+        let is_evicted = self.is_evicted();
+        self.detection.judge_links(&self.cx);
+        let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
+        self.reachability.tick(&mut self.cx, known, is_evicted);
+        self.flaps.send_notices(&mut self.cx, known);
+        let has_other_contacts = self.reachability.choose_contacts(self.cx.key, is_evicted);
+        if has_other_contacts {
+            self.update_neighbours();
+        }
+    }
+
     /// Once an interval: concludes and starts checks, and forgets members whose time is up.
     pub(super) fn tick_reachability(&mut self) {
         let (tracker, mut env) = self.reachability_and_surroundings();

@@ -1,7 +1,7 @@
 //! Consensus on the next view: which delta this voter proposes, and the calls to the register.
 
 use super::context::Context;
-use super::eviction::opinion::Evidence;
+use super::eviction::opinion::VoterEvidence;
 use super::eviction::rounds::Eviction;
 use super::machine::Quorum;
 use super::message::Recipient;
@@ -48,7 +48,7 @@ impl<R: Register> Quorum<R> {
     /// before requests (D2).
     fn next_delta(&mut self, observations: &dyn Observations, view: &View) -> Option<Delta> {
         let cx = &mut self.cx;
-        let evidence = Evidence { observations, vouchers: &self.vouchers };
+        let evidence = VoterEvidence { observations, vouchers: &self.vouchers };
         let applies = |delta: &Delta| {
             view.after(delta).is_ok() && self.store.iter().all(|store| store.allows(delta))
         };

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::bootstrap::Bootstrap;
-use super::eviction::opinion::Evidence;
+use super::eviction::opinion::VoterEvidence;
 use super::leases::requests::Request;
 use super::machine::Quorum;
 use super::message::{Envelope, Message, Recipient};
@@ -37,7 +37,7 @@ impl<R: Register> Quorum<R> {
     ) {
         let cx = &mut self.cx;
         let from = envelope.from;
-        let evidence = Evidence { observations, vouchers: &self.vouchers };
+        let evidence = VoterEvidence { observations, vouchers: &self.vouchers };
         match envelope.message {
             // With a store there is neither a bootstrap nor Paxos, so the sender is misconfigured.
             Message::Founding { .. } | Message::Register { .. } if self.store.is_some() => {

@@ -6,7 +6,7 @@ use super::bootstrap::Bootstrap;
 use super::catchup::Catchup;
 use super::context::Context;
 use super::deferred::DeferredMessages;
-use super::eviction::opinion::Evidence;
+use super::eviction::opinion::VoterEvidence;
 use super::eviction::rounds::Eviction;
 use super::exits::Exits;
 use super::hard_state::{Durable, HardState};
@@ -167,7 +167,7 @@ impl<R: Register> Quorum<R> {
         }
         // Most nodes do not vote, and this runs in each of their intervals.
         if self.cx.voting().is_some() || self.eviction.sizes() != (0, 0) {
-            let evidence = Evidence { observations, vouchers: &self.vouchers };
+            let evidence = VoterEvidence { observations, vouchers: &self.vouchers };
             self.eviction.update_rounds(&mut self.cx, evidence);
             self.eviction.advance_polls(&mut self.cx, evidence);
         }
@@ -283,7 +283,8 @@ impl<R: Register> Quorum<R> {
     pub(super) fn evaluate(&mut self, observations: &dyn Observations) {
         self.evaluated = self.cx.now.boot;
         self.evaluation_due = None;
-        self.eviction.certify(&mut self.cx, Evidence { observations, vouchers: &self.vouchers });
+        self.eviction
+            .certify(&mut self.cx, VoterEvidence { observations, vouchers: &self.vouchers });
         self.reconfig.announce_progress(&mut self.cx);
         self.leases.choose_first_voter(&self.cx, observations);
         self.leases.send_requests(&mut self.cx, self.vouchers.quorum_status());

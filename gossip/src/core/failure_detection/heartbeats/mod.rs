@@ -4,50 +4,34 @@
 //! heartbeats, and outputs changes of opinion ([`Detection::poll`]). It holds neither other
 //! observers' opinions nor verdicts. Handling a heartbeat must not allocate.
 
-mod address_choice;
-mod congestion_signs;
-mod connectivity;
-mod detector;
-mod former_links;
-mod heartbeat_rate;
-mod heartbeat_receipt;
-mod heartbeat_rounds;
-mod heartbeat_schedule;
-mod heartbeat_sending;
+mod judging;
+mod links;
 mod local_health;
-mod loss_rate;
-pub(crate) mod name_conflict_probe;
 mod neighbours;
-mod opinions;
 pub(crate) mod peer;
 pub(crate) mod peer_clock;
-mod port_unreachable;
-pub(crate) mod probe_schedule;
-mod reading;
-mod recent_lateness;
-mod relay_choice;
-mod retired_peers;
-mod silence_probes;
-mod suspicion;
-mod suspicion_broadcast;
+pub(crate) mod probes;
+mod receipt;
+mod schedule;
+mod sending;
 
 use std::collections::VecDeque;
 use std::time::Duration;
 
-pub(crate) use self::connectivity::{BAD_LINKS_MIN, UNACKNOWLEDGED_INTERVALS};
-use self::former_links::FormerLinks;
-pub(crate) use self::heartbeat_receipt::{TrustChange, written_after};
-use self::heartbeat_schedule::Schedule;
-pub(crate) use self::heartbeat_sending::Waiting;
+use self::judging::broadcast::SuspicionBroadcast;
+pub(crate) use self::judging::opinions::OpinionChange;
+pub use self::judging::reading::DetectorReading;
+use self::judging::recent_lateness::RecentLateness;
+pub(crate) use self::links::connectivity::{BAD_LINKS_MIN, UNACKNOWLEDGED_INTERVALS};
+use self::links::loss_rate::LossRate;
 use self::local_health::LocalHealth;
 pub use self::local_health::read_delay_max;
-use self::loss_rate::LossRate;
-pub(crate) use self::opinions::OpinionChange;
+use self::neighbours::former_links::FormerLinks;
+use self::neighbours::retired_peers::Retired;
 use self::peer::{Notes, Peer, Peers};
-pub use self::reading::DetectorReading;
-use self::recent_lateness::RecentLateness;
-use self::retired_peers::Retired;
-use self::suspicion_broadcast::SuspicionBroadcast;
+pub(crate) use self::receipt::{TrustChange, written_after};
+use self::schedule::Schedule;
+pub(crate) use self::sending::turns::Waiting;
 use crate::core::context::{Context, Route};
 use crate::core::types::identity::{InstanceId, Key, Version};
 

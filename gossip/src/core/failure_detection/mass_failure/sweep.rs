@@ -14,13 +14,12 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use super::{MassFailure, thresholds};
-use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::context::{Context, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::heartbeats::probe_schedule::shortest_silence;
-use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober};
+use crate::core::failure_detection::heartbeats::probes::schedule::shortest_silence;
+use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober, Purpose};
 use crate::core::membership::Membership;
 use crate::core::membership::members::Members;
 use crate::core::membership::reports::Entry;
@@ -203,7 +202,7 @@ impl Sweep {
     /// being probed, nor the reverse. So repetitions get half of the room first, and then whatever
     /// first probes leave over.
     fn send_probes(&mut self, cx: &mut Context, members: &Members, detection: &Detection) {
-        let (permit, room) = Permit::for_many(cx, Work::Sweep);
+        let (permit, room) = Permit::for_many(cx, Purpose::Sweep);
         let half = PROBES_PER_STEP.min(room) / 2;
         let room = 2 * half;
         let mut sent = self.probe_again(cx, permit, members, half);

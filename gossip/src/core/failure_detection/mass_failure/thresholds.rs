@@ -15,7 +15,7 @@
 
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peers;
-use crate::core::failure_detection::heartbeats::probe_schedule::missed_at;
+use crate::core::failure_detection::heartbeats::probes::schedule::missed_at;
 use crate::core::membership::members::Members;
 use crate::core::types::identity::Key;
 

@@ -11,13 +11,16 @@
 //! The prober has no timer, and never decides that a member is down. Its callers choose when to
 //! probe and through which relays, and compare the nonces of the replies.
 
+pub(crate) mod name_conflict;
+mod notice;
 mod permit;
 mod relay;
 
 use std::net::SocketAddr;
 use std::time::Duration;
 
-pub(crate) use self::permit::Permit;
+pub(crate) use self::notice::Notice;
+pub(crate) use self::permit::{Permit, Purpose};
 pub(crate) use self::relay::PeerTable;
 use self::relay::RelayedProbes;
 use crate::core::context::budget::Work;
@@ -29,12 +32,6 @@ use crate::wire::{Frame, Head, Item, Minor, More, Tag};
 
 /// The nonce of a probe to which any reply will do, however old.
 pub(crate) const NO_NONCE: Tag = Tag(0);
-
-/// The nonces with which a link test tells of a partial partition. No poll has such a number.
-pub(crate) const FOUND_NONCE: Tag = Tag(RANDOM_BIT - 1);
-pub(crate) const PASSED_ON_NONCE: Tag = Tag(RANDOM_BIT - 2);
-/// The nonce with which a node says that it has just had an outage.
-pub(crate) const OUTAGE_NONCE: Tag = Tag(RANDOM_BIT - 3);
 
 /// Set in every random nonce. Voters number their polls from one, so the two kinds never collide.
 const RANDOM_BIT: u32 = 1 << 31;

@@ -12,10 +12,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::MEMBERS_MAX;
 use super::entry::{FRESH_INTERVALS, ROUND_INTERVALS};
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::{Permit, Prober, Reply};
+use crate::core::failure_detection::probing::{Permit, Prober, Purpose, Reply};
 use crate::core::membership::slot::Slot;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::view::Epoch;
@@ -155,11 +154,11 @@ impl Accusations {
         for (due, key) in self.due(known, asks_all) {
             // A first probe cannot wait, as the pools' hold time is running.
             let (permit, debt_max) = match due {
-                0 => (Some(Permit::ESSENTIAL), BURST),
+                0 => (Some(Permit::essential(Purpose::Accusation)), BURST),
                 _ if self.has_answered(known, key) => {
-                    (Permit::for_round(cx, Work::Checks), BURST / 2)
+                    (Permit::for_round(cx, Purpose::Accusation), BURST / 2)
                 }
-                _ => (Permit::for_round(cx, Work::Checks), repeats_max),
+                _ => (Permit::for_round(cx, Purpose::Accusation), repeats_max),
             };
             let Some(permit) = permit.filter(|_| self.debt < debt_max) else { continue };
             self.probe(cx, known, permit, key);

@@ -2,32 +2,10 @@
 //!
 //! A node that has found one probes the members that it reaches, and those probe all that they
 //! reach. So the news crosses any member that reaches both sides, gets to nodes that start later,
-//! and ends when its source does. Earlier releases only answer the probes.
+//! and ends when its source does.
 
 use super::entry::FRESH_INTERVALS;
-use crate::core::failure_detection::probing::{FOUND_NONCE, NO_NONCE, PASSED_ON_NONCE};
-use crate::wire::Tag;
-
-/// What a probe says about a partial partition.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Notice {
-    #[default]
-    None,
-    /// Its sender reaches a node that has found one.
-    PassedOn,
-    /// Its sender has found one.
-    Found,
-}
-
-impl Notice {
-    pub(super) fn nonce(self) -> Tag {
-        match self {
-            Self::None => NO_NONCE,
-            Self::PassedOn => PASSED_ON_NONCE,
-            Self::Found => FOUND_NONCE,
-        }
-    }
-}
+use crate::core::failure_detection::probing::Notice;
 
 /// The ticks until which the received notices count.
 #[derive(Debug, Clone, Default)]
@@ -37,12 +15,10 @@ pub(super) struct Notices {
 }
 
 impl Notices {
-    pub(super) fn receive(&mut self, nonce: Tag, now: u64, slowness: u32) {
+    pub(super) fn receive(&mut self, notice: Notice, now: u64, slowness: u32) {
         let until = now + FRESH_INTERVALS * u64::from(slowness);
-        if nonce == FOUND_NONCE || nonce == PASSED_ON_NONCE {
-            self.any_until = until;
-        }
-        if nonce == FOUND_NONCE {
+        self.any_until = until;
+        if notice == Notice::PartitionFound {
             self.found_until = until;
         }
     }
@@ -60,7 +36,7 @@ impl Notices {
         now < self.any_until
     }
 
-    pub(super) fn to_pass_on(&self, now: u64) -> Notice {
-        if now < self.found_until { Notice::PassedOn } else { Notice::None }
+    pub(super) fn to_pass_on(&self, now: u64) -> Option<Notice> {
+        (now < self.found_until).then_some(Notice::PartitionPassedOn)
     }
 }

@@ -9,13 +9,13 @@ use std::collections::BTreeSet;
 
 use super::ReachabilityTracker;
 use super::entry::{Entry, FRESH_INTERVALS, ROUND_INTERVALS};
-use super::notice::{Notice, Notices};
+use super::notice::Notices;
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::BAD_LINKS_MIN;
 use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::probing::Notice;
 use crate::core::types::identity::{Key, StorageId};
 use crate::core::types::record::Status;
-use crate::wire::Tag;
 
 /// The most members that a node probes, or sends its record to, at once. Their replies fit into the
 /// socket's buffer. In a larger cluster the test is a sample, on which no pool is based.
@@ -34,7 +34,7 @@ const RESULT_INTERVALS: u64 = 2 * ROUND_INTERVALS;
 pub(super) struct Partition {
     notices: Notices,
     /// What this node's probes say.
-    pub(super) notice: Notice,
+    pub(super) notice: Option<Notice>,
     /// Since which tick the tested links say which members take work.
     pub(super) decides_since: Option<u64>,
     /// Whether this node's own links show a partial partition.
@@ -100,11 +100,12 @@ impl ReachabilityTracker {
         // The others have no need to test their links for a node that takes no work anyway.
         let is_reportable = !is_out && !self.is_partially_connected();
         let notice = match is_complete {
-            true if self.partition.is_found && is_reportable => Notice::Found,
+            true if self.partition.is_found && is_reportable => Some(Notice::PartitionFound),
             true if !lacks_capacity => self.partition.notices.to_pass_on(now),
-            _ => Notice::None,
+            _ => None,
         };
-        if notice > std::mem::replace(&mut self.partition.notice, notice) {
+        let before = std::mem::replace(&mut self.partition.notice, notice);
+        if notice.is_some() && notice != before && before != Some(Notice::PartitionFound) {
             self.probe_soon(|_| true);
         }
         self.probe_directly(cx, known, lacks_capacity);
@@ -123,10 +124,10 @@ impl ReachabilityTracker {
         self.probe_directly(cx, known, false);
     }
 
-    /// Handles a member's direct probe, which may tell of a partial partition. The member's
-    /// interval may be `slowness` times this node's.
-    pub(crate) fn on_probe(&mut self, nonce: Tag, slowness: u32) {
-        self.partition.notices.receive(nonce, self.tick, slowness);
+    /// Handles a member's notice of a partial partition. Its interval may be `slowness` times
+    /// this node's.
+    pub(crate) fn on_notice(&mut self, notice: Notice, slowness: u32) {
+        self.partition.notices.receive(notice, self.tick, slowness);
     }
 
     /// Notes that a relay has reached a member that was unreachable.

@@ -15,11 +15,10 @@ use std::time::Duration;
 
 use super::entry::{Entry, ROUND_INTERVALS};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
-use crate::core::context::budget::Work;
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober};
+use crate::core::failure_detection::probing::{NO_NONCE, Notice, Permit, Prober, Purpose};
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::Opinion;
@@ -147,8 +146,9 @@ impl ReachabilityTracker {
     fn send_round(&mut self, env: &mut Surroundings<'_>, key: Key) {
         let Some(check) = self.checks.get_mut(&key) else { return };
         // A round that is postponed does not count. Retries have a pace of their own.
-        let own_pace = (check.target.cause == Cause::Retry).then_some(Permit::ESSENTIAL);
-        let Some(permit) = Permit::for_round(env.cx, Work::Checks).or(own_pace) else { return };
+        let own_pace =
+            (check.target.cause == Cause::Retry).then_some(Permit::essential(Purpose::Check));
+        let Some(permit) = Permit::for_round(env.cx, Purpose::Check).or(own_pace) else { return };
         check.rounds += 1;
         check.sent = env.cx.now.boot;
         let Check { target, nonce, rounds, .. } = *check;
@@ -210,7 +210,7 @@ impl ReachabilityTracker {
             due.retain(|(_, entry)| !entry.is_reached() || self.partition.is_found);
             due.truncate(1);
         }
-        let (permit, room) = Permit::for_many(cx, Work::LinkTests);
+        let (permit, room) = Permit::for_many(cx, Purpose::Link);
         // The test always makes some progress, as this node may need its result to return.
         due.truncate(room.max(1));
         for (&key, entry) in due {
@@ -219,7 +219,12 @@ impl ReachabilityTracker {
                     known.detection.note_unanswered_probes(cx, key, entry.unanswered);
                 }
                 entry.note_probe(self.tick);
-                Prober::probe(cx, permit, route, self.partition.notice.nonce());
+                Prober::probe(
+                    cx,
+                    permit,
+                    route,
+                    self.partition.notice.map_or(NO_NONCE, Notice::nonce),
+                );
             }
         }
     }
@@ -258,7 +263,7 @@ impl ReachabilityTracker {
                     None => cx.rng.below(targets.len()),
                 };
                 let target = targets[next % targets.len()];
-                if let Some(permit) = Permit::for_round(cx, Work::LinkTests) {
+                if let Some(permit) = Permit::for_round(cx, Purpose::Link) {
                     relay.requested = Some((round.unwrap_or(self.tick), target));
                     Prober::probe_through(cx, permit, route, target, NO_NONCE);
                 }
@@ -278,7 +283,7 @@ impl ReachabilityTracker {
             if entry.is_silent()
                 && entry.relayed.is_none()
                 && key.0 % ROUND_INTERVALS == self.tick % ROUND_INTERVALS
-                && let Some(permit) = Permit::for_round(cx, Work::LinkTests)
+                && let Some(permit) = Permit::for_round(cx, Purpose::Link)
             {
                 let relay = relays[cx.rng.below(relays.len())];
                 Prober::probe_through(cx, permit, relay, key, NO_NONCE);
@@ -313,7 +318,7 @@ impl ReachabilityTracker {
         if !relays.is_empty() && !cx.budget.is_overloaded() {
             let (target, _) = targets[self.tick as usize % targets.len()];
             let relay = relays[cx.rng.below(relays.len())];
-            if let Some(permit) = Permit::for_round(cx, Work::LinkTests) {
+            if let Some(permit) = Permit::for_round(cx, Purpose::Link) {
                 Prober::probe_through(cx, permit, relay, target, NO_NONCE);
             }
         }

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use super::opinion::{Evidence, suspended};
+use super::opinion::{VoterEvidence, suspended};
 use super::rounds::Eviction;
 use crate::core::consensus::quorum::context::Context;
 use crate::core::consensus::quorum::message::Message;
@@ -24,7 +24,7 @@ impl Eviction {
     /// - if silence is the reason, the silence has lasted for a full lease length (D7);
     /// - every voucher that this voter gave it has expired on both clocks, or is void after an exit
     ///   notice (X3).
-    pub(crate) fn certify(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
+    pub(crate) fn certify(&mut self, cx: &mut Context, evidence: VoterEvidence<'_>) {
         let Some(view) = cx.voting().cloned() else { return };
         for (subject, round) in &mut self.rounds {
             // This runs after each message, and a backlog has hundreds of rounds, so skip needless
@@ -125,7 +125,7 @@ impl Eviction {
     pub(crate) fn next_eviction(
         &mut self,
         cx: &Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         view: &View,
     ) -> Option<Delta> {
         let mut dead = Vec::new();

@@ -1,7 +1,7 @@
 //! What a voter does about a process that has ended by its host's report: it releases the leases
 //! first, and evicts the process afterwards.
 
-use super::opinion::Evidence;
+use super::opinion::VoterEvidence;
 use super::rounds::Eviction;
 use crate::core::consensus::quorum::{context::Context, exits::subject_of};
 use crate::core::types::identity::Identity;
@@ -11,7 +11,7 @@ impl Eviction {
     /// The release of a lease whose owner has ended, once it is this voter's turn (X2).
     pub(crate) fn next_release(
         cx: &mut Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         view: &View,
     ) -> Option<Delta> {
         let (release, noticed) = cx.exits.next_release(view)?;

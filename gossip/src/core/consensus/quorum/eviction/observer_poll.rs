@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use super::opinion::Evidence;
+use super::opinion::VoterEvidence;
 use super::rounds::{Eviction, FEW_SUBJECTS, ROUNDS_MAX, is_urgent};
 use super::tally::ObserverPoll;
 use crate::core::consensus::quorum::message::{Message, Recipient};
@@ -29,7 +29,11 @@ const POLLS_IN_OVERLOAD_MAX: usize = 12;
 const HEAD_START_DIVISOR: u32 = 8;
 
 /// If the subject is probed first: how long after that the observers are polled.
-fn wait_after_probe(cx: &Context, evidence: Evidence<'_>, subject: &Subject) -> Option<Duration> {
+fn wait_after_probe(
+    cx: &Context,
+    evidence: VoterEvidence<'_>,
+    subject: &Subject,
+) -> Option<Duration> {
     if evidence.observations.is_overloaded() {
         return Some(cx.settings.ballot_timeout / TRIES);
     }
@@ -43,7 +47,7 @@ impl Eviction {
     pub(super) fn start_poll(
         &mut self,
         cx: &mut Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         by: (Recipient, u32),
         of: &Subject,
     ) {
@@ -77,7 +81,12 @@ impl Eviction {
 
     /// Without room a query gets no answer, and is repeated. Lease owners, voters and single crashes
     /// do not wait for the traffic budget.
-    fn has_room_for_poll(&self, cx: &Context, evidence: Evidence<'_>, subject: &Subject) -> bool {
+    fn has_room_for_poll(
+        &self,
+        cx: &Context,
+        evidence: VoterEvidence<'_>,
+        subject: &Subject,
+    ) -> bool {
         let observations = evidence.observations;
         if !observations.is_overloaded() || cx.voting().is_some_and(|view| is_urgent(view, subject))
         {
@@ -91,7 +100,7 @@ impl Eviction {
     pub(crate) fn on_observer_reply(
         &mut self,
         cx: &mut Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         from: Recipient,
         number: u32,
         reply: (Opinion, Duration),
@@ -141,7 +150,7 @@ impl Eviction {
 
     /// Takes the next step in each poll whose timer is due: polls the observers again, probes the
     /// subject, or concludes. A subject without observers is probed at once.
-    pub(crate) fn advance_polls(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
+    pub(crate) fn advance_polls(&mut self, cx: &mut Context, evidence: VoterEvidence<'_>) {
         let now = cx.now.boot;
         // Concluding a poll removes it, so the subjects are collected first.
         let mut due = Vec::new();
@@ -217,7 +226,7 @@ impl Eviction {
     fn conclude_from_silence(
         &mut self,
         cx: &mut Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         subject: &Subject,
         opinion: Opinion,
     ) {

@@ -17,12 +17,12 @@ const RECOVERY_INTERVALS: u32 = 10;
 
 /// What the rules of eviction read from outside: the local observations and the vouchers.
 #[derive(Clone, Copy)]
-pub(crate) struct Evidence<'a> {
+pub(crate) struct VoterEvidence<'a> {
     pub(crate) observations: &'a dyn Observations,
     pub(crate) vouchers: &'a Vouchers,
 }
 
-impl Evidence<'_> {
+impl VoterEvidence<'_> {
     /// This voter's answer about a subject. `None` if it must poll the observers first.
     pub(super) fn opinion(self, cx: &Context, view: &View, subject: &Subject) -> Option<Opinion> {
         if subject.id == cx.identity.id {

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use super::opinion::{Evidence, suspended};
+use super::opinion::{VoterEvidence, suspended};
 use super::rounds::{Eviction, FEW_SUBJECTS, ROUNDS_MAX, SLOW_QUERY_INTERVALS, is_urgent};
 use crate::core::consensus::quorum::context::Context;
 use crate::core::consensus::quorum::exits::subject_of;
@@ -30,7 +30,7 @@ const QUERIES_MAX: usize = 4;
 
 impl Eviction {
     /// Opens and closes rounds, and sends the queries that are due.
-    pub(crate) fn update_rounds(&mut self, cx: &mut Context, evidence: Evidence<'_>) {
+    pub(crate) fn update_rounds(&mut self, cx: &mut Context, evidence: VoterEvidence<'_>) {
         let Some(view) = cx.voting().cloned() else { return self.rounds.clear() };
         let mut subjects: BTreeSet<Subject> =
             suspended(&view).map(|(subject, _)| subject).collect();
@@ -160,7 +160,7 @@ impl Eviction {
     pub(crate) fn on_query(
         &mut self,
         cx: &mut Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         (sender, question): (Recipient, u32),
         from: StorageId,
         subject: &Subject,
@@ -211,7 +211,7 @@ impl Eviction {
     pub(crate) fn next_suspension(
         &mut self,
         cx: &Context,
-        evidence: Evidence<'_>,
+        evidence: VoterEvidence<'_>,
         view: &View,
     ) -> Option<Delta> {
         // This voter does not act on the answers of others if its own current opinion contradicts

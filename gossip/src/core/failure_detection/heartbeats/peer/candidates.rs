@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::core::context::{Context, is_same_addr};
-use crate::core::failure_detection::probing::{Permit, Prober};
+use crate::core::failure_detection::probing::{Permit, Prober, Purpose};
 use crate::wire::Tag;
 
 /// The rounds of probes after a candidate has changed. The first is for the advertised address
@@ -38,7 +38,7 @@ impl Candidate {
 
     fn probe(&mut self, cx: &mut Context, peer: Tag) {
         let nonce = *self.nonce.get_or_insert_with(|| Prober::random_nonce(cx));
-        Prober::probe(cx, Permit::ESSENTIAL, (self.addr, peer), nonce);
+        Prober::probe(cx, Permit::essential(Purpose::Address), (self.addr, peer), nonce);
     }
 }
 

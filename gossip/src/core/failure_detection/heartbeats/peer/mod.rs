@@ -5,12 +5,14 @@
 
 mod acks;
 mod candidates;
+pub(super) mod detector;
 mod isolation;
 mod jitter;
 mod judgement;
 mod losses;
 mod notes;
 pub(super) mod probe_rounds;
+mod rate;
 pub(super) mod refusals;
 mod silence;
 mod table;
@@ -20,18 +22,18 @@ use std::time::Duration;
 
 use self::acks::Acks;
 use self::candidates::Candidates;
+use self::detector::Detector;
 use self::isolation::Isolation;
 use self::jitter::Jitter;
 use self::judgement::Judgement;
 use self::losses::Losses;
 pub(crate) use self::notes::Notes;
 use self::probe_rounds::ProbeRounds;
+use self::rate::HeartbeatRate;
 use self::refusals::Refusals;
 use self::silence::Silence;
 pub(crate) use self::table::Peers;
-use super::detector::Detector;
-use super::heartbeat_rate::HeartbeatRate;
-use super::heartbeat_schedule::Turn;
+use super::schedule::Turn;
 use crate::core::context::Route;
 use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key, StorageId};
 use crate::core::types::opinion::{Doubt, Opinion};

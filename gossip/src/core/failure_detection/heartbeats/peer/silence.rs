@@ -7,7 +7,7 @@
 
 use std::time::Duration;
 
-use crate::core::failure_detection::heartbeats::detector::Detector;
+use super::detector::Detector;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Moment;
 use crate::wire::{Ack, Count, Heartbeat};

@@ -6,9 +6,9 @@
 
 use std::net::SocketAddr;
 
-use super::Detection;
-use super::peer::Peer;
 use crate::core::context::{Context, is_same_addr};
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::probing::Reply;
 use crate::core::types::identity::{InstanceId, Key};
 

@@ -37,47 +37,47 @@ impl HeartbeatRate {
         self.vouchers
     }
 
-    pub(super) fn set_carries_vouchers(&mut self, vouchers: bool) {
+    pub(crate) fn set_carries_vouchers(&mut self, vouchers: bool) {
         self.vouchers = vouchers;
     }
 
-    pub(super) fn set_round(&mut self, round: u8) {
+    pub(crate) fn set_round(&mut self, round: u8) {
         self.round = round;
     }
 
     /// Starts a new link at the full rate.
-    pub(super) fn start_at_full_rate(&mut self, seq: u64) {
+    pub(crate) fn start_at_full_rate(&mut self, seq: u64) {
         self.use_full_rate(seq + NEW_LINK_INTERVALS - FULL_RATE_INTERVALS);
     }
 
     /// Switches both directions to the full rate for a while.
-    pub(super) fn use_full_rate(&mut self, seq: u64) {
+    pub(crate) fn use_full_rate(&mut self, seq: u64) {
         self.full_rate_until = self.full_rate_until.max(seq + FULL_RATE_INTERVALS);
     }
 
-    pub(super) fn end_full_rate(&mut self) {
+    pub(crate) fn end_full_rate(&mut self) {
         self.full_rate_until = 0;
     }
 
-    pub(super) fn set_throttled(&mut self, is_throttled: bool) {
+    pub(crate) fn set_throttled(&mut self, is_throttled: bool) {
         self.is_throttled = is_throttled;
         if is_throttled {
             self.end_full_rate();
         }
     }
 
-    pub(super) fn is_due(&self, seq: u64) -> bool {
+    pub(crate) fn is_due(&self, seq: u64) -> bool {
         seq >= self.due
     }
 
     /// The most intervals between two of the peer's heartbeats, by its newest one.
-    pub(super) fn peer_period(&self) -> u32 {
+    pub(crate) fn peer_period(&self) -> u32 {
         1 + u32::from(self.heard.map_or(0, Pace::spares))
     }
 
     /// Decides whether to send heartbeat `seq`, and when the next is due, if this node may skip
     /// `spares` in a row. An `urgent` one is always sent and shifts no other.
-    pub(super) fn schedule(
+    pub(crate) fn schedule(
         &mut self,
         seq: u64,
         wall_offset: u8,
@@ -113,14 +113,14 @@ impl HeartbeatRate {
 
     /// Records a heartbeat whose number is `steps` above the previous one. Returns a lower bound on
     /// the heartbeats lost.
-    pub(super) fn record(&mut self, pace: Option<Pace>, steps: u64) -> u64 {
+    pub(crate) fn record(&mut self, pace: Option<Pace>, steps: u64) -> u64 {
         let skipped = std::mem::replace(&mut self.heard, pace).map_or(0, Pace::skips);
         let apart = 1 + u64::from(skipped.max(pace.map_or(0, Pace::skips)));
         steps.saturating_sub(1 + u64::from(skipped)).div_ceil(apart)
     }
 
     /// How many heartbeats the peer may have skipped after a lost one.
-    pub(super) fn skips_max(&self) -> u32 {
+    pub(crate) fn skips_max(&self) -> u32 {
         if self.heard.is_some() && self.announced.is_some() { Pace::SKIPS_MAX.into() } else { 0 }
     }
 

@@ -8,17 +8,17 @@ use std::collections::VecDeque;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::detector::Detector;
-use super::peer::Peer;
-use super::probe_schedule::missed_at;
 use crate::core::context::is_same_addr;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::heartbeats::peer::detector::Detector;
+use crate::core::failure_detection::heartbeats::probes::schedule::missed_at;
 use crate::core::types::identity::{BootId, Key};
 
 /// Two outages of this node within this time show that its own link is bad.
 const RECURS_WITHIN: Duration = Duration::from_secs(3600);
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct FormerLinks {
+pub(crate) struct FormerLinks {
     /// Oldest first, and at most one for each member.
     links: VecDeque<Link>,
     /// When this node's previous incarnation ended.
@@ -39,7 +39,7 @@ impl FormerLinks {
     const MAX: usize = 64;
 
     /// Keeps the detector of a neighbour that this node stops observing.
-    pub(super) fn keep(&mut self, peer: &Peer, now: Duration) {
+    pub(crate) fn keep(&mut self, peer: &Peer, now: Duration) {
         if !peer.neighbour || !peer.is_heard() {
             return;
         }
@@ -58,12 +58,12 @@ impl FormerLinks {
         self.links.push_back(Link { key: peer.key, addr, process: peer.process, detector });
     }
 
-    pub(super) fn remove(&mut self, key: Key) {
+    pub(crate) fn remove(&mut self, key: Key) {
         self.links.retain(|link| link.key != key);
     }
 
     /// Takes out the detector for a peer whose first heartbeat has come `from` this address.
-    pub(super) fn take(&mut self, peer: &Peer, from: SocketAddr) -> Option<Detector> {
+    pub(crate) fn take(&mut self, peer: &Peer, from: SocketAddr) -> Option<Detector> {
         let at = self.links.iter().position(|link| link.key == peer.key)?;
         let mut link = self.links.remove(at)?;
         if link.process == peer.process {
@@ -77,7 +77,7 @@ impl FormerLinks {
 
     /// Notes the end of this node's own incarnation. Its outage has hit all links, and is learnt
     /// only if it recurs. Otherwise one outage on each host would be two on each link.
-    pub(super) fn note_own_end(&mut self, ended: Duration) {
+    pub(crate) fn note_own_end(&mut self, ended: Duration) {
         if self.own_end.is_none_or(|before| ended > before + RECURS_WITHIN) {
             self.discard_silences();
         }
@@ -85,7 +85,7 @@ impl FormerLinks {
     }
 
     /// This node could not have heard anything, so it cannot tell how long the outages were.
-    pub(super) fn handle_local_pause(&mut self) {
+    pub(crate) fn handle_local_pause(&mut self) {
         self.discard_silences();
     }
 

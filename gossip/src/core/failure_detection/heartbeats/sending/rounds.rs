@@ -17,14 +17,14 @@ const CYCLE: u64 = 12;
 
 /// The number to add to this node's heartbeat number `seq`, which is due at `wall`, to get the wall
 /// clock's count of intervals.
-pub(super) fn wall_offset(seq: u64, wall: Duration, interval: Duration) -> u8 {
+pub(crate) fn wall_offset(seq: u64, wall: Duration, interval: Duration) -> u8 {
     let count = (wall.as_nanos() / interval.as_nanos().max(1) % u128::from(CYCLE)) as u64;
     ((count + CYCLE - seq % CYCLE) % CYCLE) as u8
 }
 
 /// Gives each link one of `rounds` rounds, evenly, and as far as possible the one of its place on
 /// the rings. Earlier links choose first.
-pub(super) fn assign(places: &[Option<usize>], rounds: usize) -> Vec<u8> {
+pub(crate) fn assign(places: &[Option<usize>], rounds: usize) -> Vec<u8> {
     let rounds = rounds.clamp(1, ROUNDS_MAX);
     let (share, mut spare) = (places.len() / rounds, places.len() % rounds);
     let mut loads = [0; ROUNDS_MAX];

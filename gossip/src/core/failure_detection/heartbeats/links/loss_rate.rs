@@ -21,23 +21,23 @@ const ALL_LOST: f64 = 1e-4;
 const PROBES_MAX: u32 = 40;
 
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct LossRate(f64);
+pub(crate) struct LossRate(f64);
 
 impl LossRate {
     /// Records a heartbeat that arrived after `lost` lost ones.
-    pub(super) fn heartbeat(&mut self, lost: u64) {
+    pub(crate) fn heartbeat(&mut self, lost: u64) {
         for _ in 0..lost.min(GAP_MAX) {
             self.0 += GAIN * (1.0 - self.0);
         }
         self.0 -= GAIN * self.0;
     }
 
-    pub(super) fn is_lossy(self) -> bool {
+    pub(crate) fn is_lossy(self) -> bool {
         self.0 >= LOSSY_MIN
     }
 
     /// How many direct probes must fail before loss no longer explains that.
-    pub(super) fn probes_needed(self) -> u32 {
+    pub(crate) fn probes_needed(self) -> u32 {
         let fails = 1.0 - (1.0 - self.0) * (1.0 - self.0);
         let (mut probes, mut all_fail) = (1, fails);
         while all_fail > ALL_LOST && probes < PROBES_MAX {
@@ -49,7 +49,7 @@ impl LossRate {
 
     /// The evidence, in units of φ, that one failed indirect probe gives. The probe and its reply
     /// take four datagrams.
-    pub(super) fn relay_evidence(self) -> f64 {
+    pub(crate) fn relay_evidence(self) -> f64 {
         let reach = (1.0 - self.0).powi(4).min(REACH_MAX);
         -(1.0 - reach).log10()
     }

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use super::heartbeat_schedule::Turn;
-use super::peer::Peer;
-use super::{Detection, heartbeat_rounds};
+use super::rounds;
 use crate::core::context::Context;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::timers::Timer;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::heartbeats::schedule::Turn;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
@@ -113,12 +114,12 @@ impl Detection {
     }
 
     /// Shifts the rounds of the reduced rate so that they match those of the other nodes.
-    pub(super) fn align_rounds(&mut self, cx: &Context) {
+    pub(crate) fn align_rounds(&mut self, cx: &Context) {
         let seq = self.schedule.seq();
         if let Some(wall) = cx.now.wall
             && seq % ALIGN_INTERVALS == 1
         {
-            self.wall_offset = heartbeat_rounds::wall_offset(seq, wall, cx.config.interval);
+            self.wall_offset = rounds::wall_offset(seq, wall, cx.config.interval);
         }
     }
 
@@ -141,8 +142,7 @@ impl Detection {
         reduced.sort_by_key(|(place, peer)| (peer.turn, *place));
         for turn in reduced.chunk_by_mut(|(_, one), (_, other)| one.turn == other.turn) {
             let places: Vec<_> = turn.iter().map(|(place, _)| *place).collect();
-            let rounds =
-                heartbeat_rounds::assign(&places, usize::from(cx.config.heartbeats_spared()) + 1);
+            let rounds = rounds::assign(&places, usize::from(cx.config.heartbeats_spared()) + 1);
             for ((_, peer), round) in turn.iter_mut().zip(rounds) {
                 peer.rate.set_round(round);
             }

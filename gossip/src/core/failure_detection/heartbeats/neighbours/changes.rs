@@ -3,12 +3,12 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Detection;
-use super::detector::{Detector, Prior};
-use super::heartbeat_schedule::Turn;
-use super::opinions::OpinionChange;
-use super::peer::{Peer, Peers};
 use crate::core::context::Context;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::judging::opinions::OpinionChange;
+use crate::core::failure_detection::heartbeats::peer::detector::{Detector, Prior};
+use crate::core::failure_detection::heartbeats::peer::{Peer, Peers};
+use crate::core::failure_detection::heartbeats::schedule::Turn;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
@@ -134,7 +134,7 @@ impl Detection {
     }
 
     /// Removes guests that have stopped sending, so that this node stops answering them.
-    pub(super) fn expire_guests(&mut self, cx: &Context) {
+    pub(crate) fn expire_guests(&mut self, cx: &Context) {
         let mut at = 0;
         while at < self.peers.len() {
             let Peer { key, neighbour, ref silence, .. } = self.peers[at];
@@ -157,7 +157,7 @@ impl Detection {
     }
 
     /// Gives new detectors the pooled statistics, which rest on far more heartbeats than their own.
-    pub(super) fn share_prior(&mut self, interval: Duration) {
+    pub(crate) fn share_prior(&mut self, interval: Duration) {
         let Some(prior) = self.prior(interval) else { return };
         for peer in self.peers.iter_mut() {
             if let Some((_, newest)) = peer.silence.newest()

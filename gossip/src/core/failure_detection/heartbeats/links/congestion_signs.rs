@@ -5,11 +5,11 @@
 
 use std::time::Duration;
 
-use super::Detection;
 use super::connectivity::has_round_trip;
-use super::probe_schedule::missed_at;
 use crate::core::context::Context;
 use crate::core::context::budget::{Signs, Trouble};
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::probes::schedule::missed_at;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::Heartbeat;
 
@@ -39,7 +39,7 @@ impl Detection {
     }
 
     /// Judges a fresh heartbeat of the peer at position `at`, before which some were `lost`.
-    pub(super) fn look_for_congestion(
+    pub(crate) fn look_for_congestion(
         &mut self,
         cx: &mut Context,
         at: usize,

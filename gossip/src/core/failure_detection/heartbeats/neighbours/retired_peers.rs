@@ -11,13 +11,13 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
-use super::peer::Peer;
-use super::{Detection, OpinionChange};
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::heartbeats::{Detection, OpinionChange};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::opinion::{Doubt, Doubts};
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Retired {
+pub(crate) struct Retired {
     /// The latest former peers, oldest first, each with the time at which it was retired.
     peers: VecDeque<(Peer, Duration)>,
     /// The listed members of which the last reported opinion dates from before their retirement.
@@ -28,22 +28,22 @@ impl Retired {
     /// Leaves room among the published doubts for the current neighbours.
     const MAX: usize = Doubts::COUNT_MAX / 2;
 
-    pub(super) fn doubted(&self) -> impl Iterator<Item = &Peer> {
+    pub(crate) fn doubted(&self) -> impl Iterator<Item = &Peer> {
         self.peers.iter().map(|(peer, _)| peer).filter(|peer| peer.is_doubted())
     }
 
-    pub(super) fn doubts(&self) -> impl Iterator<Item = Doubt> {
+    pub(crate) fn doubts(&self) -> impl Iterator<Item = Doubt> {
         self.doubted().map(Peer::doubt)
     }
 
     /// Takes out the former state of a member that becomes a peer again.
-    pub(super) fn take(&mut self, instance: InstanceId) -> Option<Peer> {
+    pub(crate) fn take(&mut self, instance: InstanceId) -> Option<Peer> {
         let at = self.peers.iter().position(|(peer, _)| peer.instance == instance)?;
         Some(self.peers.remove(at)?.0)
     }
 
     /// Notes that the application has been given a new opinion of a member.
-    pub(super) fn note_fresh_opinion(&mut self, key: Key) {
+    pub(crate) fn note_fresh_opinion(&mut self, key: Key) {
         self.stale_opinions.remove(&key);
     }
 }

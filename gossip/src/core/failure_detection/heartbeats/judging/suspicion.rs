@@ -7,16 +7,16 @@
 
 use std::time::Duration;
 
-use super::detector::Detector;
-use super::local_health::read_delay_max;
-use super::peer::Peer;
-use super::peer::probe_rounds::ProbeRounds;
-use super::probe_schedule::{
-    ProbeSchedule, first_probe_at, missed_at, shortest_silence, silence_limit,
-};
-use super::{Detection, DetectorReading};
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
+use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::heartbeats::peer::detector::Detector;
+use crate::core::failure_detection::heartbeats::peer::probe_rounds::ProbeRounds;
+use crate::core::failure_detection::heartbeats::probes::schedule::{
+    ProbeSchedule, first_probe_at, missed_at, shortest_silence, silence_limit,
+};
+use crate::core::failure_detection::heartbeats::{Detection, DetectorReading};
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 
@@ -48,7 +48,7 @@ const SHARED_LATENESS_DELAYS: u32 = 6;
 /// Scheduling.
 impl Detection {
     /// Finds the late neighbours, and sets the time at which to examine each.
-    pub(super) fn find_late_peers(&mut self, cx: &mut Context) {
+    pub(crate) fn find_late_peers(&mut self, cx: &mut Context) {
         let (now, interval) = (cx.now.boot, cx.config.interval);
         let next_tick = now + interval;
         // A peer whose silence began after this time is neither late now, nor silent for
@@ -77,7 +77,7 @@ impl Detection {
     }
 
     /// Sets the timer for the earliest examination, or the earliest end of a wait for relays.
-    pub(super) fn set_timer(&self, cx: &mut Context) {
+    pub(crate) fn set_timer(&self, cx: &mut Context) {
         let mut first = Duration::MAX;
         for peer in self.peers.neighbours() {
             first =

@@ -1,15 +1,15 @@
 //! Which peers are asked to probe a silent neighbour indirectly.
 
-use super::Detection;
-use super::peer::Peer;
-use super::probe_schedule::missed_at;
+use super::schedule::missed_at;
 use crate::core::context::Context;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::types::identity::InstanceId;
 
 impl Detection {
     /// Picks relays at random among the other trusted peers, `preferred` and punctual ones first.
     /// Also returns the number of candidates.
-    pub(super) fn pick_relays(
+    pub(crate) fn pick_relays(
         &self,
         cx: &mut Context,
         target: InstanceId,
@@ -30,7 +30,7 @@ impl Detection {
     }
 
     /// Whether any peer can be asked to probe `target`.
-    pub(super) fn has_relays(&self, cx: &Context, target: InstanceId) -> bool {
+    pub(crate) fn has_relays(&self, cx: &Context, target: InstanceId) -> bool {
         cx.config.indirect_probes > 0 && self.relay_candidates(target).next().is_some()
     }
 

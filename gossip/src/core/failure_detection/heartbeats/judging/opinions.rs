@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::Detection;
-use super::peer::Peer;
 use crate::core::context::Context;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::{Doubts, Opinion, Opinions, SuspicionReason};
 
@@ -20,7 +20,7 @@ pub(crate) enum OpinionChange {
 }
 
 impl OpinionChange {
-    pub(super) fn of(peer: &Peer, phi: f64) -> Self {
+    pub(crate) fn of(peer: &Peer, phi: f64) -> Self {
         Self::Opinion {
             key: peer.key,
             incarnation: peer.incarnation,
@@ -33,7 +33,7 @@ impl OpinionChange {
 /// Changes. `at` is the position of the peer.
 impl Detection {
     /// Changes the opinion that follows from heartbeats and silence.
-    pub(super) fn form_opinion(&mut self, cx: &mut Context, at: usize, opinion: Opinion) {
+    pub(crate) fn form_opinion(&mut self, cx: &mut Context, at: usize, opinion: Opinion) {
         let peer = &mut self.peers[at];
         let opinion = if peer.judgement.has_exited() { Opinion::Suspect } else { opinion };
         if peer.opinion() == opinion {
@@ -49,7 +49,7 @@ impl Detection {
 
     /// Suspects a neighbour at once, for a reason other than silence. What the quorum sees does not
     /// change.
-    pub(super) fn suspect_for(&mut self, cx: &mut Context, at: usize, reason: SuspicionReason) {
+    pub(crate) fn suspect_for(&mut self, cx: &mut Context, at: usize, reason: SuspicionReason) {
         let peer = &mut self.peers[at];
         if !peer.neighbour || matches!(peer.judgement.reason(), Some((known, _)) if known == reason)
         {
@@ -69,7 +69,7 @@ impl Detection {
     }
 
     /// Drops all evidence but silence against a peer that has proved to be alive.
-    pub(super) fn withdraw_reason(&mut self, cx: &mut Context, at: usize) {
+    pub(crate) fn withdraw_reason(&mut self, cx: &mut Context, at: usize) {
         let peer = &mut self.peers[at];
         if peer.judgement.has_exited() {
             return;
@@ -100,7 +100,7 @@ impl Detection {
     }
 
     /// Queues this node's opinion of a peer, unless the peer is a guest: guests are not observed.
-    pub(super) fn queue_opinion(&mut self, at: usize, phi: f64) {
+    pub(crate) fn queue_opinion(&mut self, at: usize, phi: f64) {
         let peer = &self.peers[at];
         if peer.neighbour {
             self.changes.push_back(OpinionChange::of(peer, phi));
@@ -122,7 +122,7 @@ impl Detection {
         !self.changes.is_empty()
     }
 
-    pub(super) fn has_doubts(&self) -> bool {
+    pub(crate) fn has_doubts(&self) -> bool {
         self.retired.doubts().next().is_some() || self.peers.iter().any(Peer::is_doubted)
     }
 

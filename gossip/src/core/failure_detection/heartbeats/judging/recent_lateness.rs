@@ -13,14 +13,14 @@ const KEPT_INTERVALS: u32 = 40;
 const LATENESS_MAX: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct RecentLateness {
+pub(crate) struct RecentLateness {
     worst: Duration,
     until: Duration,
 }
 
 impl RecentLateness {
     /// Records the lateness of a live neighbour's heartbeat or reply.
-    pub(super) fn note(&mut self, now: Duration, late: Duration, interval: Duration) {
+    pub(crate) fn note(&mut self, now: Duration, late: Duration, interval: Duration) {
         if late > Duration::ZERO && (now >= self.until || late >= self.worst) {
             *self = Self { worst: late.min(LATENESS_MAX), until: now + KEPT_INTERVALS * interval };
         }
@@ -28,7 +28,7 @@ impl RecentLateness {
 
     /// How late a neighbour may be without suspicion: a quarter more than the worst, because
     /// lateness that grows is not yet at its peak.
-    pub(super) fn allows(&self, now: Duration) -> Duration {
+    pub(crate) fn allows(&self, now: Duration) -> Duration {
         if now < self.until { self.worst * 5 / 4 } else { Duration::ZERO }
     }
 }

@@ -6,11 +6,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::Detection;
-use super::local_health::read_delay_max;
 use crate::core::context::Context;
 use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinions;
 use crate::wire::{Head, Item};
@@ -20,7 +20,7 @@ use crate::wire::{Head, Item};
 const WAITING_MAX: usize = 32;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct SuspicionBroadcast {
+pub(crate) struct SuspicionBroadcast {
     waiting: Vec<Queued>,
     not_before: Duration,
 }

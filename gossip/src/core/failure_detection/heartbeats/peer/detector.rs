@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use phi_detector::{Config, Learnt, LearntAnswers, ProbingDetector};
 
-use super::local_health::read_delay_max;
+use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
 
 /// The suspicion level of a neighbour.
 #[derive(Debug, Clone)]

@@ -1,10 +1,10 @@
-//! What the heartbeats show about this node's own links.
+//! Which of this node's links have a round trip.
 
 use std::time::Duration;
 
-use super::Detection;
-use super::peer::Peer;
 use crate::core::context::Context;
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 
 /// A link has no round trip if no new acknowledgement has come for this long. At the reduced
 /// heartbeat rate, one comes at least every eight intervals.
@@ -53,7 +53,7 @@ fn link_interval(cx: &Context, peer: &Peer) -> Duration {
     cx.config.interval.max(peer.silence.detector.interval())
 }
 
-pub(super) fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
+pub(crate) fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
     peer.acks.advanced_at().is_some() && !is_broken(cx, peer)
 }
 

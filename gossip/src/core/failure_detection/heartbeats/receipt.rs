@@ -5,8 +5,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Detection;
-use super::heartbeat_schedule::Turn;
 use super::peer::Peer;
+use super::schedule::Turn;
 use crate::core::context::Context;
 use crate::core::context::timers::Timer;
 use crate::core::types::opinion::Opinion;

@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
-use super::Detection;
-use super::local_health::read_delay_max;
-use super::probe_schedule::{ProbeSchedule, shortest_silence};
+use super::schedule::{ProbeSchedule, shortest_silence};
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
-use crate::core::failure_detection::probing::{Permit, Prober, Reply};
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
+use crate::core::failure_detection::probing::{Permit, Prober, Purpose, Reply};
 use crate::core::types::opinion::{Opinion, Opinions, SuspicionReason};
 
 /// The weight of another observer's suspicion, as a fraction of the threshold. It must stay well
@@ -17,7 +16,7 @@ const SUSPICION_WEIGHT: f64 = 0.5;
 impl Detection {
     /// Sends a round of probes to a silent peer, if one is due. Returns when the next is, or when
     /// the relays time out. `None` if the budget postpones the round.
-    pub(super) fn probe_silent_peer(
+    pub(crate) fn probe_silent_peer(
         &mut self,
         cx: &mut Context,
         at: usize,
@@ -38,12 +37,12 @@ impl Detection {
         if now < next_round {
             return Some(next_round.min(probes.relays_due(relay_wait)));
         }
-        let work = if peer.judgement.stated() == Opinion::Suspect {
-            Work::LinkTests
+        let purpose = if peer.judgement.stated() == Opinion::Suspect {
+            Purpose::Link
         } else {
-            Work::Probes
+            Purpose::Silence
         };
-        let permit = Permit::for_round(cx, work)?;
+        let permit = Permit::for_round(cx, purpose)?;
         let nonce = probes.start_round(now, fresh);
         let mut relays_due = probes.relays_due(relay_wait);
         if expects_reply {

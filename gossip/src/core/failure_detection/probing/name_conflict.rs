@@ -3,8 +3,8 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use super::{NO_NONCE, Permit, Prober, Purpose};
 use crate::core::context::Context;
-use crate::core::failure_detection::probing::{NO_NONCE, Permit, Prober};
 use crate::core::types::identity::InstanceId;
 
 /// A known process that answers no probe for this long has ended. Twenty probes outlast heavy loss
@@ -60,7 +60,12 @@ impl NameProbes {
         }
         if self.0.len() < PROBES_MAX {
             self.0.push(NameProbe { instance, addr, since: now, answered: false, claimed: now });
-            Prober::probe(cx, Permit::ESSENTIAL, (addr, instance.tag()), NO_NONCE);
+            Prober::probe(
+                cx,
+                Permit::essential(Purpose::NameConflict),
+                (addr, instance.tag()),
+                NO_NONCE,
+            );
         }
         Liveness::Unknown
     }
@@ -70,7 +75,12 @@ impl NameProbes {
         self.0.retain(|probe| cx.now.boot < probe.claimed + KEPT_INTERVALS * cx.config.interval);
         for probe in &self.0 {
             if !probe.has_timed_out(cx) {
-                Prober::probe(cx, Permit::ESSENTIAL, (probe.addr, probe.instance.tag()), NO_NONCE);
+                Prober::probe(
+                    cx,
+                    Permit::essential(Purpose::NameConflict),
+                    (probe.addr, probe.instance.tag()),
+                    NO_NONCE,
+                );
             }
         }
     }

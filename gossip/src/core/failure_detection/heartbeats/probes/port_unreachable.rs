@@ -9,12 +9,11 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use super::Detection;
-use super::peer::Peer;
-use super::probe_schedule::ProbeSchedule;
-use crate::core::context::budget::Work;
+use super::schedule::ProbeSchedule;
 use crate::core::context::{Context, is_same_addr};
-use crate::core::failure_detection::probing::{Permit, Prober};
+use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::probing::{Permit, Prober, Purpose};
 use crate::core::types::identity::InstanceId;
 use crate::core::types::opinion::{Opinion, SuspicionReason};
 use crate::wire::{Minor, Tag};
@@ -47,7 +46,7 @@ impl Detection {
 
     /// Probes a neighbour directly and through relays, unless that was done in this
     /// silence.
-    pub(super) fn start_refusal_check(&mut self, cx: &mut Context, at: usize) {
+    pub(crate) fn start_refusal_check(&mut self, cx: &mut Context, at: usize) {
         let (now, peer) = (cx.now.boot, &self.peers[at]);
         if !cx.config.icmp
             || peer.is_reported_twice()
@@ -60,7 +59,7 @@ impl Detection {
         if !peer.is_heard() && !self.trusted().any(can_report) {
             return;
         }
-        let Some(permit) = Permit::for_round(cx, Work::Probes) else { return };
+        let Some(permit) = Permit::for_round(cx, Purpose::ClosedPort) else { return };
         let nonce = Prober::random_nonce(cx);
         Prober::probe(cx, permit, peer.route(), nonce);
 
@@ -82,7 +81,7 @@ impl Detection {
     }
 
     /// Suspects a neighbour if its check has confirmed the refusal.
-    pub(super) fn conclude_refusal_check(&mut self, cx: &mut Context, at: usize) {
+    pub(crate) fn conclude_refusal_check(&mut self, cx: &mut Context, at: usize) {
         let (now, peer) = (cx.now.boot, &mut self.peers[at]);
         let is_confirmed = peer.refusals.conclude(now);
         if is_confirmed && heeds_refusals(peer, now) {

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use super::local_health::read_delay_max;
-use super::peer::Peer;
-use super::peer::probe_rounds::ProbeRounds;
 use crate::core::context::Context;
 use crate::core::context::budget::Limits;
+use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
+use crate::core::failure_detection::heartbeats::peer::Peer;
+use crate::core::failure_detection::heartbeats::peer::probe_rounds::ProbeRounds;
 use crate::core::types::opinion::Opinion;
 
 /// The time between two probe rounds for a neighbour that is already doubted. Its heartbeats show
@@ -23,7 +23,7 @@ const TOGETHER_INTERVALS: u32 = 10;
 
 /// The schedule for one neighbour, as of now.
 #[derive(Clone, Copy)]
-pub(super) struct ProbeSchedule<'a> {
+pub(crate) struct ProbeSchedule<'a> {
     peer: &'a Peer,
     now: Duration,
     interval: Duration,
@@ -31,13 +31,13 @@ pub(super) struct ProbeSchedule<'a> {
 }
 
 impl<'a> ProbeSchedule<'a> {
-    pub(super) fn of(cx: &Context, peer: &'a Peer) -> Self {
+    pub(crate) fn of(cx: &Context, peer: &'a Peer) -> Self {
         Self { peer, now: cx.now.boot, interval: cx.config.interval, limits: cx.budget.limits() }
     }
 
     /// The schedule beside these neighbours. If another has just stopped replying, many may have, and
     /// overlapping rounds could fill a link before an overload is noticed.
-    pub(super) fn beside(mut self, mut neighbours: impl Iterator<Item = &'a Peer>) -> Self {
+    pub(crate) fn beside(mut self, mut neighbours: impl Iterator<Item = &'a Peer>) -> Self {
         let has_just_stopped = |other: Self| {
             let waited = self.now.saturating_sub(other.first_round());
             other.peer.replied_at().is_none()
@@ -53,7 +53,7 @@ impl<'a> ProbeSchedule<'a> {
     }
 
     /// Until when probes wait for further heartbeats, if they do.
-    pub(super) fn postponed_until(self) -> Option<Duration> {
+    pub(crate) fn postponed_until(self) -> Option<Duration> {
         let heartbeats = self.limits.heartbeats_before_probes?;
         let wait = (1 + heartbeats * self.peer.rate.peer_period()) * self.interval;
         let replied_at = self.peer.replied_at().filter(|_| !self.peer.is_trusted());
@@ -64,7 +64,7 @@ impl<'a> ProbeSchedule<'a> {
     ///
     /// The detector learns how long replies take, retries included. So on a lossy link, its timeout
     /// is a multiple of the first gaps.
-    pub(super) fn gap(self) -> Duration {
+    pub(crate) fn gap(self) -> Duration {
         let longest = read_delay_max(self.interval);
         if !self.is_urgent() {
             REPROBE_INTERVALS * self.interval
@@ -77,21 +77,21 @@ impl<'a> ProbeSchedule<'a> {
 
     /// How soon a live neighbour normally replies. It may wait for a CPU, and an older release reads
     /// datagrams only periodically.
-    pub(super) fn reply_timeout(self) -> Duration {
+    pub(crate) fn reply_timeout(self) -> Duration {
         // Most of a long round trip is distance, which does not vary.
         let margin = self.interval.min(2 * self.rtt());
         read_delay_max(self.interval).max(self.rtt() + margin)
     }
 
     /// The time from the first round until [`ROUNDS_MIN`] have timed out.
-    pub(super) fn direct_timeout(self) -> Duration {
+    pub(crate) fn direct_timeout(self) -> Duration {
         let gap_max =
             if self.overlaps() { read_delay_max(self.interval) } else { self.reply_timeout() };
         (ROUNDS_MIN - 1) * gap_max + self.reply_timeout()
     }
 
     /// Whether the next round also goes through relays, given whether the level calls for that.
-    pub(super) fn asks_relays(self, is_level_high: bool) -> bool {
+    pub(crate) fn asks_relays(self, is_level_high: bool) -> bool {
         if let Some(rounds) = self.limits.counted_rounds {
             return (1..rounds).contains(&self.rounds()) && !self.peer.is_reported_twice();
         }
@@ -105,7 +105,7 @@ impl<'a> ProbeSchedule<'a> {
 
     /// How long to wait for a relay. Across a broken link, relays are asked again and again, and
     /// some are slow. So a peer that has replied in this silence gets the longest wait.
-    pub(super) fn relay_timeout(self) -> Duration {
+    pub(crate) fn relay_timeout(self) -> Duration {
         if self.is_urgent() && self.overlaps() && self.peer.replied_at().is_none() {
             let delay = read_delay_max(self.interval);
             delay + delay.max(2 * self.rtt())
@@ -115,13 +115,13 @@ impl<'a> ProbeSchedule<'a> {
     }
 
     /// Allows for a longer path, and for the relay and the target both reading late.
-    pub(super) fn relay_timeout_max(self) -> Duration {
+    pub(crate) fn relay_timeout_max(self) -> Duration {
         2 * read_delay_max(self.interval) + 2 * self.rtt() + self.rtt().min(self.interval)
     }
 
     /// Whether a reply can arrive between a round that leaves now and the next. The detector is
     /// told of no earlier one, or it would extrapolate from the distance.
-    pub(super) fn expects_reply(self) -> bool {
+    pub(crate) fn expects_reply(self) -> bool {
         self.now + self.gap() >= self.first_round() + self.peer.acks.base_rtt().unwrap_or_default()
     }
 
@@ -149,7 +149,7 @@ impl<'a> ProbeSchedule<'a> {
 }
 
 /// The earliest time at which to probe a peer.
-pub(super) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
+pub(crate) fn first_probe_at(peer: &Peer, interval: Duration) -> Duration {
     match peer.opinion() {
         Opinion::Trust => peer.silence.reaches(interval + read_delay_max(interval) / 4),
         // The reply of a doubted peer is not urgent.
@@ -170,7 +170,7 @@ pub(crate) fn shortest_silence(interval: Duration) -> Duration {
 
 /// When a peer's silence is too long, whatever its level. Outages and congestion can explain a long
 /// silence, but not one in which the peer's host refuses datagrams.
-pub(super) fn silence_limit(cx: &Context, peer: &Peer) -> Duration {
+pub(crate) fn silence_limit(cx: &Context, peer: &Peer) -> Duration {
     let longest = match peer.judgement.reason() {
         Some(_) => cx.config.lease.min(cx.config.silence_max),
         None => cx.config.silence_max,

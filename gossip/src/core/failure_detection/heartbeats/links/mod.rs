@@ -1,0 +1,5 @@
+//! What the heartbeats show about this node's own links.
+
+mod congestion_signs;
+pub(super) mod connectivity;
+pub(super) mod loss_rate;
