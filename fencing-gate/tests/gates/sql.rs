@@ -39,6 +39,7 @@ fn the_statements_of_the_manual_fence() -> Result<()> {
     let cases = cases! {
         a_paused_owner_does_not_block_its_successor: [Leader, Shards],
         an_owner_that_is_paused_in_copy_is_ended: [Leader, Shards],
+        a_rejected_owner_that_keeps_the_lock_is_ended: [Leader, Shards],
         only_a_former_owner_of_the_same_row_is_ended: [Leader, Shards],
         waiting_connections_give_up_before_the_idle_timeout: [Leader, Shards],
         a_rollback_does_not_admit_the_former_owner: [Leader, Shards],
@@ -96,6 +97,18 @@ fn an_owner_that_is_paused_in_copy_is_ended(db: &Schema) -> Result<()> {
     assert_eq!(new.run(db.sql(TERMINATE))?, "t");
     assert_eq!(waiting.answer()?, "2");
     assert_eq!(new.run(READ)?, "");
+    Ok(())
+}
+
+fn a_rejected_owner_that_keeps_the_lock_is_ended(db: &Schema) -> Result<()> {
+    let (mut old, mut new) = (db.first_owner()?, db.connect(2)?);
+    assert_eq!(new.run(&db.without_timeouts(CLAIM).replace("COMMIT;", ""))?, "2");
+    old.send(&db.without_timeouts(CHECK))?;
+    db.server.await_blocked(&old)?;
+    new.run("COMMIT;")?;
+    assert_eq!(old.answer()?, "");
+    assert_eq!(new.run(db.sql(TERMINATE))?, "t");
+    assert_eq!(db.transact(&mut new, CHECK)?, "2");
     Ok(())
 }
 
