@@ -22,6 +22,7 @@ fn headline_figures() {
         ("a killed process gets work from no node", seconds(killed.median("no work median"))),
         ("… and all know that it is dead", seconds(killed.median("dead for all median"))),
         ("a silent host gets work from no node", seconds(silent.median("no work median"))),
+        ("… and has left all default pools", seconds(silent.median("out of pools median"))),
         ("… and all know that it is dead", seconds(silent.median("dead for all median"))),
         ("a killed process's lease passes on", seconds(failover("without an exit notice"))),
         ("… with an exit notice", seconds(failover("with an exit notice, lease of 1 s"))),
