@@ -3,7 +3,7 @@
 //! Each node has two answers to whether another member still runs:
 //!
 //! - A **suspicion level** ([`Node::suspicion_level`]) is its own. It comes from a φ accrual failure
-//!   detector, stays near 0 while the member is heard, and keeps rising after a crash. That rise
+//!   detector, stays near 0 while the member answers, and keeps rising after a crash. That rise
 //!   measures time, and is no probability.
 //! - A **verdict** ([`Node::verdict`]) rests on a majority of the [`voters`]. Only they can declare
 //!   a member dead, and all nodes learn their decisions in the same order.

@@ -7,11 +7,12 @@
 //! [`Node::matrix`](crate::Node::matrix) returns a [`HeldOpinion`] for each observer and target,
 //! and [`Node::detector`](crate::Node::detector) a [`DetectorReading`]. A
 //! [`SuspicionLevel`](crate::SuspicionLevel) has a [`LevelSource`], and a wait for one ends with a
-//! [`WaitOutcome`].
+//! [`WaitOutcome`]. A member's [`Health`] says why it takes no work.
 
 pub use crate::core::DetectorReading;
 pub use crate::core::events::event::Refusal;
 pub use crate::core::node::member::Link;
+pub use crate::core::types::health::Health;
 pub use crate::core::types::identity::{BootId, StorageId, Version};
 pub use crate::core::types::metadata::MetadataChange;
 pub use crate::core::types::opinion::SuspicionReason;

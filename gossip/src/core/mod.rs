@@ -85,6 +85,17 @@
 
 // `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
 // state, and reads the others through arguments.
+/// Whether the simulator has switched on a deliberate bug of `mutant.rs`. False in any other build.
+macro_rules! mutant {
+    ($bug:ident) => {{
+        #[cfg(feature = "mutants")]
+        let is_active = crate::core::mutant::Mutant::$bug.is_active();
+        #[cfg(not(feature = "mutants"))]
+        let is_active = false;
+        is_active
+    }};
+}
+
 pub(crate) mod clocks;
 pub(crate) mod consensus;
 pub(crate) mod context;

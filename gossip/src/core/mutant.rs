@@ -15,6 +15,24 @@ pub enum Mutant {
     IgnoresWallDrift,
     /// No answer outweighs an accusation or a suspension.
     IgnoresAnswers,
+    /// A level falls back to the threshold when its member is declared dead.
+    RestartsRamp,
+    /// It stops rising then.
+    StopsRamp,
+    /// It ends then.
+    IgnoresDeaths,
+    /// One observer's suspicion raises a level.
+    BelievesOneObserver,
+    /// A level stays high when nothing speaks against its member any more.
+    ChecksNoClearedMember,
+    /// Any datagram lowers its sender's level.
+    TakesAnyDatagramForAnswer,
+    /// The level of a trusted neighbour stays low, however long ago it has answered.
+    TakesTrustForAnswer,
+    /// The levels of a node that hears nobody follow its detectors.
+    HeedsPhiWhileCutOff,
+    /// A new process gives levels from stored tombstones at once.
+    BelievesOldTombstones,
 }
 
 thread_local! {

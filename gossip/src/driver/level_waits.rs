@@ -25,7 +25,7 @@ pub enum WaitOutcome {
     Restarted(Incarnation),
     /// This node has forgotten the member, or the verdict on it.
     Forgotten,
-    /// No other member had this name when the wait began.
+    /// No other member had this name when the wait began or, in a new process, when that had joined.
     Unknown,
 }
 
@@ -40,6 +40,8 @@ pub(crate) struct Request {
 #[derive(Debug, Default)]
 pub(super) struct LevelWaits {
     waits: Vec<Wait>,
+    /// The requests that came before this process knew the members.
+    early: Vec<Request>,
     pause_until: Duration,
 }
 
@@ -61,6 +63,7 @@ impl LevelWaits {
                 let seen_in = core.identity().incarnation;
                 return self.waits.push(Wait { request, incarnation, seen_in, seen_at: now });
             }
+            None if core.awaits_level(&request.member) => return self.early.push(request),
             None if core.has_left(&request.member, Incarnation::FIRST) => WaitOutcome::Left,
             None => WaitOutcome::Unknown,
         };
@@ -69,12 +72,17 @@ impl LevelWaits {
 
     /// Answers the waits that are over. The clock is read only if there are any waits.
     pub(super) fn refresh(&mut self, core: &Core, clock: impl FnOnce() -> Duration) {
-        if self.waits.is_empty() {
+        if self.waits.is_empty() && self.early.is_empty() {
             return;
         }
         let now = clock();
         if now < self.pause_until {
             return;
+        }
+        for request in std::mem::take(&mut self.early) {
+            if !request.answer.is_closed() {
+                self.add(core, now, request);
+            }
         }
         self.waits.retain(|wait| !wait.request.answer.is_closed());
         for at in (0..self.waits.len()).rev() {
@@ -82,7 +90,8 @@ impl LevelWaits {
                 _ = self.waits.swap_remove(at).request.answer.send(outcome);
             }
         }
-        self.pause_until = now + PAUSE_PER_WAIT.mul_f64(self.waits.len() as f64);
+        self.pause_until =
+            now + PAUSE_PER_WAIT.mul_f64((self.waits.len() + self.early.len()) as f64);
     }
 }
 

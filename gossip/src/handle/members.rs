@@ -8,6 +8,7 @@ use tokio::sync::watch;
 use super::{Node, NodeError, PoolBuilder};
 use crate::driver::Status;
 use crate::error::Stopped;
+use crate::member::Health;
 use crate::pool::Exclusion;
 use crate::{Member, NodeId};
 
@@ -56,6 +57,11 @@ impl Node {
         hold: Duration,
     ) -> Result<BTreeMap<NodeId, Exclusion>, Stopped> {
         self.ask(move |core, _| core.exclusions_with_hold(hold)).await
+    }
+
+    /// The health of each of the [`members`](Self::members), which says why one takes no work.
+    pub async fn member_health(&self) -> Result<BTreeMap<NodeId, Health>, Stopped> {
+        self.ask(|core, _| core.member_health()).await
     }
 
     /// The other members that may be sent work ([`Member::takes_work`]). This does not need a

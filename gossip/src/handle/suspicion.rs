@@ -34,7 +34,8 @@ impl Node {
     /// `member` is at least `threshold`, or the member leaves, restarts or is forgotten.
     ///
     /// It returns up to an interval late, so it can miss a shorter peak of a live member's level.
-    /// It goes on if this node rejoins. Dropping the future ends the wait.
+    /// It goes on if this node rejoins. A new process first waits for the member list, for up to
+    /// [`seed_retry_max`](crate::ConfigBuilder::seed_retry_max). Dropping the future ends the wait.
     ///
     /// ```
     /// use gossip::error::NodeError;

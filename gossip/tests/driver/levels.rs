@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use gossip::error::NodeError;
-use gossip::member::WaitOutcome;
+use gossip::member::{Health, WaitOutcome};
 use gossip::testing::{Host, Network, Outcome};
-use gossip::{Builder, Node, NodeId};
+use gossip::{Builder, Node, NodeId, Verdict};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
 
@@ -69,6 +69,46 @@ async fn a_rejoin_ends_the_waits_for_a_node_but_not_its_own() -> Outcome {
     assert!(!own.is_finished());
     network.host("n2").crash();
     assert!(matches!(own.await??, WaitOutcome::Reached(_)));
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wait_of_a_new_process_is_not_ended_by_an_old_tombstone() -> Outcome {
+    let network = Network::new(1);
+    let nodes = network.start_cluster(3).await?;
+    network.host("n3").pause();
+    sleep(10 * SECOND).await;
+    assert!(matches!(nodes[0].verdict(nodes[2].id()).await?, Verdict::Dead { .. }));
+    network.host("n3").resume();
+    sleep(10 * SECOND).await;
+
+    network.partition(&["n2"]);
+    let host = network.host("n2");
+    host.restart();
+    let restarted = host.builder().voters(["n1", "n2", "n3"]).data_dir("data").start().await?;
+    let pending = wait(&restarted, &nodes[2], 5.0);
+    sleep(2 * SECOND).await;
+    assert_eq!(restarted.suspicion_level(nodes[2].id()).await?, None);
+    network.heal();
+    sleep(20 * SECOND).await;
+    assert!(!pending.is_finished());
+    network.host("n3").crash();
+    assert!(matches!(pending.await??, WaitOutcome::Reached(_)));
+    Ok(())
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_health_says_why_a_member_takes_no_work() -> Outcome {
+    let network = Network::new(1);
+    let nodes = network.start_cluster_without_voters(4).await?;
+    sleep(10 * SECOND).await;
+    nodes[2].announce_pause(10 * SECOND).await?;
+    network.partition(&["n4"]);
+    for (after, silent) in [(SECOND / 2, Health::Suspected), (3 * SECOND, Health::Unreachable)] {
+        sleep(after).await;
+        let health = Vec::from_iter(nodes[0].member_health().await?.into_values());
+        assert_eq!(health, [Health::Healthy, Health::Healthy, Health::Pausing, silent]);
+    }
     Ok(())
 }
 

@@ -345,27 +345,19 @@ fn a_suspended_node_is_acknowledged_without_a_voucher() {
             return since;
         }
     };
-    // A node that was suspected twice before has to deliver a second heartbeat, which gives the
-    // voter time to send one of its own.
-    for _ in 0..2 {
-        cut_off(&mut pair);
-        pair.network.carried = Carried::Everything;
-        pair.run(1000 * MS);
-    }
     let since = cut_off(&mut pair);
-    pair.network.carried = Carried::AllButVouchers;
-    let heard = pair[VOTER].counters().heartbeats;
-    while pair[VOTER].counters().heartbeats == heard {
-        pair.run(STEP);
-    }
+    // One heartbeat that was held on its way does not restore the holder.
+    let held = pair.next_lost_heartbeat().bytes;
+    pair.run(500 * MS);
+    let (now, from) = (at(pair.now), pair.hosts[HOLDER].addr);
+    pair[VOTER].handle_datagram(now, from, &held);
     assert_eq!(suspended(&pair[VOTER]), Some(since));
     pair.network.late.clear();
     pair.run(100 * MS);
     let beat = pair.network.late.iter().find_map(|bytes| heartbeat(bytes)).expect("a heartbeat");
-    // The epoch shows that the voter sent it before the second heartbeat restored the holder.
     assert_eq!((beat.voucher, beat.epoch), (None, Some(since)));
     // It acknowledges the heartbeat that has just arrived, after all those that were lost.
-    assert!(beat.ack.is_some_and(|ack| ack.seq.get() > 35), "{beat:?}");
+    assert_eq!(beat.ack.map(|ack| ack.seq), heartbeat(&held).map(|held| held.seq));
     pair.network.carried = Carried::Everything;
     pair.run(1000 * MS);
     assert!(pair.is_in_quorum(), "it is restored");

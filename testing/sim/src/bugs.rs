@@ -21,7 +21,6 @@ pub struct Mutants {
     pub echoes_datagrams: bool,
     /// Probes to a crashed process are answered in its name.
     pub answers_for_dead: bool,
-    pub levels: Option<LevelBug>,
     pub pools: Option<PoolBug>,
     /// Hosts report paused processes as ended, as after a check of a reused process id or of a
     /// copied disk.
@@ -31,17 +30,6 @@ pub struct Mutants {
     /// Exit notices name only the node, so that a late one is taken for one about its current
     /// process.
     pub notices_omit_process: bool,
-}
-
-/// A bug of all suspicion levels.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LevelBug {
-    /// Without a detector, a level is back at the threshold.
-    EndsWithDetector,
-    StopsRising,
-    /// A dead member has the level 0.
-    IgnoresVerdicts,
-    BelievesOneObserver,
 }
 
 /// A bug of all pools.

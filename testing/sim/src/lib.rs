@@ -17,6 +17,7 @@
 )]
 #![allow(clippy::expect_used, reason = "a simulation that cannot be set up has to stop")]
 
+pub mod answers;
 mod bugs;
 pub mod campaign;
 pub mod cpu;

@@ -333,11 +333,7 @@ impl Clocks {
         if let Some(ppm) = self.local.wall_drift.poll_report(offset::micros(cx.now.boot), drift) {
             cx.events.push(Event::ClockDrifts { ppm });
         }
-        if self.electorate != electorate(view) {
-            self.electorate = electorate(view);
-            self.relayed = None;
-        }
-        self.clock = self.clock_for(RELAYED_USE_INTERVALS, cx, detection, view);
+        self.refresh(cx, detection, view);
         if !surveys {
             return;
         }
@@ -377,6 +373,15 @@ impl Clocks {
                 cx.events.push(Event::ClocksDisagree);
             }
         }
+    }
+
+    /// Renews the cluster time with which clocks are compared, also when the voters have changed.
+    pub(crate) fn refresh(&mut self, cx: &Context, detection: &Detection, view: Option<&View>) {
+        if self.electorate != electorate(view) {
+            self.electorate = electorate(view);
+            self.relayed = None;
+        }
+        self.clock = self.clock_for(RELAYED_USE_INTERVALS, cx, detection, view);
     }
 
     /// Whether this host's wall clock is known to be wrong.

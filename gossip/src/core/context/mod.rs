@@ -42,8 +42,10 @@ pub(crate) struct Context {
     pub(crate) key: Key,
     pub(crate) instance: InstanceId,
     pub(crate) now: Now,
-    /// When the datagram being handled arrived at this host.
+    /// When the datagram being handled arrived at this host, but not before the last local pause ended.
     pub(crate) arrived: Duration,
+    /// For how long it had waited by then.
+    pub(crate) waited: Duration,
     pub(crate) timers: Timers,
     pub(crate) rng: Rng,
     pub(crate) outbox: Outbox,
@@ -65,6 +67,7 @@ impl Context {
             identity,
             now,
             arrived: now.boot,
+            waited: Duration::ZERO,
             timers: Timers::default(),
             rng: Rng::new(rng_seed),
             outbox: Outbox::new(),

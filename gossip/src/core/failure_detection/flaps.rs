@@ -61,6 +61,8 @@ struct Outage {
     proven: Range<Duration>,
     /// Whether this process was paused, so that the network is not the cause.
     is_pause: bool,
+    /// Whether it has ended an incarnation. It has then moved keys, however short it was.
+    has_evicted: bool,
     /// How many neighbours stand for a majority of the members.
     majority: usize,
     lost: Vec<Lost>,
@@ -97,7 +99,7 @@ impl Outage {
     }
 
     fn counts(&self, cx: &Context) -> bool {
-        self.proven.end >= self.proven.start + intervals(cx, OUTAGE_INTERVALS)
+        (self.has_evicted || self.proven.end >= self.proven.start + intervals(cx, OUTAGE_INTERVALS))
             && !self.is_with_majority
             && (self.ended.is_some() || cx.now.boot >= self.answers_until)
             && self.holds_for_most(|it| !it.has_failed)
@@ -147,9 +149,15 @@ impl Flaps {
         }
     }
 
+    pub(crate) fn note_eviction(&mut self) {
+        if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
+            outage.has_evicted = true;
+        }
+    }
+
     /// Drops an outage that has followed another at once: the first has caused this eviction, after
     /// which no member answered.
-    pub(crate) fn note_eviction(&mut self, cx: &Context) {
+    pub(crate) fn note_rejoin(&mut self, cx: &Context) {
         if let Some(ended) = self.previous.as_ref().and_then(|previous| previous.ended) {
             self.latest.take_if(|latest| latest.began < ended + intervals(cx, LOST_INTERVALS));
         }
@@ -249,6 +257,7 @@ impl Flaps {
             answers_until: if asks { now + ANSWER_INTERVALS * cx.config.interval } else { now },
             proven,
             is_pause,
+            has_evicted: false,
             majority,
             lost,
             reached: BTreeSet::new(),

@@ -1,6 +1,7 @@
 //! What follows from the member list, this node's opinions and the view together: whom to believe,
 //! and whether verdicts can be expected.
 
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use crate::core::context::Route;
@@ -11,6 +12,9 @@ use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 use crate::core::types::view::InTouch;
 use crate::core::types::view::View;
+
+/// With more members in doubt, they are reviewed once an interval instead of at each change.
+const REVIEWED_AT_ONCE_MAX: usize = 64;
 
 /// Read access to what this node knows about the others.
 #[derive(Clone, Copy)]
@@ -62,8 +66,7 @@ impl<'a> Knowledge<'a> {
     fn is_unaccused(self, key: Key) -> bool {
         let members = self.members();
         members.of(key).is_some()
-            && members.accusers(key) < 2
-            && !members.reports().is_reported_twice(key)
+            && !members.is_accused(key, |_| true)
             && !self.detection.doubts(key)
     }
 
@@ -108,20 +111,15 @@ impl<'a> Knowledge<'a> {
         trusting > 0 && trusting >= doubting
     }
 
-    /// Whether two credible observers suspect another member, which this node does not observe
-    /// itself.
-    pub(crate) fn is_suspected_by_two(self, key: Key) -> bool {
-        if key == self.own
-            || self.members().of(key).is_none()
-            || self.detection.neighbour(key).is_some()
-        {
-            return false;
-        }
-        let accusers = self
-            .members()
-            .doubts_about(key)
-            .filter(|(observer, doubt)| doubt.is_suspicion() && self.is_credible(*observer));
-        accusers.take(2).count() == 2
+    /// The members whose processes are known to have ended.
+    pub(crate) fn ended(self) -> BTreeSet<Key> {
+        self.members().ended(|observer| self.is_credible(observer))
+    }
+
+    /// Whether so few members are in doubt that they can be reviewed at each change.
+    pub(crate) fn has_few_doubts(self) -> bool {
+        self.members().doubt_targets().len() + self.members().reports().len()
+            <= REVIEWED_AT_ONCE_MAX
     }
 }
 

@@ -3,17 +3,17 @@
 //! | module | finds out |
 //! | --- | --- |
 //! | `heartbeats` | which neighbours are silent |
-//! | `reachability` | which members answer probes, and the status of each |
+//! | `reachability` | which members answer probes |
 //! | `flaps` | whether this node keeps failing |
 //! | `mass_failure` | whether many members have failed together |
-//! | `levels` | one suspicion level for each member, from the findings of the others |
+//! | `health` | each member's health and suspicion level, from the findings of the others |
 //!
 //! `probing` sends and relays their probes, and `knowledge` is what they read of the rest of the node.
 
 pub(crate) mod flaps;
+pub(crate) mod health;
 pub(crate) mod heartbeats;
 pub(crate) mod knowledge;
-pub(crate) mod levels;
 pub(crate) mod mass_failure;
 pub(crate) mod probing;
 pub(crate) mod reachability;

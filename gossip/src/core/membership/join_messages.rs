@@ -157,7 +157,7 @@ impl Membership {
             let Some((key, slot)) = self.members.at_or_after(next) else { break };
             // The new node would offer a crashed member until it has found that out by itself. One
             // that runs reaches it by anti-entropy.
-            let is_accused = self.members.accusers(key) >= 2;
+            let is_accused = self.members.is_accused(key, |_| true);
             if key != self.own && !self.stale.contains(key) && !is_accused {
                 let fits = encoder.push(&Item::Record(slot.record.clone()));
                 if !fits {

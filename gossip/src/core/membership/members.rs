@@ -4,6 +4,7 @@
 //! Only the owner's incarnation and version decide which record is newer. The effects of a change
 //! are in `merge`.
 
+mod accusers;
 mod opinions;
 mod reported;
 
@@ -288,6 +289,12 @@ impl Members {
         {
             self.forget_oldest();
         }
+    }
+
+    /// The leave records that have arrived since then, newest first.
+    pub(crate) fn left_after(&self, time: Duration) -> impl Iterator<Item = &Arc<Record>> {
+        let recent = self.left_since.iter().rev().take_while(move |(since, _)| *since >= time);
+        recent.filter_map(|&(_, key)| self.leave_record(key))
     }
 
     fn forget_oldest(&mut self) {

@@ -10,6 +10,9 @@ use crate::core::events::event::Event;
 use crate::core::types::identity::{Identity, Key, Version};
 use crate::wire::Reach;
 
+/// The most leaves that are disseminated again when a member is back. About so many fit in a datagram.
+const REPEATED_LEAVES_MAX: usize = 8;
+
 impl Membership {
     /// Takes a member off the rings. It was last heard at `addr`. Returns whether it was reachable.
     pub(crate) fn mark_unreachable(
@@ -31,6 +34,14 @@ impl Membership {
 
     /// Puts a member back on the rings. Returns whether it was unreachable.
     pub(crate) fn mark_reachable(&mut self, cx: &mut Context, key: Key) -> bool {
+        if let Some(mark) = self.members.unreachable().mark(key) {
+            // It may have missed leaves, which anti-entropy does not cover.
+            let last_heard = mark.since.saturating_sub(cx.config.silence_max);
+            for record in self.members.left_after(last_heard).take(REPEATED_LEAVES_MAX) {
+                let (key, stamp) = (record.identity.id.key(), record.stamp());
+                self.updates.push(Topic { key, kind: Kind::Record, stamp });
+            }
+        }
         let moved = self.members.mark_reachable(key);
         if moved {
             self.rings.add(key);

@@ -20,7 +20,7 @@ use crate::core::types::opinion::{Doubt, SuspicionReason};
 /// So many observers take a member out of service
 /// ([`Member::takes_work`](crate::Member::takes_work)). With one, a single observer with a broken
 /// network could do that. Each further one would be another report for every node to forward.
-const ENOUGH_OBSERVERS: usize = 2;
+pub(crate) const ACCUSERS_MIN: usize = 2;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Reports {
@@ -60,7 +60,7 @@ impl Entry {
     }
 
     pub(crate) fn is_reported_twice(&self) -> bool {
-        self.suspicions.len() >= ENOUGH_OBSERVERS
+        self.suspicions.len() >= ACCUSERS_MIN
     }
 
     /// Whether all suspicions rest on silence, and none on a refusal or an exit notice.
@@ -135,10 +135,7 @@ impl Reports {
             .or_insert(Entry { suspicions: Vec::new(), since: now });
         entry.suspicions.push((observer, doubt));
         entry.since = now;
-        debug_assert!(
-            entry.suspicions.len() <= ENOUGH_OBSERVERS,
-            "a subject has at most two reports"
-        );
+        debug_assert!(entry.suspicions.len() <= ACCUSERS_MIN, "a subject has at most two reports");
         true
     }
 

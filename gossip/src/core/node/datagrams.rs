@@ -26,8 +26,10 @@ impl Node {
         if !matches!(incoming, Incoming::Excluded(_)) {
             self.warn_of_flapping(frame.from);
         }
-        if !matches!(incoming, Incoming::Exit(_)) {
-            self.lower_level(frame.from);
+        if mutant!(TakesAnyDatagramForAnswer)
+            && let Some(key) = self.membership.members.by_instance(frame.from)
+        {
+            self.health.on_reply(&self.cx, key, false);
         }
         // A transfer of state can be long, and its datagrams say nothing about membership.
         if let Incoming::State(message) = incoming {
@@ -235,7 +237,7 @@ impl Node {
                 }
                 self.detection.remove_peer(key, self.cx.now.boot);
                 self.reachability.clear(&mut self.cx, key);
-                self.levels.on_joined(key, record.identity.incarnation);
+                self.health.on_joined(key, record.identity.incarnation);
                 self.seeds.note_join(record.addr);
                 self.update_neighbours();
                 self.detection.end_presumption(Some(key));
@@ -257,7 +259,12 @@ impl Node {
             _ => return merged,
         }
         if record.metadata.is_partially_connected() {
-            self.reachability.note_renewal(key, self.detection.slowness(&self.cx));
+            let slowness = self.detection.slowness(&self.cx);
+            self.reachability.note_renewal(key, slowness);
+            // After a rejoin, the last record of a crashed member is new too.
+            if !matches!(merged, Merged::New) || !self.health.is_missing(key) {
+                self.health.on_indirect_answer(&self.cx, key, slowness);
+            }
         }
         self.membership.disseminate(&mut self.cx, record, disseminate);
         merged

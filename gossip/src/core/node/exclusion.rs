@@ -73,6 +73,9 @@ impl Node {
         if ended.is_none_or(|at| self.cx.now.boot < at + 3 * self.cx.config.interval) {
             let has_asked = self.flaps.awaits_answers(self.cx.now.boot);
             self.flaps.judge(&self.cx, known);
+            if self.is_evicted() {
+                self.flaps.note_eviction();
+            }
             if !has_asked && self.flaps.awaits_answers(self.cx.now.boot) {
                 self.reachability.accusations.ask_all();
             }

@@ -39,7 +39,7 @@ impl Node {
             let (voting, env) = self.voting_and_surroundings();
             voting.note_predecessor(&env, &notice.process);
             self.on_exit(notice);
-            self.update_levels_and_trust();
+            self.update_health();
         }
     }
 

@@ -72,6 +72,7 @@ impl Node {
         if let Some(sent) = self.detection.note_ack(&self.cx, at, beat) {
             if self.detection.peers()[at].acks.advanced_at() == Some(self.cx.now.boot) {
                 self.note_round_trip(key);
+                self.health.on_acknowledged(key, sent.boot);
             }
             if frame.reads >= Minor::MORE {
                 // Release 0.1.0 does not read its clocks together.
@@ -166,6 +167,7 @@ impl Node {
             self.detection.notes_mut(at).surveys.note_digest(differs, self.cx.now.boot)
         else {
             // Equal digests show that this node has caught up.
+            self.health.on_caught_up();
             return self.become_ready();
         };
         let is_busy = self.membership.updates.is_flood() || self.is_in_mass_failure();

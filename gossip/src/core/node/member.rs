@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::core::events::event::Verdict;
+use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::{Record, Status};
 
@@ -18,7 +19,8 @@ pub struct Member {
     /// [`Opinion::Suspect`] while it is [partially
     /// connected](crate::pool#members-that-only-some-can-reach), and so is one that this node does
     /// not reach in a [partial partition](crate::pool#partial-partitions). It is `None` for a
-    /// neighbour that only relays have ever reached.
+    /// neighbour that only relays have ever reached. An [unconfirmed](crate::member::Health) member
+    /// is `Unsure`, or `Suspect` if it has a link.
     pub opinion: Option<Opinion>,
     /// How many observers publish that they suspect the member. An observer that this node or two
     /// others doubt does not count: a crashed node's last opinions remain until it returns, and it
@@ -37,7 +39,8 @@ pub struct Member {
 impl Member {
     /// Whether to send this member work: it is running, has no verdict against it, and neither this
     /// node nor two others suspect it. False for an [unreachable](crate::Event::Unreachable)
-    /// member, and for a neighbour that this node has never heard and no relay reaches.
+    /// member, and for a neighbour that this node has never heard and no relay reaches. Its
+    /// [`Health`](crate::member::Health) gives the reason, and lists the rarer ones.
     ///
     /// It stays false for a suspended member that has [returned to the
     /// pools](crate::pool::Tracker::update_from).
@@ -58,7 +61,7 @@ impl Member {
     /// ```
     pub fn takes_work(&self) -> bool {
         let undecided = matches!(self.verdict, Verdict::Alive | Verdict::Undecided);
-        let doubted = self.opinion == Some(Opinion::Suspect) || self.accusers >= 2;
+        let doubted = self.opinion == Some(Opinion::Suspect) || self.accusers >= ACCUSERS_MIN;
         let unheard = self.opinion.is_some() && self.link.is_none();
         self.record.status == Status::Running && undecided && !doubted && !unheard
     }

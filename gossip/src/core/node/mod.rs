@@ -10,6 +10,7 @@ mod end_of_incarnation;
 mod exclusion;
 mod exits;
 pub(crate) mod handover;
+mod health;
 mod heartbeats;
 pub(crate) mod holder;
 mod incoming;
@@ -28,6 +29,7 @@ mod store;
 mod transmit;
 mod views;
 mod voting;
+mod withdrawals;
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -41,9 +43,9 @@ use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::events::event::Event;
 use crate::core::failure_detection::flaps::Flaps;
+use crate::core::failure_detection::health::HealthRecord;
 use crate::core::failure_detection::heartbeats::{Detection, Waiting};
 use crate::core::failure_detection::knowledge::Knowledge;
-use crate::core::failure_detection::levels::Levels;
 use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::failure_detection::probing::Prober;
 use crate::core::failure_detection::probing::name_conflict::NameProbes;
@@ -115,7 +117,7 @@ pub struct Node {
     name_probes: NameProbes,
     reachability: ReachabilityTracker,
     flaps: Flaps,
-    levels: Levels,
+    health: HealthRecord,
     mass_failure: MassFailure,
     seeds: Seeds,
     voting: Voting,
@@ -160,7 +162,7 @@ impl Node {
             name_probes: NameProbes::default(),
             reachability: ReachabilityTracker::default(),
             flaps: Flaps::default(),
-            levels: Levels::default(),
+            health: HealthRecord::new(&cx),
             mass_failure: MassFailure::default(),
             seeds: Seeds::new(seeds, now.boot),
             voting: Voting::new(&cx, durable, rng_seed),
@@ -181,7 +183,7 @@ impl Node {
             node.cx.events.push(Event::View { view: view.clone() });
             node.check_lease_length(&view);
         }
-        node.start_levels();
+        node.start_health();
         node
     }
 
@@ -217,6 +219,7 @@ impl Node {
         let arrived = self.clocks.arrived(&self.cx, arrived);
         self.cx.arrived =
             arrived.min(self.cx.now.boot).max(self.detection.local_health.accounted());
+        self.cx.waited = self.cx.arrived.saturating_sub(arrived);
         self.cx.counters.received += 1;
         self.cx.counters.received_bytes += bytes.len() as u64;
         // The buffer is reused, so that a heartbeat causes no allocation.
@@ -234,7 +237,7 @@ impl Node {
         }
         items.clear();
         self.scratch = items;
-        self.update_levels_and_trust();
+        self.update_health();
     }
 
     /// Runs the timers that are due. Call this at or after the time that
@@ -266,15 +269,11 @@ impl Node {
                 Timer::Quorum => self.run_voting(),
             }
         }
-        self.update_levels_and_trust();
+        self.update_health();
     }
 
     /// Advances the clocks and detects a local pause.
     fn advance(&mut self, now: Now) {
-        if !self.levels.is_idle() {
-            let until = self.awake_until(now.boot);
-            self.with_levels(|levels, evidence| levels.keep_readings(evidence, until));
-        }
         let last_input = self.cx.now.boot;
         self.cx.advance(now);
         self.clocks
@@ -293,7 +292,7 @@ impl Node {
         self.mass_failure.handle_local_pause(length);
         self.voting.handle_local_pause(length);
         self.flaps.handle_local_pause(&self.cx, length);
-        self.levels.handle_local_pause(length.min(self.cx.now.boot - last_input));
+        self.health.handle_local_pause(self.cx.now.boot - last_input, self.cx.config.interval);
         if !self.is_leaving() {
             self.judge_outage();
         }
@@ -342,7 +341,7 @@ impl Node {
         self.membership.stale.tick(&self.cx);
         self.tick_mass_failure();
         self.tick_voting();
-        self.with_levels(Levels::tick);
+        self.tick_health();
         self.membership.withdrawals.tick();
         self.continue_flush();
     }

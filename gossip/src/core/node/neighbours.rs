@@ -14,7 +14,7 @@ impl Node {
         needed.extend(contacts.filter(|key| self.membership.members.of(**key).is_some()));
         let wanted = self.membership.neighbours(needed);
         self.detection.observe(&wanted, self.cx.now.boot);
-        self.levels.note_change();
+        self.health.note_change();
         self.report_opinions();
         for &key in &wanted {
             if self.detection.peers().get(key).is_none()

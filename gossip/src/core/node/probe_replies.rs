@@ -32,7 +32,7 @@ impl Node {
                 self.apply_reachability(change);
             }
             self.publish_changed_opinions();
-            self.update_levels_and_trust();
+            self.update_health();
         }
     }
 
@@ -75,10 +75,13 @@ impl Node {
         self.on_probe_reply(from, reply);
     }
 
-    /// Offers a reply to all that probe. Those that use a nonce compare it.
+    /// Records a reply as evidence of its sender's health, and offers it to all that probe. Those
+    /// that use a nonce compare it.
     fn on_probe_reply(&mut self, from: SocketAddr, reply: Reply) {
         let mut key = self.membership.members.by_instance(reply.from);
-        if key.is_none() && self.is_evicted() {
+        if let Some(key) = key {
+            self.health.on_reply(&self.cx, key, reply.relay.is_some());
+        } else if self.is_evicted() {
             // An evicted node learns of no restart.
             key = self.reachability.probed_at(self.knowledge(), from, reply);
         }
@@ -89,7 +92,6 @@ impl Node {
         if reply.relay.is_some() {
             // Any datagram from the member itself has had this effect already.
             self.note_heard(reply.from);
-            self.lower_level(reply.from);
         } else {
             if let Some((key, addr)) = self.detection.on_address_reply(&self.cx, reply) {
                 self.report_move(key, addr);

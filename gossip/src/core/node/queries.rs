@@ -13,11 +13,11 @@ use crate::core::consensus::quorum::{Quorum, QuorumStatus};
 use crate::core::events::counters::Counters;
 use crate::core::events::event::Verdict;
 use crate::core::events::voter_health::VoterHealth;
+use crate::core::failure_detection::health::Assessment;
 use crate::core::failure_detection::heartbeats::DetectorReading;
-use crate::core::failure_detection::reachability::Status;
 use crate::core::lifecycle::{End, Rejoin};
 use crate::core::membership::slot::Slot;
-use crate::core::types::exclusion::Exclusion;
+use crate::core::types::health::Health;
 #[cfg(feature = "tokio")]
 use crate::core::types::identity::Incarnation;
 use crate::core::types::identity::{Identity, Key, NodeId};
@@ -25,16 +25,6 @@ use crate::core::types::opinion::{Opinion, Suspicion};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
 use crate::core::voting::status::cluster_version::ClusterVersion;
-
-/// What counts against members, gathered once for a query.
-#[derive(Default)]
-struct Objections {
-    /// The number of credible observers that suspect each member.
-    accusers: BTreeMap<Key, usize>,
-    /// These take a scan, and are seldom needed.
-    ended: OnceCell<BTreeSet<Key>>,
-    exclusions: OnceCell<BTreeMap<NodeId, Exclusion>>,
-}
 
 impl Node {
     /// The identity of this node.
@@ -60,48 +50,44 @@ impl Node {
 
     /// All members, this node included, in an order that is the same on all nodes.
     pub fn members(&self) -> impl Iterator<Item = Member> {
-        let objections = self.objections();
-        self.membership
-            .members
-            .iter_listed()
-            .map(move |(key, slot)| self.member_of(key, slot, &objections))
+        self.describe(self.membership.members.iter_listed())
     }
 
     /// Like [`members`](Self::members), without the [unreachable](crate::Event::Unreachable) ones,
     /// which add nothing to the cost.
     pub fn reachable_members(&self) -> impl Iterator<Item = Member> {
-        let objections = self.objections();
-        self.membership
-            .members
-            .iter()
-            .map(move |(key, slot)| self.member_of(key, slot, &objections))
+        self.describe(self.membership.members.iter())
     }
 
     /// The member with this name, if this node knows it.
     pub fn member(&self, id: &NodeId) -> Option<Member> {
         let key = id.key();
-        let members = &self.membership.members;
         // Another name may have the same hash.
-        let slot = members.listed(key).filter(|slot| slot.record.identity.id == *id)?;
-        // Counting the suspicions scans all doubts, which most lookups do not need.
-        let accused = slot.suspected_by > 0
-            || members.reports().of(key).is_some()
-            || members.of(key).is_none();
-        let objections = if accused { self.objections() } else { Objections::default() };
-        Some(self.member_of(key, slot, &objections))
+        let slot = self.membership.members.listed(key).filter(|it| it.record.identity.id == *id)?;
+        self.describe([(key, slot)].into_iter()).next()
+    }
+
+    /// The health of each of the [`members`](Self::members), which says why one takes no work.
+    pub fn member_health(&self) -> BTreeMap<NodeId, Health> {
+        let (sources, mut all) = (self.sources(), BTreeMap::new());
+        for (key, slot) in self.membership.members.iter_listed() {
+            all.insert(
+                slot.record.identity.id.clone(),
+                self.health.assess(&sources, key, slot).health,
+            );
+        }
+        all
     }
 
     /// Like [`members`](Self::members), but none is suspected for being partially connected. Each
     /// pool decides that for itself. Nor does a suspension count that the member has outweighed.
     pub(crate) fn members_for_pools(&self) -> impl Iterator<Item = Member> {
-        let objections = self.objections();
-        let members = self.membership.members.iter_listed();
-        members.map(move |(key, slot)| {
-            let mut member = self.member_before_exclusion(key, slot, &objections);
-            // Only some nodes get answers from a partially connected member, but all pools must agree.
-            if matches!(member.verdict, Verdict::Suspended { .. })
-                && (slot.record.metadata.is_partially_connected()
-                    || self.reachability.accusations.outweighs_suspension(self.knowledge(), key))
+        let sources = self.sources();
+        self.membership.members.iter_listed().map(move |(key, slot)| {
+            let assessment = self.health.assess(&sources, key, slot);
+            let mut member = self.member_of(key, slot, assessment);
+            if assessment.outweighs_suspension
+                && matches!(member.verdict, Verdict::Suspended { .. })
             {
                 member.verdict = Verdict::Undecided;
             }
@@ -109,38 +95,32 @@ impl Node {
         })
     }
 
-    fn member_of(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
-        let mut member = self.member_before_exclusion(key, slot, objections);
-        if slot.record.metadata.is_partially_connected()
-            && objections
-                .exclusions
-                .get_or_init(|| self.exclusions())
-                .contains_key(&slot.record.identity.id)
-        {
-            member.opinion = Some(Opinion::Suspect);
-        }
-        member
+    fn describe<'a>(
+        &'a self,
+        slots: impl Iterator<Item = (Key, &'a Slot)>,
+    ) -> impl Iterator<Item = Member> {
+        let (sources, exclusions) = (self.sources(), OnceCell::new());
+        slots.map(move |(key, slot)| {
+            let mut member = self.member_of(key, slot, self.health.assess(&sources, key, slot));
+            if slot.record.metadata.is_partially_connected()
+                && exclusions
+                    .get_or_init(|| self.exclusions())
+                    .contains_key(&slot.record.identity.id)
+            {
+                member.opinion = Some(Opinion::Suspect);
+            }
+            member
+        })
     }
 
-    fn member_before_exclusion(&self, key: Key, slot: &Slot, objections: &Objections) -> Member {
-        let accusers = objections.accusers.get(&key).copied().unwrap_or_default();
-        let has_ended =
-            accusers > 0 && objections.ended.get_or_init(|| self.ended_members()).contains(&key);
-        let status = self.reachability.status(self.knowledge(), key, &slot.record, has_ended);
+    fn member_of(&self, key: Key, slot: &Slot, assessment: Assessment) -> Member {
         let peer = self.detection.neighbour(key).filter(|peer| peer.is_heard());
         Member {
             record: slot.record.clone(),
-            opinion: status.opinion(),
-            accusers: if matches!(status, Status::Reached(_)) { 0 } else { accusers },
+            opinion: assessment.opinion,
+            accusers: assessment.accusers,
             verdict: self.verdict(&slot.record.identity.id),
             link: peer.map(|peer| Link { rtt: peer.acks.rtt(), ack_lag: peer.acks.lag() }),
-        }
-    }
-
-    fn objections(&self) -> Objections {
-        Objections {
-            accusers: self.reachability.accusations.counts(self.knowledge()),
-            ..Objections::default()
         }
     }
 
@@ -153,8 +133,7 @@ impl Node {
 
     /// The members whose processes are known to have ended.
     pub(crate) fn ended_members(&self) -> BTreeSet<Key> {
-        let known = self.knowledge();
-        known.members().ended(|observer| known.is_credible(observer))
+        self.knowledge().ended()
     }
 
     /// The number of [`members`](Self::members).

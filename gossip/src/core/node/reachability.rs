@@ -171,8 +171,9 @@ impl Node {
         if !self.voting.needed(&self.cx, &self.membership).contains(&key) {
             self.detection.retire(key, self.cx.now.boot);
         }
-        self.with_levels(|levels, evidence| levels.on_unreachable(evidence, key));
-        self.membership.mark_unreachable(&mut self.cx, key, addr)
+        let was_reachable = self.membership.mark_unreachable(&mut self.cx, key, addr);
+        self.health.on_unreachable(key);
+        was_reachable
     }
 
     /// Notes that a member has just been heard at `addr`.

@@ -81,10 +81,9 @@ impl Node {
     /// has a store. It learns the members anew. It holds and wants no leases, so
     /// [acquire](Self::acquire) them again. Output that was not drained is dropped.
     pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
-        let awake_until = self.awake_until(now.boot);
-        self.with_levels(|levels, evidence| levels.keep_readings(evidence, awake_until));
-        self.levels.handle_local_pause(now.boot.saturating_sub(awake_until));
-        self.flaps.note_eviction(&self.cx);
+        self.health
+            .handle_local_pause(now.boot.saturating_sub(self.cx.now.boot), self.cx.config.interval);
+        self.flaps.note_rejoin(&self.cx);
         self.publish_flapping();
         let RejoinSetup { incarnation, storage, durable } = setup;
         let setup = Setup {
@@ -107,8 +106,8 @@ impl Node {
         self.lifecycle.rejoin.inherit(&previous.lifecycle.rejoin);
         let ended = previous.lifecycle.rejoin.ended_at().unwrap_or(now.boot);
         self.detection.inherit(previous.detection, ended);
-        self.levels.inherit(previous.levels);
-        self.start_levels();
+        self.health.inherit(previous.health, now.boot);
+        self.start_health();
         let (voting, mut env) = self.voting_and_surroundings();
         voting.inherit_verdicts(&mut env, previous.voting, &mut previous.membership);
         self.clocks.inherit(&previous.clocks);

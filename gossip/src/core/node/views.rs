@@ -26,7 +26,8 @@ impl Node {
         self.membership.set_cluster_id(view.genesis);
         self.voting.report_decided(&mut self.cx, &self.membership, view, before);
         self.check_lease_owners(view);
-        self.with_levels(|levels, evidence| levels.on_view(evidence, view));
+        self.with_health(|health, sources| health.on_view(sources, view));
+        self.reachability.note_view();
         self.remove_gone(view, before);
         self.forget_outranked(view);
         self.membership.prune_superseded(view);
@@ -39,6 +40,7 @@ impl Node {
         voting.disseminate_view(&mut env, view, before, decided_here);
         if before.is_none_or(|before| before.electorate.since != view.electorate.since) {
             self.update_neighbours();
+            self.clocks.refresh(&self.cx, &self.detection, Some(view));
         }
         self.membership.changed(&mut self.cx);
         self.on_left_decided(view);
@@ -46,7 +48,7 @@ impl Node {
         if before.is_none_or(|before| before.vouch_for != view.vouch_for) {
             self.check_lease_length(view);
         }
-        self.update_levels_and_trust();
+        self.update_health();
     }
 
     /// Removes the members for which `view` has a new tombstone.

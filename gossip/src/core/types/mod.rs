@@ -2,6 +2,7 @@
 
 pub(crate) mod exclusion;
 pub(crate) mod exit_notice;
+pub(crate) mod health;
 pub(crate) mod identity;
 pub(crate) mod metadata;
 pub(crate) mod opinion;

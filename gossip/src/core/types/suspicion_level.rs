@@ -4,7 +4,7 @@ use super::identity::Incarnation;
 
 /// How strongly this node suspects a member, at the time of the query.
 ///
-/// The level is low while this node hears the member. After a crash it reaches the
+/// The level is low while the member answers. After a crash it reaches the
 /// [threshold](crate::ConfigBuilder::threshold), and then gains at least 1 in ten intervals, so it
 /// passes any threshold that an application may choose.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -29,6 +29,7 @@ pub enum LevelSource {
     /// This node measures nothing. The level is 0, or rises from the threshold while two observers
     /// suspect the member, or the voters have suspended it.
     Reports,
-    /// The level has reached the threshold, and has risen with the time since. It is no probability.
+    /// The level has reached the threshold, and has risen with the time since, or faster with the
+    /// φ of this node's detector. It is no probability.
     Extrapolated,
 }

@@ -209,7 +209,7 @@ impl Voting {
     /// The members that could vote.
     fn candidates<'a>(&self, env: &'a Surroundings<'_>, view: &View) -> Vec<Candidate<'a>> {
         let mut candidates = Vec::new();
-        for (key, Slot { record, suspected_by, .. }) in env.membership.members.iter() {
+        for (key, Slot { record, .. }) in env.membership.members.iter() {
             let name = &record.identity.id;
             let votes = view.electorate.votes(&record.identity.storage);
             // A voter keeps its place until the voters' health says otherwise, but a newcomer must
@@ -219,7 +219,7 @@ impl Voting {
             } else {
                 record.status == Status::Running
                     && view.is_good(name, record.identity.incarnation)
-                    && *suspected_by < 2
+                    && !env.membership.members.is_accused(key, |_| true)
                     && !env.detection.doubts(key)
                     && time_of(&self.auto_voters.skipped, name).is_none()
             };

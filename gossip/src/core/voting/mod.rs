@@ -132,7 +132,7 @@ impl Voting {
         // Views arrive through the neighbours, so a node that has lost them asks the voters.
         if !env.membership.is_full_mesh()
             && !self.is_voter(env.cx)
-            && env.detection.lacks_neighbours()
+            && env.detection.is_cut_off_but_for(1)
         {
             self.quorum.poll_voters(env.detection.schedule.seq().wrapping_add(env.cx.instance.0));
         }

@@ -179,6 +179,15 @@ impl Observations for LocalObservations<'_> {
         self.cx.budget.is_overloaded()
     }
 
+    fn is_restored_unheard(&self, subject: &Subject) -> bool {
+        self.detection.neighbour(subject.id.key()).is_some_and(|peer| {
+            peer.incarnation == subject.incarnation
+                && !peer.is_heard()
+                && !peer.is_suspected()
+                && peer.isolation.is_restored_within(self.cx.now.boot, self.cx.deaf_after / 2)
+        })
+    }
+
     fn probes_before_polls(&self) -> bool {
         true
     }

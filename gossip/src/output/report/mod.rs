@@ -36,8 +36,8 @@ pub use decided::{Grant, Instance, View};
 pub use line::{Line, Report};
 pub use state::{Counters, KeyUse, Member, MemberClock, MetadataChange, Suspicion, Voter};
 pub use word::{
-    DenialReason, LeaseState, LevelSource, Opinion, QuorumStatus, RefusalReason, Status, Storage,
-    SuspicionReason, Verdict, VoterCondition,
+    DenialReason, Health, LeaseState, LevelSource, Opinion, QuorumStatus, RefusalReason, Status,
+    Storage, SuspicionReason, Verdict, VoterCondition,
 };
 
 // The names in earlier releases.

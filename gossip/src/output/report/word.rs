@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::core::events::event::Refusal;
 use crate::core::events::voter_health;
 use crate::core::quorum::StorageState;
-use crate::core::types::{opinion, quorum_status, suspicion_level};
+use crate::core::types::{health, opinion, quorum_status, suspicion_level};
 
 /// Defines words that are written in snake case. An unknown word is read as `Other`.
 macro_rules! words {
@@ -78,6 +78,29 @@ words_for_variants! {
         Reports,
         /// It has risen with the time since it reached the threshold.
         Extrapolated,
+    }
+    /// Whether a member can work, or else why not.
+    Health from health::Health {
+        /// Nothing speaks against it.
+        Healthy,
+        /// The node may be cut off itself.
+        Unknown,
+        /// It has announced a pause.
+        Pausing,
+        /// It reaches most members only through others.
+        PartiallyConnected,
+        /// It has yet to answer.
+        Unconfirmed,
+        /// Two observers suspect it.
+        Accused,
+        /// The node suspects it.
+        Suspected,
+        /// The voters have suspended it.
+        Suspended,
+        /// It is across a partial partition.
+        Partitioned,
+        /// It answers no probe.
+        Unreachable,
     }
     /// The status in a node's record.
     Status from crate::Status {

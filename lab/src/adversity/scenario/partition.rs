@@ -34,8 +34,6 @@ pub(super) fn scenarios() -> Vec<Scenario> {
             |stage| split(stage, &[2, 2, 1], 20.0),
         )
         .needs(needs),
-        // A node that was suspected often recently must be heard for longer before it is trusted:
-        // 32 heartbeats from the sixth time on.
         Scenario::new(
             "partition-again",
             "two fifths, two fifths and one fifth of the nodes cannot reach each other for 7 s, \

@@ -303,6 +303,14 @@ impl Node {
     }
 
     /// The levels of releases are not checked.
+    pub fn gives_levels(&self) -> bool {
+        split!(self, _node => true, false)
+    }
+
+    pub fn detector(&self, id: &NodeId, now: Duration) -> Option<today::member::DetectorReading> {
+        split!(self, node => node.detector(id, now), None)
+    }
+
     pub fn suspicion_level(&self, id: &NodeId, now: Duration) -> Option<today::SuspicionLevel> {
         split!(self, node => node.suspicion_level(id, now), None)
     }

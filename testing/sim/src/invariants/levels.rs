@@ -1,47 +1,44 @@
-//! The checkers of suspicion levels, and of the trust that a node reports.
+//! The checkers of suspicion levels, and of the trust that a node reports. Their times are those of
+//! `docs/reference/levels.md`, on the reader's clock.
 //!
 //! | rule | says |
 //! | --- | --- |
-//! | accrues | The level of a crashed member does not fall from the threshold on, and rises in time. |
-//! | agrees | It is at the threshold if the node's other answers say that the member has failed. |
-//! | lowered | It is below the threshold for a member that is heard, or that only one accuses. |
+//! | raised | The level is at the threshold for a member that is dead or suspected, or that takes no work and does not answer. |
+//! | lowered | It is below the threshold for a member that takes work or answers. |
+//! | accrues | From the threshold on, it falls only if the member answers or is back at work. |
+//! | slow | A node that hears nobody takes 30 intervals to read 3 more than the threshold. |
+//! | start | A process that has not joined gives no level from tombstones. |
 //! | trust | No trust in an unreachable member is reported. |
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use gossip::member::{BootId, LevelSource};
+use gossip::core::Node;
+use gossip::member::BootId;
 use gossip::wire::InstanceId;
-use gossip::{Event, Member, Opinion, SuspicionLevel, Verdict};
+use gossip::{Event, Member, Opinion, Status, SuspicionLevel, Verdict};
 
 use super::check::Check;
-use crate::bugs::LevelBug;
+use crate::Nanos;
+use crate::answers::LastAnswers;
 use crate::host::Host;
 use crate::world::World;
-use crate::{Nanos, SECOND};
 
 /// The default, which all scenarios use.
 pub const THRESHOLD: f64 = 5.0;
-/// For how many intervals a node may go on believing that it hears a member, in an overload.
-const HEARD_INTERVALS: Nanos = 60;
+/// Their `seed_retry_max`.
+const JOIN_INTERVALS: Nanos = 20;
+/// For how long level and work may disagree.
+const AGREEMENT_INTERVALS: Nanos = 10;
+/// For how long the answer of a member counts that is probed only once in a while.
+const RARE_ANSWER_INTERVALS: Nanos = 30;
+const SLOW_INTERVALS: Nanos = 30;
 /// The intervals after the last fault or rejoin in which all levels must be low again.
 const RECOVERY_INTERVALS: Nanos = 100;
-
-/// With more members in doubt, accusations may raise a level an interval late.
-const DOUBTED_AT_ONCE_MAX: usize = 64;
 
 /// The level that the application on `host` reads for `target`.
 pub fn level(world: &World, host: usize, target: usize) -> Option<SuspicionLevel> {
     let (node, id) = (world.hosts[host].node.as_ref()?, &world.hosts[target].id);
-    let mut level = node.suspicion_level(id, world.hosts[host].now(world.now).boot)?;
-    let accusers = || node.member(id).map_or(0, |member| member.accusers);
-    level.value = match world.mutants.levels {
-        Some(LevelBug::EndsWithDetector) if level.source == LevelSource::Extrapolated => THRESHOLD,
-        Some(LevelBug::StopsRising) => level.value.min(7.0),
-        Some(LevelBug::IgnoresVerdicts) if node.member(id).is_none() => 0.0,
-        Some(LevelBug::BelievesOneObserver) if accusers() == 1 => level.value.max(THRESHOLD),
-        _ => level.value,
-    };
-    Some(level)
+    node.suspicion_level(id, world.hosts[host].now(world.now).boot)
 }
 
 #[derive(Debug, Clone, Default)]
@@ -53,75 +50,136 @@ struct Reader {
     process: Option<BootId>,
     /// Its instance, and how often its host had started a node by then.
     start: Option<(InstanceId, u64)>,
+    started: Moment,
+    /// Its last input, and its last reading.
+    now: Moment,
+    read: Moment,
     revision: u64,
-    read_at: Nanos,
-    /// The levels that were at the threshold, by host.
-    high: BTreeMap<usize, SuspicionLevel>,
-    /// The instance of each host that it has last listed.
-    instances: BTreeMap<usize, InstanceId>,
-    /// The hosts that were running when their level last reached the threshold.
-    mistaken: BTreeSet<usize>,
-    /// Since when each host has had two accusers.
-    accused_since: BTreeMap<usize, Nanos>,
-    /// Whether it has read any. The node of an earlier release has no levels.
-    has_levels: bool,
+    has_joined: bool,
+    /// How often it has been woken late, and when last, on the world's clock.
+    pauses: u64,
+    late_at: Nanos,
+    /// When it was last overloaded or late, and may have had no room for probes.
+    busy_at: Option<Nanos>,
+    targets: BTreeMap<usize, History>,
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct Moment {
+    world: Nanos,
+    boot: Nanos,
+    /// The same clock, but each pause counts as at most one interval.
+    awake: Nanos,
+}
+
+/// What a process has read for one host. Times are on its clock `awake`.
+#[derive(Debug, Clone, Copy, Default)]
+struct History {
+    /// The instance that it has last listed.
+    instance: Option<InstanceId>,
+    /// The last level, if that was at the threshold.
+    high: Option<SuspicionLevel>,
+    low: Option<Moment>,
+    is_trusted: bool,
+    working_since: Option<Nanos>,
+    /// When the level must be at the threshold, while the member takes no work.
+    due: Option<Nanos>,
+    /// Its last reply, and the last through a relay.
+    replied_at: Option<Nanos>,
+    relayed_at: Option<Nanos>,
+    /// The reading before the last at which the level fell or was low, on the world's clock.
+    fell_at: Nanos,
 }
 
 impl Check for Levels {
     fn after(&mut self, world: &World, host: usize, _: &[Event]) -> Result<(), String> {
-        let Some(node) = world.hosts[host]
-            .node
-            .as_ref()
-            .filter(|node| !node.is_stopped() && !world.hosts[host].leaving)
-        else {
+        let own = &world.hosts[host];
+        let Some(node) = own.node.as_ref().filter(|node| !node.is_stopped() && !own.leaving) else {
             return Ok(());
         };
-        let (reader, process) = (self.0.entry(host).or_default(), Some(node.identity().boot));
-        let (instance, starts) = (node.identity().instance_id(), world.hosts[host].starts);
-        let has_taken_over = reader.start.is_some_and(|it| it.0 == instance && it.1 != starts);
-        if reader.process != process || has_taken_over {
-            *reader = Reader { process, ..Reader::default() };
-        }
-        reader.start = Some((instance, starts));
-        if let Some(id) = world.hosts[host].suspicions.false_trust().filter(|_| reader.has_levels) {
-            return Err(format!("trust: n{host} has reported trust in {id}, which is unreachable"));
-        }
-        if reader.revision == node.revision() && world.now < reader.read_at + world.interval() {
+        if !gives_levels(node) {
             return Ok(());
         }
-        for target in (0..world.hosts.len()).filter(|&target| target != host) {
-            let id = &world.hosts[target].id;
-            let (member, verdict) = (node.member(id), node.verdict(id));
-            let level = level(world, host, target);
-            reader.has_levels |= level.is_some();
-            if let Some(member) = &member {
-                reader.instances.insert(target, member.record.identity.instance_id());
-            }
-            if member.as_ref().is_some_and(|member| member.accusers >= 2) {
-                reader.accused_since.entry(target).or_insert(world.now);
-            } else {
-                reader.accused_since.remove(&target);
-            }
-            let last_sign =
-                reader.instances.get(&target).map_or(0, |&of| world.last_sign(host, of));
-            let reading = Reading { world, host, target, member, verdict, level, last_sign };
-            reading.check(reader).map_err(|rule| {
-                let (before, member) = (reader.high.get(&target), &reading.member);
-                format!("{rule}: n{host} reads {level:?} for {id}, after {before:?}; {member:?}")
-            })?;
-            if world.hosts[target].node.is_some() {
-                reader.mistaken.insert(target);
-            } else if !reader.high.contains_key(&target) {
-                reader.mistaken.remove(&target);
-            }
-            match level.filter(|level| level.value >= THRESHOLD) {
-                Some(level) => reader.high.insert(target, level),
-                None => reader.high.remove(&target),
+        if let Some(id) = own.suspicions.false_trust() {
+            return Err(format!("trust: n{host} has reported trust in {id}, which is unreachable"));
+        }
+        let reader = self.0.entry(host).or_default();
+        reader.advance(world, host, node);
+        if reader.revision == node.revision() && world.now < reader.read.world + world.interval() {
+            return Ok(());
+        }
+        let members = Vec::from_iter(world.hosts.iter().map(|target| node.member(&target.id)));
+        let may_be_cut_off = members.iter().flatten().all(|it| it.opinion != Some(Opinion::Trust));
+        for (target, member) in members.iter().enumerate().filter(|(target, _)| *target != host) {
+            let before = reader.targets.get(&target).copied().unwrap_or_default();
+            let instance =
+                member.as_ref().map(|it| it.record.identity.instance_id()).or(before.instance);
+            let answers =
+                instance.map(|of| world.observers.answers.last(host, of)).unwrap_or_default();
+            let (member, level) = (member.as_ref(), level(world, host, target));
+            let reading = Reading {
+                world,
+                host,
+                node,
+                reader,
+                may_be_cut_off,
+                target,
+                member,
+                level,
+                answers,
             };
+            let history = reading.history(before, instance);
+            reading.check(before, history).map_err(|rule| {
+                let member = member.map(|it| (it.opinion, it.accusers, it.verdict, it.link));
+                let before = before.high.map(|level| level.value);
+                let details = format!("after {before:?}; {member:?}; {answers:?}");
+                format!("{rule}: n{host} reads {level:?} for n{target}, {details}")
+            })?;
+            reader.targets.insert(target, history);
         }
         reader.revision = node.revision();
-        reader.read_at = world.now;
+        reader.read = reader.now;
         Ok(())
+    }
+}
+
+#[cfg(feature = "lasting")]
+fn gives_levels(_: &Node) -> bool {
+    true
+}
+
+/// In a mixed cluster, the levels of releases are not checked.
+#[cfg(not(feature = "lasting"))]
+fn gives_levels(node: &Node) -> bool {
+    node.gives_levels()
+}
+
+impl Reader {
+    fn advance(&mut self, world: &World, host: usize, node: &Node) {
+        let own = &world.hosts[host];
+        let (process, instance) = (Some(node.identity().boot), node.identity().instance_id());
+        let now = Moment {
+            world: world.now,
+            boot: own.now(world.now).boot.as_nanos() as Nanos,
+            awake: 0,
+        };
+        let has_taken_over = self.start.is_some_and(|it| it.0 == instance && it.1 != own.starts);
+        if self.process != process || has_taken_over {
+            let started = Moment { world: own.started, ..now };
+            *self = Self { process, started, now, ..Self::default() };
+        }
+        self.start = Some((instance, own.starts));
+        let passed = now.boot.saturating_sub(self.now.boot).min(world.interval());
+        self.now = Moment { awake: self.now.awake + passed, ..now };
+        let heard = world.observers.answers.last_heartbeat(host);
+        self.has_joined |= node.is_ready() && heard >= Some(self.started.world);
+        let pauses = std::mem::replace(&mut self.pauses, node.counters().pauses);
+        if pauses != self.pauses {
+            self.late_at = world.now;
+        }
+        if node.is_overloaded() || pauses != self.pauses {
+            self.busy_at = Some(self.now.awake);
+        }
     }
 }
 
@@ -129,97 +187,165 @@ impl Check for Levels {
 struct Reading<'a> {
     world: &'a World,
     host: usize,
+    node: &'a Node,
+    reader: &'a Reader,
+    may_be_cut_off: bool,
     target: usize,
-    member: Option<Member>,
-    verdict: Verdict,
+    member: Option<&'a Member>,
     level: Option<SuspicionLevel>,
-    last_sign: Nanos,
+    answers: LastAnswers,
 }
 
 impl Reading<'_> {
-    fn check(&self, reader: &Reader) -> Result<(), &'static str> {
-        let before = reader.high.get(&self.target);
+    fn history(&self, before: History, instance: Option<InstanceId>) -> History {
+        let before = if before.instance == instance { before } else { History::default() };
+        let (now, interval) = (self.reader.now.awake, self.world.interval());
+        let high = self.level.filter(|level| level.value >= THRESHOLD);
+        let low = self.level.and(if high.is_none() { Some(self.reader.now) } else { before.low });
+        let is_relayed = self.is_new(self.answers.relayed) || self.is_partial();
+        let relayed_at = is_relayed.then_some(now).or(before.relayed_at);
+        let replied_at = self.is_new(self.answers.reply).then_some(now).or(before.replied_at);
+        let fell_at = if high.is_none() || self.falls(before) {
+            self.reader.read.world
+        } else {
+            before.fell_at
+        };
+        let mut history =
+            History { instance, high, low, replied_at, relayed_at, fell_at, ..History::default() };
+        let Some(member) = self.member else { return history };
+        history.is_trusted = member.opinion == Some(Opinion::Trust);
+        // Late timers delay each step of a node.
+        let is_starved = self.is_new(self.reader.late_at);
+        if self.may_be_cut_off
+            || is_starved
+            || member.record.status != Status::Running
+            || self.is_partial()
+        {
+            return history;
+        }
+        if member.takes_work() {
+            history.working_since = before.working_since.or(Some(now));
+            return history;
+        }
+        let rare = (RARE_ANSWER_INTERVALS + 1) * interval;
+        let due = match before.due {
+            Some(due) if !self.is_new(self.answers.any) => due,
+            _ => now + AGREEMENT_INTERVALS * interval,
+        };
+        let across_partition = relayed_at.filter(|_| member.opinion == Some(Opinion::Suspect));
+        let rare_answer = across_partition.max(replied_at.filter(|_| self.is_suspended()));
+        History { due: Some(due).max(rare_answer.map(|at| at + rare)), ..history }
+    }
+
+    fn check(&self, before: History, history: History) -> Result<(), &'static str> {
+        let (now, interval) = (self.reader.now, self.world.interval());
         let Some(level) = self.level else {
-            let was_dead_one = |before: &SuspicionLevel| {
-                let view = self.world.view(self.host);
-                let id = &self.world.hosts[self.target].id;
-                view.is_some_and(|view| view.is_gone(id, before.incarnation))
-            };
-            let is_dead =
-                matches!(self.verdict, Verdict::Dead { .. }) && before.is_some_and(was_dead_one);
-            return ensure(
-                !reader.has_levels || (self.member.is_none() && !is_dead),
-                "accrues: there is no level",
-            );
+            let id = &self.world.hosts[self.target].id;
+            let is_dead = matches!(self.node.verdict(id), Verdict::Dead { .. })
+                && before
+                    .high
+                    .zip(self.world.view(self.host))
+                    .is_some_and(|(before, view)| view.is_gone(id, before.incarnation));
+            return ensure(self.member.is_none() && !is_dead, "accrues: there is no level");
         };
         ensure(level.value.is_finite() && level.value >= 0.0, "accrues: the level is invalid")?;
+        ensure(history.instance.is_some() || !self.is_joining(), "start: it has not joined")?;
         if level.value < THRESHOLD {
-            ensure(!self.has_failed(reader), "agrees: the level is low")?;
-        } else {
-            ensure(!self.is_heard(), "lowered: the member is heard")?;
+            ensure(
+                self.member.is_some() && (!self.is_suspected() || self.is_partial()),
+                "raised: the member has failed",
+            )?;
+            ensure(
+                history.due.is_none_or(|due| now.awake <= due),
+                "raised: the member does not answer",
+            )?;
+        } else if self.runs() && !self.is_dead() {
+            let agrees = |since| now.awake <= since + AGREEMENT_INTERVALS * interval;
+            ensure(history.working_since.is_none_or(agrees), "lowered: the member takes work")?;
+            let answers = self.answers.reply == now.world && self.member.is_some();
+            ensure(!answers || self.is_suspected(), "lowered: the member answers")?;
             ensure(!self.has_recovered(), "lowered: all faults are long over")?;
         }
-        let before = before.filter(|before| before.incarnation == level.incarnation);
-        let falls = before.is_some_and(|before| level.value < before.value);
-        // A false suspicion may be cleared between a crash and the news of it.
-        let is_cleared = reader.mistaken.contains(&self.target)
-            && self.member.as_ref().is_some_and(|it| it.opinion.is_none() && it.accusers < 2);
+        if let Some(low) = history.low.filter(|_| level.value > THRESHOLD + 3.0) {
+            let has_heard =
+                self.world.observers.answers.last_heartbeat(self.host) > Some(low.world);
+            ensure(
+                has_heard || now.boot >= low.boot + SLOW_INTERVALS * interval,
+                "slow: it hears nobody",
+            )?;
+        }
+        let has_answered = self.answers.any >= before.fell_at.max(1) || self.is_partial();
         ensure(
-            !falls || is_cleared || !self.is_gone_since(reader.read_at),
+            !self.falls(before) || has_answered || self.is_back(before),
             "accrues: the level falls",
         )
     }
 
-    /// Whether the target has crashed, and this node has had no sign of it since then.
-    fn is_gone_since(&self, time: Nanos) -> bool {
-        self.world.hosts[self.target].node.is_none() && self.last_sign < time
+    fn falls(&self, before: History) -> bool {
+        before.high.zip(self.level).is_some_and(|(before, level)| {
+            before.incarnation == level.incarnation && level.value < before.value
+        })
     }
 
-    fn has_failed(&self, reader: &Reader) -> bool {
-        let Some(member) = &self.member else { return true };
-        let (world, id) = (self.world, &member.record.identity.id);
-        let host = &world.hosts[self.host];
-        let own_opinion = || {
-            member.opinion.filter(|opinion| *opinion != Opinion::Trust)?;
-            let opinions = host.node.as_ref()?.suspicion(id, host.now(world.now).boot);
-            Some(opinions.iter().find(|it| it.observer == host.id)?.opinion)
-        };
-        let suspects = member.link.is_some() && own_opinion() == Some(Opinion::Suspect);
-        let is_due = |&since: &Nanos| {
-            world.hosts.len() <= DOUBTED_AT_ONCE_MAX
-                || world.awake_since(self.host, since) > world.interval()
-        };
-        let is_accused = reader.accused_since.get(&self.target).is_some_and(is_due)
-            || matches!(self.verdict, Verdict::Suspended { .. })
-            || host.suspicions.is_unreachable(id);
-        // A neighbour counts as heard while it is trusted, and probes take their time.
-        let since = self.last_sign.max(world.hosts[self.target].started);
-        let silence = world.awake_since(self.host, since);
-        let is_unheard = silence > HEARD_INTERVALS * world.interval() + 5 * SECOND
-            && member.opinion != Some(Opinion::Trust);
-        // An evicted node takes the replies of a later incarnation for those of the one it knows.
-        suspects || (is_accused && is_unheard && has_rejoined(host))
+    /// Whether something has happened since the last reading.
+    fn is_new(&self, time: Nanos) -> bool {
+        time > 0 && time >= self.reader.read.world
     }
 
-    /// Whether the target is a trusted neighbour whose heartbeat has just been read. A dead
-    /// incarnation stays high, also on a node that has rejoined without its view.
-    fn is_heard(&self) -> bool {
-        let is_dead = |member: &Member| {
-            let identity = &member.record.identity;
-            let mut views = (0..self.world.hosts.len()).filter_map(|host| self.world.view(host));
-            views.any(|view| view.is_gone(&identity.id, identity.incarnation))
+    /// Whether nothing speaks against the member, and it is heard, is within reach or cannot be probed.
+    fn is_back(&self, before: History) -> bool {
+        let is_cleared =
+            self.member.is_none_or(|it| it.takes_work() || it.record.status != Status::Running);
+        let is_heard =
+            self.world.heard(self.host, self.target) > before.low.unwrap_or_default().world;
+        let lately =
+            self.reader.now.awake.saturating_sub(RECOVERY_INTERVALS * self.world.interval());
+        // It may have been accused again in the same batch of datagrams.
+        let regains_trust =
+            !before.is_trusted && self.member.is_some_and(|it| it.opinion == Some(Opinion::Trust));
+        let would_answer = self.runs() && self.world.network.connects(self.host, self.target);
+        (is_cleared || regains_trust)
+            && (is_heard || would_answer || self.reader.busy_at >= Some(lately))
+    }
+
+    fn is_joining(&self) -> bool {
+        !self.reader.has_joined
+            && self.reader.now.boot + self.world.interval()
+                < self.reader.started.boot + JOIN_INTERVALS * self.world.interval()
+    }
+
+    /// Such a member shows by its records that it runs.
+    fn is_partial(&self) -> bool {
+        self.member.is_some_and(|it| it.record.metadata.is_partially_connected())
+    }
+
+    fn is_suspended(&self) -> bool {
+        self.member.is_some_and(|it| matches!(it.verdict, Verdict::Suspended { .. }))
+    }
+
+    /// Whether this node's own suspicion takes a neighbour's work.
+    fn is_suspected(&self) -> bool {
+        let own = &self.world.hosts[self.host];
+        let suspects = || {
+            let reading =
+                self.node.detector(&self.world.hosts[self.target].id, own.now(self.world.now).boot);
+            reading.is_some_and(|it| it.opinion == Opinion::Suspect)
         };
-        self.member.as_ref().is_some_and(|it| it.opinion == Some(Opinion::Trust) && !is_dead(it))
-            && self.runs()
-            && self.world.hosts[self.host].inbox.is_empty()
-            && self.world.now < self.world.heard(self.host, self.target) + self.world.interval()
+        self.member.is_some_and(|it| it.link.is_some() && it.opinion == Some(Opinion::Suspect))
+            && suspects()
+    }
+
+    /// A dead incarnation stays high, also on a node that has rejoined without its view.
+    fn is_dead(&self) -> bool {
+        let id = &self.world.hosts[self.target].id;
+        let mut views = (0..self.world.hosts.len()).filter_map(|host| self.world.view(host));
+        self.level.is_some_and(|level| views.any(|view| view.is_gone(id, level.incarnation)))
     }
 
     fn has_recovered(&self) -> bool {
         let world = self.world;
         // Rule L2 sees to it that a suspension ends.
-        self.runs()
-            && !matches!(self.verdict, Verdict::Suspended { .. })
+        !self.is_suspended()
             && world.now > world.faults.last_disturbance + RECOVERY_INTERVALS * world.interval()
             && world.faults.active == 0
             && world.network.rules.is_empty()

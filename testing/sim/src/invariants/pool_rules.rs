@@ -60,13 +60,17 @@ impl Pool {
         }
     }
 
-    /// Names a forbidden member. One that asks to stay out may enter by the limit of half.
+    /// Names a forbidden member. One that asks to stay out, as far as the pool's node knows, may enter
+    /// by the limit of half.
     fn unfounded_member(&self, world: &World) -> Option<String> {
         let &(host, _) = self.forbidden.iter().find(|&&(host, starts)| {
             let host = &world.hosts[host];
+            let known = || world.hosts[self.host].node.as_ref()?.member(&host.id);
             host.starts == starts
                 && self.keeper.names().contains(&host.id)
-                && !host.node.as_ref().is_some_and(asks_to_stay_out)
+                && !(host.is_up()
+                    && known().is_some_and(|it| asks_to_stay_out(&it.record.metadata)))
+                && !host.node.as_ref().is_some_and(|it| asks_to_stay_out(&it.record().metadata))
                 && (self.is_judged(world) || !host.is_up())
         })?;
         Some(format!("the pool of n{} has gained {}", self.host, seen(world, self.host, host)))
@@ -108,6 +112,15 @@ impl PoolRules {
                 let names = pool.keeper.names();
                 pool.forbidden.retain(|&(host, _)| !names.contains(&world.hosts[host].id));
             }
+            // A running member that its node has forgotten returns as a new one.
+            let node = world.hosts[pool.host].node.as_ref();
+            pool.forbidden.retain(|&(host, _)| {
+                let host = &world.hosts[host];
+                !host.is_up()
+                    || node.is_none_or(|node| {
+                        node.quorum().view().is_some() || node.member(&host.id).is_some()
+                    })
+            });
             pool.forbid(world, &crashed);
         }
         self.violate("evidence", unfounded);
@@ -233,7 +246,9 @@ impl PoolRules {
                 let weight = node.record().metadata.weight();
                 if names.contains(&node.identity().id) {
                     kept_in += weight;
-                } else if asks_to_stay_out(node) && world.network.connects(pool.host, host) {
+                } else if asks_to_stay_out(&node.record().metadata)
+                    && world.network.connects(pool.host, host)
+                {
                     kept_out += weight;
                 }
             }
@@ -415,7 +430,6 @@ fn seen(world: &World, by: usize, host: usize) -> String {
     format!("n{host} at {ms} ms ({opinion:?}, {accusers} accusers, {verdict}, {metadata:?})")
 }
 
-fn asks_to_stay_out(node: &Node) -> bool {
-    let metadata = &node.record().metadata;
+fn asks_to_stay_out(metadata: &Metadata) -> bool {
     metadata.is_partially_connected() || metadata.value(Metadata::FLAPPING).is_some()
 }

@@ -22,6 +22,8 @@ pub struct SuspectedByMajority {
     /// When each voter last suspected each name; `Nanos::MAX` while it still does.
     suspected: BTreeMap<(StorageId, NodeId), Nanos>,
     newest: Option<Epoch>,
+    /// The last time for which each host's disk was full or slow, from and until. It delays ballots.
+    bad_disks: BTreeMap<usize, (Nanos, Nanos)>,
     /// When each host last reported that it was isolated; `Nanos::MAX` while it still is.
     isolated: BTreeMap<NodeId, Nanos>,
     /// When each host was last seen to have missed a voter's heartbeats for a long time, even if
@@ -42,6 +44,13 @@ impl SuspectedByMajority {
     const DEAF: Nanos = 20;
 
     fn note(&mut self, world: &World, host: usize, events: &[Event]) {
+        if world.hosts[host].disk_full || world.disks.slow.contains_key(&host) {
+            let (from, until) = self.bad_disks.entry(host).or_insert((world.now, world.now));
+            if *until + Self::RECENT * world.interval() < world.now {
+                *from = world.now;
+            }
+            *until = world.now;
+        }
         let disk = world.hosts[host].disk;
         for event in events {
             match event {
@@ -110,7 +119,9 @@ impl Check for SuspectedByMajority {
             return Ok(());
         };
         self.newest = Some(view.epoch);
-        let recently = world.now.saturating_sub(Self::RECENT * world.interval());
+        let recent = Self::RECENT * world.interval();
+        let bad_disk = self.bad_disks.get(&host).filter(|(_, until)| world.now < until + recent);
+        let recently = bad_disk.map_or(world.now, |&(from, _)| from).saturating_sub(recent);
         for (id, suspension) in view.suspended.iter().filter(|(_, s)| s.since == view.epoch) {
             let isolated_at = self.isolated.get(id).copied().unwrap_or_default();
             let excepted = isolated_at.saturating_add(Self::AFTER_ISOLATION * world.interval())

@@ -5,5 +5,5 @@ pub mod clocks;
 pub mod membership;
 pub mod quorum;
 
-pub use crate::bugs::{Kept, LevelBug, Mutants, PoolBug};
+pub use crate::bugs::{Kept, Mutants, PoolBug};
 pub use crate::tamper::{Tamper, Tampering, forge};

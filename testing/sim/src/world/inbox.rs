@@ -53,7 +53,12 @@ impl World {
                 .map_or(Ok(packet.bytes.len()), |of| of.open(&mut packet.bytes));
             // A datagram that is rejected here never reaches the node.
             let Ok(len) = opened else { continue };
-            self.observers.record_sign(&self.config, index, &packet.bytes[..len], self.now);
+            if self.observers.records_heartbeats
+                && let Some(node) = &host.node
+            {
+                let reader = (index, node.identity());
+                self.observers.answers.record(&self.config, reader, &packet.bytes[..len], self.now);
+            }
             let ago = now.wall.zip(packet.stamp).map(|(wall, stamp)| wall.saturating_sub(stamp));
             let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(last_read);
             if let Some(node) = &mut host.node {

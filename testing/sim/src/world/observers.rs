@@ -1,13 +1,12 @@
 //! What is recorded about a run, for checkers, tests and measurements. None of it affects the run.
 
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use gossip::wire::{Head, InstanceId, Item, More, decode};
-use gossip::{Config, Event};
+use gossip::Event;
 
 use super::World;
 use crate::Nanos;
+use crate::answers::Answers;
 use crate::fingerprint::Fingerprint;
 use crate::host::Packet;
 use crate::traffic::Traffic;
@@ -28,8 +27,8 @@ pub struct Observers {
     pub records_heartbeats: bool,
     /// The heartbeats that each host has received from each other.
     heard: Vec<Vec<Heard>>,
-    /// When each host last read a datagram of a process, or its reply through a relay.
-    signs: BTreeMap<(usize, InstanceId), Nanos>,
+    /// The answers that each host has read. They are recorded if heartbeats are.
+    pub answers: Answers,
 }
 
 /// When the newest heartbeat from another host arrived, and when it was sent; and when the first
@@ -51,21 +50,7 @@ impl Observers {
             command_events: Vec::new(),
             records_heartbeats: true,
             heard: vec![Vec::new(); hosts],
-            signs: BTreeMap::new(),
-        }
-    }
-
-    /// Records a datagram that a host has read. An exit notice is no sign that a process runs.
-    pub(super) fn record_sign(&mut self, config: &Config, host: usize, bytes: &[u8], now: Nanos) {
-        let mut items = Vec::new();
-        if self.records_heartbeats
-            && let Ok(frame) = decode(config, bytes, &mut items)
-            && !matches!(items[..], [Item::More(More::Exit(_))])
-        {
-            self.signs.insert((host, frame.from), now);
-            if let Head::Alive { life: replier, .. } = frame.head {
-                self.signs.insert((host, replier), now);
-            }
+            answers: Answers::default(),
         }
     }
 }
@@ -105,11 +90,6 @@ impl World {
                 *heard = Heard { at: self.now, sent: packet.sent, first };
             }
         }
-    }
-
-    /// When a host last had a sign that a process runs; zero if it never had one.
-    pub fn last_sign(&self, host: usize, of: InstanceId) -> Nanos {
-        self.observers.signs.get(&(host, of)).copied().unwrap_or_default()
     }
 
     /// How long a host has run since `from`, excluding pauses.

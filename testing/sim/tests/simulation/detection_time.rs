@@ -34,6 +34,12 @@ fn neighbours_that_are_late_together_are_seldom_suspected() {
     assert!(mistakes <= 15.0 && dead == 0, "{mistakes} false suspicions a minute, {dead} dead");
 }
 
+/// The first late neighbour excuses the next ones. Without that, there are dozens of suspicions.
+#[test]
+fn a_jump_of_all_delays_causes_no_suspicion() {
+    assert_eq!(Setting::Interval(100).mistakes(&Rule::Late(400 * MS), 2), (0.0, 0));
+}
+
 /// n0 never hears n1, and for a while no node does. Afterwards only replies to indirect probes can
 /// end n0's suspicion.
 #[test]

@@ -1,11 +1,11 @@
 //! Suspicion levels under single faults, and the mutants of their checkers.
 
+use gossip::core::mutant::Mutant;
 use gossip::member::LevelSource;
 use gossip::{Event, Opinion};
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::invariants::levels::{THRESHOLD, level};
 use gossip_sim::lasting::LastingFault;
-use gossip_sim::mutants::LevelBug;
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Failure, Run};
 use gossip_sim::world::{Step, World};
@@ -40,22 +40,134 @@ fn a_crash_raises_the_level_in_time_and_a_bad_observer_raises_none() -> Result<(
     Ok(())
 }
 
+/// Plays a script, which must pass, and then with a bug, which must break this rule.
+fn catches(
+    scenario: &Scenario,
+    (bug, rule): (Mutant, &str),
+    script: impl Fn(&mut Run<'_>) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let mut run = started(scenario)?;
+    script(&mut run.clone())?;
+    let what = bug.during(|| script(&mut run)).err().map(|it| it.what).unwrap_or_default();
+    assert!(what.starts_with(rule), "{bug:?}: {what}");
+    Ok(())
+}
+
+/// Plays a fault for so long, and then five calm seconds.
+fn play(run: &mut Run<'_>, fault: Fault, length: Nanos) -> Result<(), Failure> {
+    let fault = run.begin(fault)?;
+    run.run_for(length)?;
+    run.end(&fault)?;
+    run.run_for(5 * SECOND)
+}
+
 #[test]
-fn each_rule_catches_its_mutant() -> Result<(), Failure> {
-    let scenario = cluster(24, 3);
-    let sound = started(&scenario)?;
-    for (bug, fault, rule) in [
-        (LevelBug::EndsWithDetector, LastingFault::Crash, "accrues: the level falls"),
-        (LevelBug::StopsRising, LastingFault::Crash, "accrues"),
-        (LevelBug::IgnoresVerdicts, LastingFault::Crash, "agrees"),
-        (LevelBug::BelievesOneObserver, LastingFault::BadObserver, "lowered"),
+fn the_lasting_faults_catch_their_mutants() -> Result<(), Failure> {
+    for (fault, mutant) in [
+        (LastingFault::Crash, (Mutant::RestartsRamp, "accrues: the level falls")),
+        (LastingFault::Crash, (Mutant::StopsRamp, "accrues")),
+        (LastingFault::Crash, (Mutant::IgnoresDeaths, "accrues: there is no level")),
+        (LastingFault::BadObserver, (Mutant::BelievesOneObserver, "lowered")),
     ] {
-        let mut run = sound.clone();
-        run.world.mutants.levels = Some(bug);
-        let what = fault.play(&mut run, 1).err().map(|it| it.what).unwrap_or_default();
-        assert!(what.starts_with(rule), "{bug:?}: {what}");
+        catches(&cluster(24, 3), mutant, |run| fault.play(run, 1))?;
     }
     Ok(())
+}
+
+#[test]
+fn a_member_that_is_back_at_work_is_low_on_all_nodes() -> Result<(), Failure> {
+    let mutant = (Mutant::ChecksNoClearedMember, "lowered: the member takes work");
+    catches(&cluster(24, 3), mutant, |run| {
+        play(run, Fault::Pause(21), 500 * MS)?;
+        play(run, Fault::Net(Rule::Partition(vec![22])), 600 * MS)?;
+        play(run, Fault::Net(Rule::Partition(vec![23])), 10 * SECOND)
+    })
+}
+
+#[test]
+fn the_level_of_a_deaf_member_does_not_oscillate() -> Result<(), Failure> {
+    let mutant = (Mutant::TakesAnyDatagramForAnswer, "accrues: the level falls");
+    catches(&cluster(5, 0), mutant, |run| {
+        run.begin(Fault::Net(Rule::OneWay(vec![0, 1, 2, 3], vec![4])))?;
+        run.run_for(10 * SECOND)?;
+        assert!(value(run, 0, 4) > 8.0);
+        Ok(())
+    })
+}
+
+#[test]
+fn a_throttled_node_reads_5_within_five_seconds_and_8_within_twenty() -> Result<(), Failure> {
+    let throttle = |run: &mut Run<'_>, length: Nanos| {
+        (0..length / (400 * MS)).try_for_each(|_| {
+            let pause = run.begin(Fault::Pause(0))?;
+            run.run_for(395 * MS)?;
+            run.end(&pause)?;
+            run.run_for(5 * MS)
+        })
+    };
+    catches(&cluster(5, 0), (Mutant::TakesTrustForAnswer, "raised"), |run| {
+        throttle(run, 20 * SECOND)?;
+        run.begin(Fault::Kill(4))?;
+        for (length, least) in [(5 * SECOND, THRESHOLD), (15 * SECOND, 8.0)] {
+            throttle(run, length)?;
+            assert!(value(run, 0, 1) < THRESHOLD);
+            if value(run, 0, 4) < least {
+                return Err(run.failed(format!("raised: the level is below {least}")));
+            }
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn a_node_that_hears_nobody_doubts_the_others_slowly() -> Result<(), Failure> {
+    let script = |run: &mut Run<'_>| play(run, Fault::Net(Rule::Partition(vec![0])), 4 * SECOND);
+    script(&mut started(&cluster(6, 3))?)?;
+    catches(&cluster(3, 3), (Mutant::HeedsPhiWhileCutOff, "slow"), script)
+}
+
+/// As in a live migration. Heartbeats that waited in its socket do not show that its links work.
+#[test]
+fn a_node_that_stalls_and_then_hears_nothing_suspects_nobody() -> Result<(), Failure> {
+    let scenario = Scenario { defers_reads: true, ..cluster(6, 0) };
+    let calm = started(&scenario)?;
+    for phase in 0..40 {
+        let mut run = calm.clone();
+        run.run_for(phase * 3 * MS)?;
+        let deaf = run.begin(Fault::Net(Rule::OneWay(vec![1, 2, 3, 4, 5], vec![0])))?;
+        run.run_for(20 * MS)?;
+        let pause = run.begin(Fault::Pause(0))?;
+        run.run_for(500 * MS)?;
+        run.end(&pause)?;
+        run.run_for(400 * MS + phase * 15 * MS)?;
+        run.end(&deaf)?;
+        run.run_for(2 * SECOND)?;
+        assert_eq!(
+            run.world.hosts[0].node.as_ref().expect("runs").counters().suspicions,
+            0,
+            "{phase}"
+        );
+    }
+    Ok(())
+}
+
+#[test]
+fn a_new_process_gives_no_level_from_tombstones_until_it_has_joined() -> Result<(), Failure> {
+    catches(&cluster(6, 3), (Mutant::BelievesOldTombstones, "start"), |run| {
+        run.begin(Fault::Kill(5))?;
+        play(run, Fault::Crash { host: 4, disk: true }, 5 * SECOND)?;
+        play(run, Fault::Crash { host: 1, disk: true }, SECOND)?;
+        assert!(value(run, 1, 4) < THRESHOLD && value(run, 1, 5) > THRESHOLD);
+
+        run.begin(Fault::Net(Rule::Partition(vec![1])))?;
+        let crash = run.begin(Fault::Crash { host: 1, disk: true })?;
+        run.end(&crash)?;
+        run.run_for(SECOND)?;
+        assert_eq!(level(&run.world, 1, 5), None);
+        run.run_for(2 * SECOND)?;
+        assert!(value(run, 1, 5) > THRESHOLD);
+        Ok(())
+    })
 }
 
 #[test]

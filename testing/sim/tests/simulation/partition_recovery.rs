@@ -42,9 +42,7 @@ fn no_node_is_dead_because_three_parts_meet_again() {
     assert_eq!(dead, 0, "no node has crashed");
 }
 
-/// A node that was often suspected lately has to deliver up to 32 heartbeats before it is trusted,
-/// which takes longer than ten intervals. But it is heard, so no voter counts it as silent
-/// meanwhile (D4).
+/// No voter counts a node as silent that it hears again, however often it was suspected (D4).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn no_node_is_suspended_because_three_parts_meet_for_the_eighth_time() {

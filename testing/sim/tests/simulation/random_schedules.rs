@@ -38,13 +38,16 @@ fn rare_schedules_hold() {
 /// before an outage (10037). A zone's only relay is no neighbour (10014). A member crashes
 /// (10184, 10352) or all links fail (2176, 20284, 20506) in a partial partition. A stale incarnation
 /// meets a tombstone (20145), and a node with an old view relays the time (770137). A voter
-/// learns of a restart before the observers do (20905).
+/// learns of a restart before the observers do (20905). A member leaves in a partition (10732).
+/// Voters restart around an evicted one (30061), or change while a clock is wrong (40067). A sole voter
+/// never hears a holder (30175). A member is suspended behind a bad link (30037), answers just before
+/// its eviction (40119), or is evicted by a short outage (40184). The sole voter's disk has failed (40504).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn schedules_with_several_rare_faults_hold() {
     let seeds = [
         10_001, 10_900, 20_059, 10_037, 10_014, 10_184, 10_352, 2_176, 20_284, 20_506, 20_145,
-        20_905, 770_137,
+        20_905, 770_137, 10_732, 30_061, 40_067, 30_175, 30_037, 40_119, 40_184, 40_504,
     ];
     for first in seeds {
         hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });

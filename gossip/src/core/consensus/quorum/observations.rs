@@ -65,6 +65,12 @@ pub trait Observations {
         false
     }
 
+    /// Whether a view has just restored a subject whose first heartbeat this voter still awaits. It
+    /// then opens no round for it (T4). False by default.
+    fn is_restored_unheard(&self, _subject: &Subject) -> bool {
+        false
+    }
+
     /// Whether a voter probes a subject that is not suspended shortly before it polls the observers.
     /// Most of them may have been cut off from it until a moment ago. False by default.
     fn probes_before_polls(&self) -> bool {

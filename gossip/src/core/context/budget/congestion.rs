@@ -72,6 +72,10 @@ impl Congestion {
         self.lateness += intervals;
     }
 
+    pub(super) fn is_used_to_loss(&self) -> bool {
+        self.usual_loss > USUAL_LOSS_MAX / 8.0
+    }
+
     /// Notes that the present loss causes no trouble.
     pub(super) fn learn_usual_loss(&mut self) {
         let loss = (self.losses / self.heartbeats.max(HEARTBEATS_MIN)).min(USUAL_LOSS_MAX);

@@ -42,7 +42,7 @@ impl Limits {
         backlog_transmits: usize::MAX,
     };
 
-    pub(super) const OVERLOADED: Self = Self {
+    pub(crate) const OVERLOADED: Self = Self {
         heartbeats_before_probes: Some(3),
         overlapping_rounds: 0,
         counted_rounds: Some(8),

@@ -140,6 +140,11 @@ impl Budget {
         self.sweeps_for > 0
     }
 
+    /// Whether the network loses many datagrams even while all is well.
+    pub(crate) fn is_used_to_loss(&self) -> bool {
+        self.congestion.is_used_to_loss()
+    }
+
     pub(crate) fn limits(&self) -> Limits {
         if self.is_overloaded() { Limits::OVERLOADED } else { Limits::NORMAL }
     }

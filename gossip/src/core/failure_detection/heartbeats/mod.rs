@@ -47,6 +47,8 @@ pub(crate) struct Detection {
     former_links: FormerLinks,
     pub(crate) schedule: Schedule,
     pub(crate) local_health: LocalHealth,
+    /// When the newest heartbeat of any neighbour reached this host.
+    heard_at: Duration,
     lateness: RecentLateness,
     loss: LossRate,
     /// For how many intervals in a row half of the links, or all but one, have had a round trip.
@@ -155,12 +157,6 @@ impl Detection {
         self.neighbour(key).is_some_and(|peer| !peer.is_trusted())
     }
 
-    /// Whether this node has lost nearly all its neighbours, so that updates may not reach it.
-    pub(crate) fn lacks_neighbours(&self) -> bool {
-        self.trusted().count() < 2
-            && self.peers.iter().filter(|peer| peer.is_doubted()).count() >= 2
-    }
-
     /// Whether so many datagrams are lost that long exchanges seldom succeed.
     pub(crate) fn is_lossy(&self) -> bool {
         self.loss.is_lossy()
@@ -169,11 +165,6 @@ impl Detection {
     /// How many direct probes must fail before loss no longer explains that.
     pub(crate) fn probes_needed(&self) -> u32 {
         self.loss.probes_needed()
-    }
-
-    /// Whether this node trusts no neighbour and has timed out on at least one.
-    pub(crate) fn is_cut_off(&self) -> bool {
-        self.trusted().next().is_none() && self.has_doubts()
     }
 }
 

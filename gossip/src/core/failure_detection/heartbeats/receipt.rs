@@ -47,6 +47,9 @@ impl Detection {
             cx.counters.heartbeats_stale += 1;
             return false;
         }
+        if peer.neighbour {
+            self.heard_at = self.heard_at.max(cx.arrived.saturating_sub(cx.waited));
+        }
         // The silence that this heartbeat ends is measured first.
         peer.silence.end_skip(steps, cx.arrived);
         if peer.silence.is_long(cx.arrived) {
@@ -139,14 +142,15 @@ impl Detection {
             self.set_timer(cx);
         }
 
-        let peer = &mut self.peers[at];
-        if peer.is_trusted() {
+        if self.peers[at].is_trusted() {
             return TrustChange::None;
         }
-        let has_recovered = peer.judgement.recover(cx.now.boot, cx.config.interval);
+        self.drop_probes_if_cut_off();
+        let peer = &mut self.peers[at];
+        peer.judgement.note_heartbeat(cx.now.boot);
         let burst_end =
             peer.judgement.returned_at().unwrap_or_default() + BURST_INTERVALS * cx.config.interval;
-        if !has_recovered || (may_be_old && cx.now.boot < burst_end) {
+        if may_be_old && cx.now.boot < burst_end {
             return TrustChange::None;
         }
         let change = if peer.is_doubted() { TrustChange::Regained } else { TrustChange::Gained };

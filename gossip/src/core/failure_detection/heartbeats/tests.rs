@@ -246,8 +246,8 @@ fn a_heartbeat_that_is_a_little_late_does_not_delay_the_return_of_trust() {
     {
         let (mut cx, mut detection) = (observer.cx.clone(), observer.detection.clone());
         let judgement = &mut detection.peers[at].judgement;
-        judgement.change(Opinion::Suspect, 5.0, cx.now.boot, INTERVAL);
-        judgement.recover(cx.now.boot, INTERVAL);
+        judgement.change(Opinion::Suspect, 5.0, cx.now.boot);
+        judgement.note_heartbeat(cx.now.boot);
         cx.now.boot += INTERVAL + late;
         detection.find_late_peers(&mut cx);
         detection.on_timeout(&mut cx);

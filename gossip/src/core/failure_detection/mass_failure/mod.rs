@@ -133,7 +133,7 @@ impl MassFailure {
             Some(entry) => {
                 !entry.is_refuted() && cx.arrived >= entry.since() + cx.config.interval / 2
             }
-            None => self.is_active() && members.is_suspected_without_reports(key),
+            None => self.is_active() && members.is_accused(key, |_| true),
         };
         if is_refuted {
             self.refute(cx, membership, key);

@@ -15,16 +15,15 @@ use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::probing::{Permit, Prober, Purpose, Reply};
+use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::membership::slot::Slot;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::view::Epoch;
 use crate::wire::Tag;
 
-/// With more members in doubt, they are reviewed once an interval instead of at each change.
-const REVIEWED_AT_ONCE_MAX: usize = 64;
 /// So many probes follow each other in consecutive intervals, or more on a lossy network. If all
 /// fail, an earlier answer is void.
-const PROBES_MIN: u32 = 3;
+pub(super) const PROBES_MIN: u32 = 3;
 /// The most unanswered probes in a burst. One more is allowed in each interval. So false accusations
 /// are tested at once, and a real mass failure costs few probes.
 const BURST: i32 = 16;
@@ -79,10 +78,7 @@ impl Arrived {
 impl Accusations {
     /// After each input: probes the members against which something new has arrived.
     pub(super) fn update(&mut self, cx: &mut Context, known: Knowledge<'_>) {
-        let members = known.members();
-        if self.reviewed_at != cx.revision()
-            && members.doubt_targets().len() + members.reports().len() <= REVIEWED_AT_ONCE_MAX
-        {
+        if self.reviewed_at != cx.revision() && known.has_few_doubts() {
             self.review(cx, known);
         }
     }
@@ -201,7 +197,10 @@ impl Accusations {
             Prober::probe(cx, permit, route, nonce);
         }
         // A suspension may last for ever, and one bad link must move no key meanwhile.
-        if accused.unanswered > 1 && known.is_suspended(key) && !has_two_accusers(known, key) {
+        if (accused.unanswered > 1 || accused.outweighed.is_none())
+            && known.is_suspended(key)
+            && !known.members().may_be_accused(key)
+        {
             let relays = Vec::from_iter(known.detection.trusted().filter(|peer| peer.key != key));
             if let Some(relay) = relays.get(self.tick as usize % relays.len().max(1)) {
                 Prober::probe_through(cx, permit, relay.route(), key, nonce);
@@ -223,9 +222,11 @@ impl Accusations {
         counts
     }
 
-    /// Whether two such observers suspect another member, which this node does not observe.
+    /// Whether two such observers suspect another member.
     pub(super) fn is_accused(&self, known: Knowledge<'_>, key: Key) -> bool {
-        self.unanswered(known, key) >= 2 && known.is_suspected_by_two(key)
+        key != known.own
+            && self.unanswered(known, key) >= ACCUSERS_MIN
+            && known.members().is_accused(key, |it| known.is_credible(it))
     }
 
     /// Whether the first probe of an accused member may still be answered.
@@ -235,13 +236,13 @@ impl Accusations {
             .is_some_and(|accused| accused.unanswered == 1 && self.tick <= accused.due)
     }
 
-    pub(super) fn has_answered(&self, known: Knowledge<'_>, key: Key) -> bool {
+    pub(crate) fn has_answered(&self, known: Knowledge<'_>, key: Key) -> bool {
         self.outweighed(known, key).is_some()
     }
 
     /// Whether a member has answered since its suspension. The voters may be unable to lift that, for
     /// lack of a majority, of working disks or of links.
-    pub(crate) fn outweighs_suspension(&self, known: Knowledge<'_>, key: Key) -> bool {
+    pub(super) fn outweighs_suspension(&self, known: Knowledge<'_>, key: Key) -> bool {
         let has_answered = self.outweighed(known, key).is_some_and(|(slot, outweighed)| {
             outweighed.suspension == Arrived::against(slot, known).suspension
         });
@@ -249,15 +250,14 @@ impl Accusations {
     }
 
     /// At most so many accusations have arrived since the last probe that the member has answered.
-    pub(super) fn unanswered(&self, known: Knowledge<'_>, key: Key) -> usize {
+    fn unanswered(&self, known: Knowledge<'_>, key: Key) -> usize {
         self.outweighed(known, key).map_or(usize::MAX, |(slot, outweighed)| {
             slot.accusations.wrapping_sub(outweighed.accusations).into()
         })
     }
 
     fn outweighed<'a>(&self, known: Knowledge<'a>, key: Key) -> Option<(&'a Slot, Arrived)> {
-        #[cfg(feature = "mutants")]
-        if crate::core::mutant::Mutant::IgnoresAnswers.is_active() {
+        if mutant!(IgnoresAnswers) {
             return None;
         }
         let (accused, slot) = (self.accused.get(&key)?, known.members().of(key)?);
@@ -285,11 +285,5 @@ fn needs_answer(known: Knowledge<'_>, key: Key, asks_all: bool) -> bool {
     {
         return false;
     }
-    asks_all || known.is_suspended(key) || has_two_accusers(known, key)
-}
-
-/// This counts all that have arrived, credible or not.
-fn has_two_accusers(known: Knowledge<'_>, key: Key) -> bool {
-    let members = known.members();
-    members.accusers(key).saturating_add(members.reports().count(key).into()) >= 2
+    asks_all || known.is_suspended(key) || members.may_be_accused(key)
 }

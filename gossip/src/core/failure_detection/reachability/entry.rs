@@ -3,15 +3,18 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::sync::Arc;
 
-use crate::core::context::Route;
+use crate::core::context::{Route, route_to};
+use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::types::identity::Key;
+use crate::core::types::record::Record;
 
 /// The intervals between two probes of a member about which there is no open question. With more, a
 /// repair is noticed later. With less, probes cost more.
 pub(super) const ROUND_INTERVALS: u64 = 10;
 /// What was heard within three rounds is fresh, so that a lost probe changes nothing.
-pub(super) const FRESH_INTERVALS: u64 = 3 * ROUND_INTERVALS;
+pub(crate) const FRESH_INTERVALS: u64 = 3 * ROUND_INTERVALS;
 /// For how long evidence counts that comes through other nodes. Each round brings only a little.
 pub(super) const RELAYED_INTERVALS: u64 = 10 * ROUND_INTERVALS;
 /// A member that has missed this many probes is probed through relays too, so that their replies
@@ -25,6 +28,8 @@ pub(super) type Table = BTreeMap<Key, Entry>;
 pub(super) struct Entry {
     /// Whether the member is probed in every round, as part of a test of all links.
     pub(super) is_tested: bool,
+    /// Its last record in such a test. An evicted node gets none of a voter that has restarted.
+    pub(super) record: Option<Arc<Record>>,
     /// Whether the direct link works. `None` unless such a test has shown that.
     pub(super) link_works: Option<bool>,
     /// The direct probes since the last direct reply, and when the next is due.
@@ -45,6 +50,10 @@ pub(super) struct Entry {
 }
 
 impl Entry {
+    pub(super) fn route(&self, known: Knowledge<'_>, key: Key) -> Option<Route> {
+        known.route_to(key).or(self.record.as_deref().map(route_to))
+    }
+
     pub(super) fn is_reached(&self) -> bool {
         self.link_works == Some(true)
     }

@@ -39,6 +39,7 @@ impl ReachabilityTracker {
             // Two observers and this node have probed the member in vain, which saves a check.
             Reach::Unreachable
                 if is_recent
+                    && known.detection.neighbour(key).is_none()
                     && self.accusations.is_accused(known, key)
                     && !self.accusations.is_pending(key)
                     && !known.has_majority() =>

@@ -17,7 +17,7 @@
 //! | `entry` | the table of what probes have shown |
 //! | `accusations` | which accusations a member has answered |
 //! | `scheduler` | which probes leave |
-//! | `status` | whether a member counts as reachable, and why |
+//! | `results` | what all that shows about a member, for its health |
 //! | `suspects`, `retries`, `hearsay` | which members to check |
 //! | `partition`, `notice` | the test of all links, and how other nodes learn of it |
 
@@ -26,9 +26,9 @@ mod entry;
 mod hearsay;
 mod notice;
 mod partition;
+mod results;
 mod retries;
 mod scheduler;
-mod status;
 mod suspects;
 
 use std::collections::BTreeMap;
@@ -36,19 +36,18 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use self::accusations::Accusations;
-use self::entry::{Entry, FRESH_INTERVALS, RELAYED_INTERVALS, ROUND_INTERVALS, Table};
+pub(crate) use self::entry::FRESH_INTERVALS;
+use self::entry::{Entry, RELAYED_INTERVALS, ROUND_INTERVALS, Table};
 use self::partition::Partition;
 pub(crate) use self::partition::{MEMBERS_MAX, Prospect};
+pub(crate) use self::results::ProbeResults;
 use self::scheduler::{Cause, Check, Target};
-use self::status::Evidence;
-pub(crate) use self::status::Status;
 pub(crate) use self::suspects::CHECK_AFTER_INTERVALS;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::probing::Reply;
 use crate::core::types::identity::Key;
-use crate::core::types::record::Record;
 
 /// Without a majority, a neighbour whose process has ended is unreachable after this long. A check
 /// takes eight intervals, and if those are long, nodes that join meanwhile keep passing the member
@@ -61,6 +60,8 @@ pub(crate) struct ReachabilityTracker {
     tick: u64,
     /// As of the last tick. An evicted node hears of no crash, so old replies must not count.
     is_evicted: bool,
+    /// The tick at which the newest view arrived.
+    view_since: u64,
     table: Table,
     pub(crate) accusations: Accusations,
     checks: BTreeMap<Key, Check>,
@@ -159,7 +160,7 @@ impl ReachabilityTracker {
             for (key, entry) in
                 known.members().reported_for(intervals * cx.config.interval, cx.now.boot)
             {
-                if entry.is_reported_twice() && self.accusations.unanswered(known, key) >= 2 {
+                if entry.is_reported_twice() && self.accusations.is_accused(known, key) {
                     failures.push(Failure { key, forget: false });
                 }
             }
@@ -274,8 +275,9 @@ impl ReachabilityTracker {
         from: SocketAddr,
         reply: Reply,
     ) -> Option<Key> {
-        let is_sender = |key| known.route_to(key).is_some_and(|(addr, _)| is_same_addr(addr, from));
-        let (&key, sender) = self.table.iter().find(|(key, _)| is_sender(**key))?;
+        let (&key, sender) = self.table.iter().find(|(key, entry)| {
+            entry.route(known, **key).is_some_and(|(addr, _)| is_same_addr(addr, from))
+        })?;
         if reply.relay.is_some() { sender.requested.map(|(_, target)| target) } else { Some(key) }
     }
 
@@ -297,7 +299,7 @@ impl ReachabilityTracker {
     /// Notes that a member is back. If this node trusts no other, it was probably cut off itself.
     /// The probes that it has sent so far then say nothing about their targets.
     pub(crate) fn on_return(&mut self, detection: &Detection, key: Key) {
-        if detection.trusted().all(|peer| peer.key == key) {
+        if detection.is_cut_off_but_for(detection.trusts(key).into()) {
             self.checks.values_mut().for_each(|check| check.rounds = 0);
         }
     }
@@ -330,44 +332,7 @@ impl ReachabilityTracker {
     }
 
     /// Whether a member was suspected or not reached, and has not answered since.
-    pub(crate) fn needs_reply(&self, key: Key) -> bool {
+    fn needs_reply(&self, key: Key) -> bool {
         self.table.get(&key).is_some_and(|entry| entry.needs_reply)
-    }
-
-    /// Whether a member answers the test of its link, or a relay has reached it lately.
-    pub(crate) fn has_answered(&self, key: Key) -> bool {
-        let entry = self.table.get(&key);
-        entry.is_some_and(|it| it.is_reached() || it.was_relayed(self.tick, FRESH_INTERVALS))
-    }
-
-    pub(crate) fn status(
-        &self,
-        known: Knowledge<'_>,
-        key: Key,
-        record: &Record,
-        has_ended: bool,
-    ) -> Status {
-        let (is_own, blank) = (key == known.own, Entry::default());
-        let entry = self.table.get(&key).unwrap_or(&blank);
-        let link_works = if entry.is_tested { entry.link_works } else { Some(is_own) };
-        let peer = known.detection.neighbour(key);
-        let is_unreachable = known.membership.is_unreachable(key);
-        Status::of(Evidence {
-            has_ended,
-            is_partial: record.metadata.is_partially_connected()
-                && (!is_unreachable || self.tick < entry.renewed_until),
-            is_excused: (entry.is_reached() || entry.relayed.is_some())
-                && !self.is_evicted
-                && known.membership.own().metadata.is_partially_connected(),
-            link_works: link_works.filter(|_| self.partition.decides_since.is_some()),
-            is_unreachable,
-            opinion: peer.filter(|peer| peer.is_heard()).map(|peer| peer.judgement.stated()),
-            is_relayed: entry.was_relayed(self.tick, FRESH_INTERVALS) && !entry.needs_reply,
-            needs_reply: entry.needs_reply
-                || peer.is_some_and(|peer| !peer.presumed)
-                || (!is_own
-                    && known.detection.is_cut_off()
-                    && !self.accusations.has_answered(known, key)),
-        })
     }
 }

@@ -14,6 +14,7 @@ use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::BAD_LINKS_MIN;
 use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::probing::Notice;
+use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::types::identity::{Key, StorageId};
 use crate::core::types::record::Status;
 
@@ -81,11 +82,11 @@ impl ReachabilityTracker {
         let lacks_capacity =
             (known.detection.local_health.is_starved() || cx.budget.is_overloaded()) && !is_out;
         if !has_cause || (lacks_capacity && !self.is_settled()) {
-            self.set_tested(&BTreeSet::new());
+            self.set_tested(known, &BTreeSet::new());
             self.partition.is_found = false;
             return self.set_decides_pools(cx, false);
         }
-        self.set_tested(&members_to_test(known));
+        self.set_tested(known, &self.members_to_test(known));
         self.give_up_links(cx, known.detection.probes_needed().max(PROBES_MIN));
         self.drop_outdated_replies(known);
         let is_many = self.is_many(self.count(Entry::is_broken));
@@ -119,7 +120,7 @@ impl ReachabilityTracker {
     /// Sends the first probes of a node that has just learnt of its eviction. It would otherwise
     /// rejoin up to an interval later.
     pub(crate) fn start_test(&mut self, cx: &mut Context, known: Knowledge<'_>) {
-        self.set_tested(&members_to_test(known));
+        self.set_tested(known, &self.members_to_test(known));
         self.probe_soon(|_| true);
         self.probe_directly(cx, known, false);
     }
@@ -146,9 +147,22 @@ impl ReachabilityTracker {
         std::mem::replace(&mut self.partition.contacts, contacts) != self.partition.contacts
     }
 
-    fn set_tested(&mut self, keys: &BTreeSet<Key>) {
+    fn members_to_test(&self, known: Knowledge<'_>) -> BTreeSet<Key> {
+        let sample = known.members().iter_listed().take(MEMBERS_MAX).map(|(key, _)| key);
+        // A voter whose incarnation has ended may run again, which no node tells an evicted one.
+        let voters = known.voter_keys().into_iter().filter(|key| {
+            known.members().listed(*key).is_some()
+                || (self.is_evicted && self.table.get(key).is_some_and(|entry| entry.is_tested))
+        });
+        sample.chain(voters).filter(|&key| key != known.own).collect()
+    }
+
+    fn set_tested(&mut self, known: Knowledge<'_>, keys: &BTreeSet<Key>) {
         for &key in keys {
-            self.table.entry(key).or_default();
+            let entry = self.table.entry(key).or_default();
+            if let Some(slot) = known.members().listed(key) {
+                entry.record = Some(slot.record.clone());
+            }
         }
         for (key, entry) in &mut self.table {
             if entry.is_tested != keys.contains(key) {
@@ -183,10 +197,12 @@ impl ReachabilityTracker {
     /// doubts. An earlier reply must not bring the member back then.
     fn drop_outdated_replies(&mut self, known: Knowledge<'_>) {
         if known.membership.own().metadata.is_partially_connected() {
-            let ended = known.members().ended(|observer| known.is_credible(observer));
+            let ended = known.ended();
             let accusers = self.accusations.counts(known);
             for (key, entry) in &mut self.table {
-                entry.relayed.take_if(|_| ended.contains(key) || accusers.get(key) >= Some(&2));
+                entry
+                    .relayed
+                    .take_if(|_| ended.contains(key) || accusers.get(key) >= Some(&ACCUSERS_MIN));
             }
         }
     }
@@ -279,10 +295,9 @@ impl ReachabilityTracker {
         condition: impl Fn(&Entry) -> bool,
     ) -> bool {
         let counts = |voter: &StorageId| {
-            let mut entries = self.table.iter();
-            *voter == cx.identity.storage
-                || entries
-                    .any(|(&key, it)| condition(it) && known.membership.runs_from(key, *voter))
+            let mut records =
+                self.table.values().filter(|it| condition(it)).flat_map(|it| &it.record);
+            *voter == cx.identity.storage || records.any(|record| record.identity.storage == *voter)
         };
         known.view.is_none_or(|view| view.electorate.majority(counts))
     }
@@ -295,10 +310,4 @@ impl ReachabilityTracker {
     fn count(&self, condition: impl Fn(&Entry) -> bool) -> usize {
         self.table.values().filter(|entry| entry.is_tested && condition(entry)).count()
     }
-}
-
-fn members_to_test(known: Knowledge<'_>) -> BTreeSet<Key> {
-    let sample = known.members().iter_listed().take(MEMBERS_MAX).map(|(key, _)| key);
-    let keys = sample.chain(known.voter_keys());
-    keys.filter(|&key| key != known.own && known.members().listed(key).is_some()).collect()
 }

@@ -53,7 +53,7 @@ pub(super) enum Cause {
     Rumoured(InstanceId),
     /// The member is unreachable or forgotten, and it is its turn to be probed.
     Retry,
-    /// The member was doubted, and takes no work until it answers. Silence has no effect.
+    /// The member was doubted, and has not answered since. Silence does not make it unreachable.
     Unconfirmed,
     /// This node has just learnt of the member. Only a refusal of a probe has any effect.
     New,
@@ -214,7 +214,7 @@ impl ReachabilityTracker {
         // The test always makes some progress, as this node may need its result to return.
         due.truncate(room.max(1));
         for (&key, entry) in due {
-            if let Some(route) = known.route_to(key) {
+            if let Some(route) = entry.route(known, key) {
                 if entry.is_silent() && !entry.is_broken() {
                     known.detection.note_unanswered_probes(cx, key, entry.unanswered);
                 }

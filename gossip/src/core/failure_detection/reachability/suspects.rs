@@ -19,6 +19,8 @@ pub(crate) const CHECK_AFTER_INTERVALS: u32 = 3;
 /// decide before a check starts. It is far more than any verdict takes, so it matters only if they
 /// are heard but cannot write.
 const VERDICT_TIMEOUT_INTERVALS: u32 = 300;
+/// The same if they have decided nothing at all in that time.
+const STALLED_INTERVALS: u32 = 100;
 /// How many members a new node probes as it learns of them. That covers a small cluster, and keeps
 /// a join to a large one cheap.
 const NEW_MEMBERS_PROBED_MAX: u32 = 32;
@@ -40,6 +42,10 @@ impl ReachabilityTracker {
         has_silent_neighbours
     }
 
+    pub(crate) fn note_view(&mut self) {
+        self.view_since = self.tick;
+    }
+
     fn check_silent_neighbours(&mut self, env: &mut Surroundings<'_>) {
         let (known, interval) = (env.known, env.cx.config.interval);
         let has_majority = known.has_majority();
@@ -47,7 +53,11 @@ impl ReachabilityTracker {
             // A verdict needs the observers' records of the silence, which end when the member is
             // marked.
             Some(view) if has_majority => {
-                view.vouch_for.get() + VERDICT_TIMEOUT_INTERVALS * interval
+                let is_stalled = self.tick >= self.view_since + u64::from(STALLED_INTERVALS)
+                    && !env.cx.budget.is_overloaded();
+                let intervals =
+                    if is_stalled { STALLED_INTERVALS } else { VERDICT_TIMEOUT_INTERVALS };
+                view.vouch_for.get() + intervals * interval
             }
             _ => CHECK_AFTER_INTERVALS * interval,
         };
@@ -148,6 +158,11 @@ impl ReachabilityTracker {
             self.new_members_probed += 1;
             self.check(env, key, Cause::New);
         }
+    }
+
+    /// Checks a missing member against which nothing speaks any more.
+    pub(crate) fn check_cleared(&mut self, env: &mut Surroundings<'_>, key: Key) {
+        self.check(env, key, Cause::Unconfirmed);
     }
 
     /// Starts a check of a member that counts as reachable.

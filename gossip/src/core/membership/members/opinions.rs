@@ -4,12 +4,11 @@
 //! the removal of a member also settles all opinions about it, wherever they have or have not
 //! arrived.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::Members;
 use crate::core::types::identity::Key;
-use crate::core::types::opinion::{Doubt, Opinions, SuspicionReason};
+use crate::core::types::opinion::{Doubt, Opinions};
 
 impl Members {
     /// Merges a set of opinions if it is newer and from the observer's current incarnation. Returns
@@ -197,80 +196,9 @@ impl Members {
             .filter_map(move |&observer| Some((observer, self.doubt(observer, member)?)))
     }
 
-    /// The members whose process has ended, by an exit notice or by the refusals of two `counted`
-    /// observers. One refusal may come from a firewall.
-    pub(crate) fn ended(&self, counted: impl Fn(Key) -> bool) -> BTreeSet<Key> {
-        let mut ended = BTreeSet::new();
-        for (reason, observers_min) in [(SuspicionReason::Exited, 1), (SuspicionReason::Refused, 2)]
-        {
-            for (key, observers) in self.tally(&counted, |doubt| doubt.level.reason() == reason) {
-                if observers >= observers_min {
-                    ended.insert(key);
-                }
-            }
-        }
-        ended
-    }
-
-    /// How many observers publish that they suspect a reachable member.
-    pub(crate) fn accusers(&self, member: Key) -> u16 {
-        self.of(member).map_or(0, |slot| slot.suspected_by)
-    }
-
     /// The members whose current incarnation some observer doubts, in key order.
     pub(crate) fn doubt_targets(&self) -> impl ExactSizeIterator<Item = Key> {
         self.doubted.iter().copied()
-    }
-
-    /// The members whose current incarnation at least `by_at_least` observers doubt, in key order.
-    pub(crate) fn doubted(&self, by_at_least: usize) -> Vec<Key> {
-        let mut doubted = Vec::new();
-        for (key, observers) in self.tally(|_| true, |_| true) {
-            if observers >= by_at_least && self.of(key).is_some() {
-                doubted.push(key);
-            }
-        }
-        doubted
-    }
-
-    /// For each member, how many `counted` observers suspect its current incarnation. Zero counts
-    /// are omitted.
-    pub(crate) fn suspicion_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
-        let mut counts = self.tally(&counted, Doubt::is_suspicion);
-        for (key, entry) in self.reports.iter() {
-            for (observer, _) in entry.suspicions() {
-                // A suspicion that is published as well has been counted already.
-                if counted(*observer)
-                    && !self.published(*observer, key).is_some_and(Doubt::is_suspicion)
-                {
-                    *counts.entry(key).or_default() += 1;
-                }
-            }
-            // An entry with two reports rejects further reports, so it stands even if one of its
-            // observers fails too.
-            if entry.is_reported_twice() {
-                let count = counts.entry(key).or_default();
-                *count = entry.suspicions().len().max(*count);
-            }
-        }
-        counts
-    }
-
-    /// Counts published doubts by target, in one pass over all of them.
-    fn tally(
-        &self,
-        by: impl Fn(Key) -> bool,
-        wanted: impl Fn(&Doubt) -> bool,
-    ) -> BTreeMap<Key, usize> {
-        let mut tally = BTreeMap::new();
-        for set in self.doubting_sets().filter(|set| by(set.observer)) {
-            for doubt in set.doubts.iter() {
-                if !self.is_refuted(set, doubt.target) && wanted(doubt) && self.is_current(doubt) {
-                    *tally.entry(doubt.target).or_default() += 1;
-                }
-            }
-        }
-        tally
     }
 }
 

@@ -27,14 +27,6 @@ impl Members {
         self.reported().filter(move |(_, entry)| now >= entry.since() + age)
     }
 
-    /// Whether a member has no reports, although two observers have published a suspicion of it.
-    pub(crate) fn is_suspected_without_reports(&self, member: Key) -> bool {
-        // The counter is cheap but includes refuted opinions, so the scan has the last word.
-        self.accusers(member) >= 2
-            && self.reports.of(member).is_none()
-            && self.doubts_about(member).filter(|(_, doubt)| doubt.is_suspicion()).nth(1).is_some()
-    }
-
     /// Adds a report about a member's current incarnation, and returns whether it was accepted.
     pub(crate) fn add_report(
         &mut self,

@@ -41,6 +41,7 @@ impl Eviction {
             .chain(unheard_owners(&view, evidence.observations));
         for subject in suspects {
             if view.is_good(&subject.id, subject.incarnation)
+                && !evidence.observations.is_restored_unheard(&subject)
                 && evidence.allows(cx, &view, &subject, Opinion::Suspect)
             {
                 subjects.insert(subject);

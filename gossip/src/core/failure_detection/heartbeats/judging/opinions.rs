@@ -40,7 +40,7 @@ impl Detection {
             return;
         }
         let phi = peer.silence.level(cx.now.boot);
-        let is_stated = peer.judgement.change(opinion, phi, cx.now.boot, cx.config.interval);
+        let is_stated = peer.judgement.change(opinion, phi, cx.now.boot);
         cx.note_change();
         if is_stated {
             self.queue_opinion(at, phi);

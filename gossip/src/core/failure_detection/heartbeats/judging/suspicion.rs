@@ -251,7 +251,7 @@ impl Detection {
         {
             return Some(Opinion::Unsure);
         }
-        if self.seems_cut_off(peer.silence.reaches(interval)) {
+        if self.is_cut_off_from_many(peer.silence.reaches(interval)) {
             // The next heartbeat of another neighbour may still show that it is not.
             let expects_heartbeat = self.trusted().any(|other| now < missed_at(other, interval));
             return if expects_heartbeat { None } else { Some(Opinion::Unsure) };
@@ -271,22 +271,6 @@ impl Detection {
         Some(Opinion::Suspect)
     }
 
-    /// Whether all neighbours have been silent `since` then, so that this node may be cut off
-    /// itself.
-    fn seems_cut_off(&self, since: Duration) -> bool {
-        // Members that had failed before say nothing about the present silence.
-        let counts = |peer: &Peer| !peer.judgement.was_suspected_by(since);
-        let mut silent = self.retired.doubted().filter(|peer| counts(peer)).count();
-        for peer in self.peers.neighbours().filter(|peer| peer.is_heard()) {
-            if peer.silence.last_contact() > since {
-                return false;
-            }
-            silent += usize::from(counts(peer));
-        }
-        // One or two are too few to tell.
-        silent > 2
-    }
-
     /// Forms the opinion of a neighbour that has turned out to be unreachable. A node that hears no
     /// other may be cut off itself.
     pub(crate) fn give_up_on(&mut self, cx: &mut Context, key: Key) {
@@ -296,7 +280,7 @@ impl Detection {
         if !peer.neighbour || !peer.is_heard() || peer.judgement.reason().is_some() {
             return;
         }
-        if !self.seems_cut_off(peer.silence.reaches(2 * cx.config.interval)) {
+        if !self.is_cut_off_from_many(peer.silence.reaches(2 * cx.config.interval)) {
             self.form_opinion(cx, at, Opinion::Suspect);
         } else if peer.is_trusted() {
             self.form_opinion(cx, at, Opinion::Unsure);
@@ -335,7 +319,7 @@ impl Detection {
         };
         let schedule = ProbeSchedule::of(cx, peer).beside(self.peers.neighbours());
         let direct_fail_at = since + schedule.direct_timeout();
-        if let Some(rounds) = cx.budget.limits().counted_rounds
+        if let Some(rounds) = schedule.counted_rounds()
             && !peer.is_reported_twice()
         {
             // The budget stretches the rounds, so they are counted.

@@ -92,11 +92,13 @@ impl Detection {
 
     /// Notes that a member has left so many probes unanswered, one in each interval. If it has
     /// acknowledged a later heartbeat, they were lost. A rate limiter can drop bursts of probes and
-    /// spare the heartbeats, and then gives no other sign.
+    /// spare the heartbeats, and then gives no other sign. On a lossy network, lost probes are none.
     pub(crate) fn note_unanswered_probes(&self, cx: &mut Context, key: Key, count: u32) {
         let Some(peer) = self.peers.get(key) else { return };
         let first_sent = cx.now.boot.saturating_sub(count * cx.config.interval);
-        if self.answered(peer, cx.config.interval) > Some(first_sent) {
+        if !cx.budget.is_used_to_loss()
+            && self.answered(peer, cx.config.interval) > Some(first_sent)
+        {
             let losses = u8::try_from(count).unwrap_or(u8::MAX);
             cx.budget.note_heartbeat(key, Signs { losses, was_queued: false });
         }

@@ -2,4 +2,5 @@
 
 mod congestion_signs;
 pub(super) mod connectivity;
+mod cut_off;
 pub(super) mod loss_rate;

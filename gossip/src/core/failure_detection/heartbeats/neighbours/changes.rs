@@ -53,7 +53,7 @@ impl Detection {
                 if former.is_heard() {
                     self.former_links.remove(former.key);
                 }
-                former.resume(record.addr, neighbour, now, interval);
+                former.resume(record.addr, neighbour, now);
                 former
             }
             None => Peer::new(

@@ -1,7 +1,7 @@
 //! Former peers that have become unreachable.
 //!
 //! They get no heartbeats. Their state is kept, so that a member that returns still has its
-//! detector, its count of recent suspicions and its newest sequence number. The doubt about each
+//! detector and its newest sequence number. The doubt about each
 //! stays published until the other members have made their own checks.
 //!
 //! The application keeps this node's last opinion of a retired peer. If the member returns and is

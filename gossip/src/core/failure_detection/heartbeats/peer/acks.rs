@@ -53,6 +53,11 @@ impl Acks {
         self.advanced_at
     }
 
+    /// The same, unless that heartbeat is from before the peer was added.
+    pub(crate) fn answered_at(&self) -> Option<Duration> {
+        self.advanced_at.filter(|_| self.newest > Some(self.added_at_seq))
+    }
+
     pub(crate) fn rtt(&self) -> Option<Duration> {
         self.rtt
     }

@@ -6,7 +6,7 @@ use phi_detector::{Config, Learnt, LearntAnswers, ProbingDetector};
 
 use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
 
-/// The suspicion level of a neighbour.
+/// Gives the φ of a neighbour.
 #[derive(Debug, Clone)]
 pub(crate) struct Detector {
     phi: ProbingDetector,

@@ -4,12 +4,6 @@ use std::time::Duration;
 
 use crate::core::types::opinion::{Level, Opinion, SuspicionReason};
 
-/// Suspicions that are further apart than this do not count as consecutive. A minute at the default
-/// interval covers a link that flaps, and forgives one that failed once.
-const STREAK_INTERVALS: u32 = 600;
-/// From the third on, each consecutive suspicion doubles the heartbeats that a peer needs to regain
-/// trust, at most so often. A healed peer then waits 32 intervals at the worst.
-const DOUBLINGS_MAX: u32 = 5;
 /// After this many heartbeats, voters hear that a suspect is trusted, since its leases might expire
 /// before it fully regains trust. A single one could be a delayed datagram of a crashed process.
 const HEARD_AGAIN_BEATS: u32 = 2;
@@ -31,8 +25,7 @@ pub(crate) struct Judgement {
     is_published: bool,
     /// Whether an exit notice says that the peer's process has ended.
     has_exited: bool,
-    /// The number of consecutive suspicions, the time of the last, and the heartbeats since.
-    suspicions: u32,
+    /// The time of the last suspicion, and the heartbeats since.
     suspected_at: Duration,
     recovery_beats: u32,
     /// When the peer was first heard, or when it was heard again after it had been doubted or
@@ -51,7 +44,6 @@ impl Judgement {
             level: Level::of(0.0),
             is_published: false,
             has_exited: false,
-            suspicions: 0,
             suspected_at: Duration::ZERO,
             recovery_beats: 0,
             returned_at: None,
@@ -121,29 +113,17 @@ impl Judgement {
     pub(crate) fn returned_at(&self) -> Option<Duration> {
         self.returned_at
     }
-
-    fn recent_suspicions(&self, now: Duration, interval: Duration) -> u32 {
-        let is_recent = now.saturating_sub(self.suspected_at) < STREAK_INTERVALS * interval;
-        if is_recent { self.suspicions } else { 0 }
-    }
 }
 
 /// Changes.
 impl Judgement {
     /// Replaces the opinion by a different one. Returns whether the stated opinion follows from it.
-    pub(crate) fn change(
-        &mut self,
-        opinion: Opinion,
-        phi: f64,
-        now: Duration,
-        interval: Duration,
-    ) -> bool {
+    pub(crate) fn change(&mut self, opinion: Opinion, phi: f64, now: Duration) -> bool {
         debug_assert!(!self.has_exited || opinion == Opinion::Suspect, "an exit is final");
         self.opinion = opinion;
         self.changed_at = now;
         self.is_published = true;
         if opinion == Opinion::Suspect {
-            self.suspicions = self.recent_suspicions(now, interval).saturating_add(1);
             self.suspected_at = now;
             self.recovery_beats = 0;
             if self.reason.is_some() {
@@ -181,15 +161,12 @@ impl Judgement {
         self.returned_at = Some(now);
     }
 
-    /// Counts a heartbeat of a peer that is not trusted. Returns whether it has now sent enough to
-    /// be trusted.
-    pub(crate) fn recover(&mut self, now: Duration, interval: Duration) -> bool {
+    /// Counts a heartbeat of a peer that is not trusted.
+    pub(crate) fn note_heartbeat(&mut self, now: Duration) {
         if !self.is_recovering() {
             self.note_return(now);
         }
-        self.recovery_beats += 1;
-        let doublings = self.recent_suspicions(now, interval).saturating_sub(2).min(DOUBLINGS_MAX);
-        self.recovery_beats >= 1 << doublings
+        self.recovery_beats = self.recovery_beats.saturating_add(1);
     }
 
     /// Starts the recovery over, because the peer is overdue again.
@@ -211,12 +188,10 @@ impl Judgement {
         }
     }
 
-    /// Starts anew with a retired peer that returns. One that fails again and again stays suspected
-    /// until it has shown enough heartbeats.
-    pub(super) fn resume(&mut self, now: Duration, interval: Duration) {
-        let flaps = self.opinion == Opinion::Suspect && self.recent_suspicions(now, interval) > 1;
+    /// Starts anew with a retired peer that returns.
+    pub(super) fn resume(&mut self) {
         self.reason = None;
-        self.opinion = if flaps { Opinion::Suspect } else { Opinion::Unsure };
-        self.is_published = flaps;
+        self.opinion = Opinion::Unsure;
+        self.is_published = false;
     }
 }

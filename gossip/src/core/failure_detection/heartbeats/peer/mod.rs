@@ -174,18 +174,12 @@ impl Peer {
     }
 
     /// Makes a retired peer a peer again. The time in between does not count as silence.
-    pub(super) fn resume(
-        &mut self,
-        addr: SocketAddr,
-        neighbour: bool,
-        now: Duration,
-        interval: Duration,
-    ) {
+    pub(super) fn resume(&mut self, addr: SocketAddr, neighbour: bool, now: Duration) {
         self.addr = addr;
         self.candidates = Candidates::new(addr);
         self.neighbour = neighbour;
         self.silence.resume(now);
-        self.judgement.resume(now, interval);
+        self.judgement.resume();
         self.probes = None;
         self.refusals.cancel();
         self.examine_at = Duration::MAX;

@@ -63,10 +63,6 @@ pub(crate) struct Surveys {
 }
 
 impl Surveys {
-    pub(crate) fn digest_differs(&self) -> bool {
-        self.digest_differs_since.is_some()
-    }
-
     /// Records whether the digests differ. If so, returns since when they have.
     pub(crate) fn note_digest(&mut self, differs: bool, now: Duration) -> Option<Duration> {
         self.digest_differs_since =

@@ -129,8 +129,7 @@ impl PeerClock {
 
     /// By how many microseconds the wall clock may drift from the `boot` clock within `elapsed`.
     pub(crate) fn wall_drift_within(&self, elapsed: i64) -> i64 {
-        #[cfg(feature = "mutants")]
-        if crate::core::mutant::Mutant::IgnoresWallDrift.is_active() {
+        if mutant!(IgnoresWallDrift) {
             return 0;
         }
         max_drift(self.wall_rate, elapsed)

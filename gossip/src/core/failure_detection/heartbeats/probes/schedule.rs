@@ -32,7 +32,16 @@ pub(crate) struct ProbeSchedule<'a> {
 
 impl<'a> ProbeSchedule<'a> {
     pub(crate) fn of(cx: &Context, peer: &'a Peer) -> Self {
-        Self { peer, now: cx.now.boot, interval: cx.config.interval, limits: cx.budget.limits() }
+        // A peer's overload may outlast this node's. More replies would then crowd out its heartbeats.
+        let may_be_overloaded =
+            cx.budget.slowdown() > 1 && peer.replied_at().is_some() && !peer.is_suspected();
+        let limits = if may_be_overloaded { Limits::OVERLOADED } else { cx.budget.limits() };
+        Self { peer, now: cx.now.boot, interval: cx.config.interval, limits }
+    }
+
+    /// How many rounds must fail, if they are counted instead of timed.
+    pub(crate) fn counted_rounds(self) -> Option<u32> {
+        self.limits.counted_rounds
     }
 
     /// The schedule beside these neighbours. If another has just stopped replying, many may have, and

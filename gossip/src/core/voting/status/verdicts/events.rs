@@ -65,8 +65,7 @@ impl Verdicts {
 
     /// Keeps the last verdict on a member whose estimate ends.
     fn note_absent(&mut self, key: Key, identity: &Identity) {
-        #[cfg(feature = "mutants")]
-        if crate::core::mutant::Mutant::SkipsAbsentMembers.is_active() {
+        if mutant!(SkipsAbsentMembers) {
             return;
         }
         // Without a view, no estimate has been reported.
@@ -124,8 +123,7 @@ impl Verdicts {
         mut previous: Self,
         members: &mut Membership,
     ) {
-        #[cfg(feature = "mutants")]
-        if crate::core::mutant::Mutant::ForgetsReportedVerdicts.is_active() {
+        if mutant!(ForgetsReportedVerdicts) {
             return;
         }
         previous.note_changes(cx, &members.members.take_dirty());

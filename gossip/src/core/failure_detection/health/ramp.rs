@@ -4,6 +4,8 @@ use std::time::Duration;
 
 /// The intervals in which a level gains 1: a second by default.
 const INTERVALS_PER_UNIT: u32 = 10;
+/// Keeps every level finite. No real silence gives a detector such a φ.
+const PHI_MAX: f64 = 1000.0;
 
 /// No method lowers the level. Times leave out local pauses.
 #[derive(Debug, Clone, Copy)]
@@ -26,8 +28,9 @@ impl Ramp {
         self.level + now.saturating_sub(self.since).div_duration_f64(INTERVALS_PER_UNIT * interval)
     }
 
-    /// Continues from `level`, if that is higher.
-    pub(super) fn lift(&mut self, level: f64, now: Duration, interval: Duration) {
+    /// Continues from `phi`, if that is higher.
+    pub(super) fn lift(&mut self, phi: f64, now: Duration, interval: Duration) {
+        let level = phi.min(PHI_MAX);
         if level > self.level(now, interval) {
             self.level = level;
             self.since = now;

@@ -1,0 +1,84 @@
+//! The suspicion level: the ramp of a member that is missing or dead, and otherwise φ or zero.
+
+use std::cmp::Reverse;
+use std::time::Duration;
+
+use super::record::{Entry, HealthRecord};
+use super::sources::Sources;
+use crate::core::types::identity::{Key, NodeId};
+use crate::core::types::suspicion_level::{LevelSource, SuspicionLevel};
+
+/// By how much a level stays below the threshold until the member is missing. φ alone may pass it
+/// while probes are under way, which another observer's mistake can cause.
+const BELOW_THRESHOLD: f64 = 0.1;
+/// The most members besides the neighbours that are monitored, so that a mass failure cannot flood
+/// the monitoring.
+const OTHERS_MONITORED_MAX: usize = 32;
+
+impl HealthRecord {
+    /// The level of another member, or of a dead one.
+    pub(crate) fn level(
+        &self,
+        sources: &Sources<'_>,
+        id: &NodeId,
+        now: Duration,
+    ) -> Option<SuspicionLevel> {
+        let (key, config) = (id.key(), &sources.cx.config);
+        // Another name may have the same hash.
+        if let Some(entry) = self.entry(sources, key).filter(|entry| entry.id == *id) {
+            let value = entry.ramp.level(self.clock(now), config.interval);
+            return Some(SuspicionLevel {
+                value,
+                source: entry.source,
+                incarnation: entry.incarnation,
+            });
+        }
+        let slot = sources.known.members().listed(key);
+        let slot = slot.filter(|it| it.record.identity.id == *id && key != sources.cx.key)?;
+        let (value, source) = match self.phi(sources, key, now) {
+            Some(phi) => (phi.min(config.threshold - BELOW_THRESHOLD), LevelSource::Detector),
+            None => (0.0, LevelSource::Reports),
+        };
+        Some(SuspicionLevel { value, source, incarnation: slot.incarnation() })
+    }
+
+    /// The φ of a neighbour's detector, which heeds replies. `None` if the member is no neighbour,
+    /// was never heard, or only its replies arrive.
+    fn phi(&self, sources: &Sources<'_>, key: Key, now: Duration) -> Option<f64> {
+        let peer = sources.known.detection.neighbour(key).filter(|peer| peer.is_heard())?;
+        if peer.silence.paused_until().is_some() {
+            return Some(0.0);
+        }
+        (peer.is_trusted() || !self.has_replied(key)).then(|| peer.silence.detector.phi(now))
+    }
+
+    /// The entry of a member that has left or is forgotten lasts until the next tick, but is void.
+    fn entry(&self, sources: &Sources<'_>, key: Key) -> Option<&Entry> {
+        let is_listed = sources.known.members().listed(key).is_some();
+        let is_joining = self.is_joining(sources.cx.now.boot);
+        let dead = self.dead.get(&key).filter(|entry| entry.since.is_some() || !is_joining);
+        dead.or(self.missing.get(&key).filter(|entry| is_listed || entry.inherited_at.is_some()))
+    }
+
+    /// The members that get a metric: the neighbours, and the others that went missing last. None
+    /// has been missing for more than `forget_after`.
+    pub(crate) fn monitored<'a>(&'a self, sources: &Sources<'a>) -> Vec<&'a NodeId> {
+        let (cx, known) = (sources.cx, sources.known);
+        let mut others = Vec::new();
+        for (&key, entry) in self.missing.iter().chain(&self.dead) {
+            if known.detection.neighbour(key).is_none() && entry.is_recent(cx) {
+                others.push(entry);
+            }
+        }
+        others.sort_by_key(|entry| Reverse(entry.since));
+        let mut names = Vec::from_iter(others.iter().take(OTHERS_MONITORED_MAX).map(|it| &it.id));
+        for peer in known.detection.peers().neighbours() {
+            if self.entry(sources, peer.key).is_none_or(|entry| entry.is_recent(cx)) {
+                names.extend(known.membership.identity(peer.key).map(|identity| &identity.id));
+            }
+        }
+        names.sort_unstable();
+        names.dedup();
+        names
+    }
+}

@@ -1,0 +1,132 @@
+//! The rule that decides a member's health.
+
+use crate::core::failure_detection::reachability::ProbeResults;
+use crate::core::membership::reports::ACCUSERS_MIN;
+use crate::core::types::health::Health;
+use crate::core::types::opinion::Opinion;
+
+/// All that this node has for and against one member.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct MemberEvidence {
+    /// It has completed a round trip lately.
+    pub(super) answers: bool,
+    /// It has done so through other nodes, somewhat longer ago.
+    pub(super) answers_indirectly: bool,
+    /// It has not been healthy for longer than an answer takes.
+    pub(super) is_overdue: bool,
+    /// It was missing until a moment ago, so the voters may be about to evict it.
+    pub(super) has_just_returned: bool,
+    /// It has been missing, and has not answered since.
+    pub(super) was_missing: bool,
+    /// It has also failed the check that followed when nothing else spoke against it any more.
+    pub(super) has_failed_check: bool,
+    pub(super) probes: ProbeResults,
+    pub(super) is_unreachable: bool,
+    pub(super) heartbeats: Heartbeats,
+    /// The credible observers that suspect it, and that it has not answered.
+    pub(super) accusers: usize,
+    /// Its process has ended, by an exit notice or by refusals.
+    pub(super) has_ended: bool,
+    pub(super) is_suspended: bool,
+    pub(super) is_pausing: bool,
+    /// This node may be cut off, and the member has not answered since.
+    pub(super) is_cut_off: bool,
+}
+
+/// What a member's heartbeats show.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Heartbeats {
+    /// It is no neighbour, or a change of the rings has only just made it one.
+    NotExpected,
+    /// The first has not arrived yet.
+    Awaited,
+    /// They have led to this opinion.
+    Judged(Opinion),
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Assessment {
+    pub(crate) health: Health,
+    /// The fields of [`Member`](crate::Member) that express the health.
+    pub(crate) opinion: Option<Opinion>,
+    pub(crate) accusers: usize,
+    /// Whether pools disregard its suspension, which the voters may be unable to lift.
+    pub(crate) outweighs_suspension: bool,
+    /// Whether it seems to have failed. Its level is then at least the threshold.
+    pub(super) is_missing: bool,
+}
+
+impl MemberEvidence {
+    pub(super) fn assess(self) -> Assessment {
+        let (own, mut opinion, accusers) = self.own_finding();
+        let health = match own {
+            Health::Unreachable | Health::Partitioned | Health::PartiallyConnected => own,
+            _ if self.is_suspended => Health::Suspended,
+            Health::Suspected => own,
+            _ if accusers >= ACCUSERS_MIN => Health::Accused,
+            Health::Healthy if self.has_failed_check => {
+                opinion = Some(match self.heartbeats {
+                    Heartbeats::Judged(_) => Opinion::Suspect,
+                    _ => Opinion::Unsure,
+                });
+                Health::Unconfirmed
+            }
+            Health::Healthy if self.is_pausing => Health::Pausing,
+            _ => own,
+        };
+        // Only some nodes get answers from a partially connected member, but all pools must agree.
+        let outweighs_suspension =
+            (self.probes.outweighs_suspension && !self.has_just_returned) || self.probes.is_partial;
+        let is_missing = self.is_missing(health, opinion);
+        Assessment { health, opinion, accusers, outweighs_suspension, is_missing }
+    }
+
+    /// The health by this node's own evidence, its opinion, and the accusers that count beside
+    /// these. What the member says of itself is strongest, then probes, and then heartbeats.
+    fn own_finding(self) -> (Health, Option<Opinion>, usize) {
+        let probes = self.probes;
+        if probes.is_partial && !self.has_ended {
+            // Its observers keep changing their minds. Pools agree if none heeds them.
+            return (Health::PartiallyConnected, None, 0);
+        }
+        if probes.is_excused && !self.has_ended {
+            // This node's own opinions only show its bad links.
+            return (Health::Healthy, None, self.accusers);
+        }
+        let is_reached = probes.link_works == Some(true) && !self.has_ended;
+        let (health, opinion) = match self.heartbeats {
+            _ if self.is_unreachable && !is_reached => {
+                (Health::Unreachable, Some(Opinion::Suspect))
+            }
+            _ if probes.link_works == Some(false) => (Health::Partitioned, Some(Opinion::Suspect)),
+            Heartbeats::Judged(Opinion::Suspect) => (Health::Suspected, Some(Opinion::Suspect)),
+            Heartbeats::Judged(opinion) if self.is_cut_off => (Health::Unknown, Some(opinion)),
+            Heartbeats::Judged(opinion) => (Health::Healthy, Some(opinion)),
+            _ if is_reached => (Health::Healthy, None),
+            _ if probes.needs_reply => (Health::Unconfirmed, Some(Opinion::Unsure)),
+            _ if probes.is_relayed => (Health::Healthy, None),
+            Heartbeats::Awaited => (Health::Unconfirmed, Some(Opinion::Unsure)),
+            Heartbeats::NotExpected if self.is_cut_off => (Health::Unknown, Some(Opinion::Unsure)),
+            Heartbeats::NotExpected => (Health::Healthy, None),
+        };
+        // The accusers of a member that this node reaches only have bad links to it.
+        (health, opinion, if is_reached { 0 } else { self.accusers })
+    }
+
+    fn is_missing(self, health: Health, opinion: Option<Opinion>) -> bool {
+        let is_suspected =
+            opinion.is_some() && self.heartbeats == Heartbeats::Judged(Opinion::Suspect);
+        match health {
+            Health::Healthy | Health::Pausing => mutant!(BelievesOneObserver) && self.accusers > 0,
+            _ if self.was_missing || is_suspected => true,
+            _ if self.answers => false,
+            // These may not have been asked yet, or are asked only once in a while.
+            Health::Unconfirmed => self.is_overdue,
+            Health::Partitioned => self.is_overdue && !self.answers_indirectly,
+            Health::PartiallyConnected => !self.answers_indirectly,
+            Health::Suspended => !self.probes.outweighs_suspension,
+            Health::Unknown => self.heartbeats != Heartbeats::NotExpected,
+            Health::Accused | Health::Suspected | Health::Unreachable => true,
+        }
+    }
+}

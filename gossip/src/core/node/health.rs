@@ -1,0 +1,45 @@
+//! Keeps the health record current.
+
+use super::Node;
+use crate::core::failure_detection::health::{HealthRecord, Sources};
+
+impl Node {
+    pub(super) fn sources(&self) -> Sources<'_> {
+        Sources::new(&self.cx, self.knowledge(), &self.reachability)
+    }
+
+    pub(super) fn with_health<T>(
+        &mut self,
+        input: impl FnOnce(&mut HealthRecord, &Sources<'_>) -> T,
+    ) -> T {
+        let Self { cx, membership, detection, voting, reachability, health, .. } = self;
+        input(health, &Sources::new(cx, voting.knowledge(cx, membership, detection), reachability))
+    }
+
+    /// Gives the record the view that an incarnation starts with.
+    pub(super) fn start_health(&mut self) {
+        if let Some(view) = self.quorum().view().cloned() {
+            self.with_health(|health, sources| health.on_view(sources, &view));
+        }
+    }
+
+    /// Ends each input that may have changed what this node thinks of a member.
+    pub(super) fn update_health(&mut self) {
+        if !self.is_leaving() {
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.probe_accused(&mut env);
+        }
+        let has_changed_work = self.with_health(HealthRecord::update);
+        if has_changed_work {
+            self.cx.note_change();
+        }
+        self.report_withdrawals();
+    }
+
+    pub(super) fn tick_health(&mut self) {
+        for key in self.with_health(HealthRecord::tick) {
+            let (tracker, mut env) = self.reachability_and_surroundings();
+            tracker.check_cleared(&mut env, key);
+        }
+    }
+}
