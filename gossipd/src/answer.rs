@@ -20,7 +20,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use gossip::NodeId;
 use gossip::error::{NodeError, Stopped};
-use gossip::member::DetectorReading;
+use gossip::member::{DetectorReading, Health};
 use gossip::pool::Filter;
 use gossip::report::{self, Line};
 use gossip::state::WriteError;
@@ -186,7 +186,10 @@ pub(crate) struct Member {
     pub(crate) member: report::Member,
     /// Whether it may be sent work: it is heard, ready, not draining and not excluded.
     pub(crate) usable: bool,
-    /// Whether it answers no probe, so that the agent has stopped observing it.
+    /// Null if it has only just stopped being a member.
+    #[serde(default)]
+    pub(crate) health: Option<report::Health>,
+    /// Whether it answers no direct probe.
     #[serde(default)]
     pub(crate) unreachable: bool,
     #[serde(default)]
@@ -206,17 +209,15 @@ impl Member {
         member: &gossip::Member,
         exclusions: &BTreeMap<NodeId, gossip::pool::Exclusion>,
         reading: Option<&DetectorReading>,
-        level: Level,
+        (health, level): (Option<Health>, Level),
     ) -> Self {
-        // A partially connected member is suspected without a link too, although it answers.
-        let unreachable = member.opinion == Some(gossip::Opinion::Suspect)
-            && member.link.is_none()
-            && !member.record.metadata.is_partially_connected();
+        let unreachable = matches!(health, Some(Health::Unreachable | Health::Partitioned));
+        let health = health.map(report::Health::from);
         let exclusion = exclusions.get(&member.record.identity.id).copied().map(Exclusion::from);
         let usable = Filter::default().admits(member) && exclusion.is_none();
         let phi = reading.map(|reading| finite_phi(reading.phi));
         let timeout = reading.map(|reading| reading.timeout.as_secs_f64());
-        Self { member: member.into(), usable, unreachable, exclusion, level, phi, timeout }
+        Self { member: member.into(), usable, health, unreachable, exclusion, level, phi, timeout }
     }
 }
 

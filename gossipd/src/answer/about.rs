@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 use gossip::lease::Epoch;
-use gossip::report::{MemberClock, Opinion, Status, SuspicionReason, Verdict, VoterCondition};
+use gossip::report::{
+    Health, MemberClock, Opinion, Status, SuspicionReason, Verdict, VoterCondition,
+};
 use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +28,9 @@ pub(crate) struct About {
     pub(crate) accusers: usize,
     pub(crate) metadata: BTreeMap<String, String>,
     pub(crate) usable: bool,
+    /// Null for a former member.
+    #[serde(default)]
+    pub(crate) health: Option<Health>,
     #[serde(default)]
     pub(crate) unreachable: bool,
     #[serde(default)]

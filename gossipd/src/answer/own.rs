@@ -18,6 +18,9 @@ pub(crate) struct Own {
     pub(crate) pid: u32,
     pub(crate) incarnation: Incarnation,
     pub(crate) addr: SocketAddr,
+    /// Whether the host no longer has that address.
+    #[serde(default)]
+    pub(crate) addr_lost: bool,
     /// For how many seconds the agent has been running.
     pub(crate) uptime: f64,
     /// Whether the member has caught up with the cluster.

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use gossip::Metadata;
-use gossip::report::{LevelSource, Opinion, Status, Verdict};
+use gossip::report::{Health, LevelSource, Opinion, Verdict};
 
 use super::Shell;
 use crate::answer::{About, DescribedEvent, ObserverOpinion};
@@ -95,27 +95,23 @@ fn verdict(about: &About) -> String {
 
 fn why_unusable(about: &About) -> String {
     let says = |key: &str, value: &str| about.metadata.get(key).is_some_and(|is| is == value);
-    match (about.status, about.verdict, about.opinion) {
-        _ if about.unreachable => "it is unreachable".to_owned(),
-        _ if says(Metadata::DRAINING, "true") => "it is draining".to_owned(),
-        _ if says(Metadata::READY, "false") => "it is not ready".to_owned(),
-        _ if let Some(exclusion) = &about.exclusion => exclusion.explanation(),
-        // An agent of 0.4.0 reports no exclusion.
-        (_, _, Some(Opinion::Suspect)) if says(Metadata::CONNECTED, "partially") => {
-            "it reaches most of its neighbours only through others".to_owned()
-        }
-        (Some(Status::Pausing), ..) => "it is pausing".to_owned(),
-        (_, Verdict::Alive | Verdict::Undecided, Some(Opinion::Suspect)) => {
-            "this member suspects it".to_owned()
-        }
-        (_, Verdict::Alive | Verdict::Undecided, _) if about.accusers >= 2 => {
-            format!("{} members suspect it", about.accusers)
-        }
-        (_, Verdict::Alive | Verdict::Undecided, _) => {
-            "this member has not heard it yet".to_owned()
-        }
-        (_, verdict, _) => format!("it is {verdict}"),
-    }
+    let reason = match about.health {
+        Some(Health::Partitioned) => "it is on the other side of a partial partition",
+        _ if about.unreachable => "it is unreachable",
+        _ if says(Metadata::DRAINING, "true") => "it is draining",
+        _ if says(Metadata::READY, "false") => "it is not ready",
+        _ if let Some(exclusion) = &about.exclusion => return exclusion.explanation(),
+        Some(Health::PartiallyConnected) => "it reaches most of its neighbours only through others",
+        Some(Health::Pausing) => "it is pausing",
+        Some(Health::Suspended) => "it is suspended",
+        Some(Health::Suspected) => "this member suspects it",
+        Some(Health::Accused) => return format!("{} members suspect it", about.accusers),
+        Some(Health::Unconfirmed) => "it has not answered this member yet",
+        Some(Health::Unknown) => "this member hears nobody, and may be cut off itself",
+        // The agent runs another release, or the member's health has only just changed.
+        _ => "see its verdict and its observers",
+    };
+    reason.to_owned()
 }
 
 /// Observers that do not trust the node come first.
@@ -159,6 +155,7 @@ mod tests {
             accusers: 0,
             metadata: Default::default(),
             usable: false,
+            health: None,
             unreachable: false,
             exclusion: None,
             level: None.into(),

@@ -27,20 +27,23 @@ pub(super) async fn about(
         (node.member(&id).await?, node.verdict(&id).await?, node.view().await?);
     let mut entries = agent.event_log().entries();
     entries.retain(|entry| entry.subject.as_ref() == Some(&id));
-    if member.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
+    let voters = node.voter_health().await?.map(|health| health.voters).unwrap_or_default();
+    let vote = voters.into_iter().find(|(voter, _)| *voter == id);
+    if member.is_none() && vote.is_none() && entries.is_empty() && verdict == Verdict::Undecided {
         return Err(Problem::not_found(format!(
             "this agent knows no node called \"{}\"",
             crate::print::plain(&name)
         )));
     }
     let suspicions = node.suspicion(&id).await?;
-    let votes = node.voter_health().await?;
     let clock = node.clock().members().await?.into_iter().find(|clock| clock.id == id);
     let exclusions = agent.exclusions().await?;
     let reading = node.detector(&id).await?;
+    let health = node.member_health().await?.remove(&id);
     let level = node.suspicion_level(&id).await?.into();
-    let described_member =
-        member.as_ref().map(|member| Member::new(member, &exclusions, reading.as_ref(), level));
+    let described_member = member
+        .as_ref()
+        .map(|member| Member::new(member, &exclusions, reading.as_ref(), (health, level)));
     let (usable, unreachable, phi, timeout) = described_member
         .as_ref()
         .map(|member| (member.usable, member.unreachable, member.phi, member.timeout))
@@ -73,6 +76,7 @@ pub(super) async fn about(
         opinion: listed.as_ref().and_then(|member| member.opinion),
         accusers: listed.as_ref().map_or(0, |member| member.accusers),
         usable,
+        health: health.map(Into::into),
         unreachable,
         exclusion: exclusions.get(&id).copied().map(Into::into),
         level,
@@ -84,10 +88,7 @@ pub(super) async fn about(
         }),
         rtt: member.as_ref().and_then(|member| Some(member.link?.rtt?.as_secs_f64())),
         clock: clock.as_ref().map(report::MemberClock::from),
-        vote: votes.and_then(|votes| {
-            let (_, condition) = votes.voters.into_iter().find(|(voter, _)| *voter == id)?;
-            Some(condition.into())
-        }),
+        vote: vote.map(|(_, condition)| condition.into()),
         suspicions: suspicions.into_iter().map(held).collect(),
         events: latest_events(&entries),
         metadata: listed.map_or_else(BTreeMap::new, |member| member.metadata),

@@ -21,6 +21,7 @@ pub(super) async fn members(
 ) -> Result<Json<Members>, Problem> {
     let (listed, exclusions) = (agent.node().members().await?, agent.exclusions().await?);
     let readings = agent.node().detectors().await?;
+    let health = agent.node().member_health().await?;
     let mut levels = agent.node().suspicion_levels().await?;
     let mut members = Vec::new();
     for member in &listed {
@@ -30,7 +31,12 @@ pub(super) async fn members(
             None => agent.node().suspicion_level(id).await?,
             level => level,
         };
-        members.push(Member::new(member, &exclusions, readings.get(id), level.into()));
+        members.push(Member::new(
+            member,
+            &exclusions,
+            readings.get(id),
+            (health.get(id).copied(), level.into()),
+        ));
     }
     for (name, value) in &params {
         match (metadata_filter(name, value)?, &**name, &**value) {

@@ -25,6 +25,7 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         pid: std::process::id(),
         incarnation: identity.incarnation,
         addr: node.addr(),
+        addr_lost: is_lost(node.addr()),
         uptime: agent.started().elapsed().as_secs_f64(),
         ready: is_ready(node).await?,
         not_ready: !metadata.is_ready(),
@@ -39,6 +40,13 @@ pub(super) async fn own(ToRead(agent): ToRead) -> Result<Json<Own>, Problem> {
         clock_ahead: node.clock().ahead().map(|ahead| seconds([ahead.at_least, ahead.at_most])),
         node: identity.id,
     }))
+}
+
+/// Whether the host no longer has the IP address of a bound socket, which itself shows no sign of that.
+fn is_lost(mut bound: std::net::SocketAddr) -> bool {
+    bound.set_port(0);
+    std::net::UdpSocket::bind(bound)
+        .is_err_and(|error| error.kind() == std::io::ErrorKind::AddrNotAvailable)
 }
 
 pub(super) async fn own_metadata(node: &Node) -> Result<Metadata, Stopped> {

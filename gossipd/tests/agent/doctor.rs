@@ -138,3 +138,26 @@ fn voters_without_file_descriptors_are_named_and_recover() {
     let storage = Findings::of(&first).about("storage");
     assert!(storage[0].starts_with("note: it works again"), "{storage:?}");
 }
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_bound_address_that_the_host_has_lost_is_named() {
+    use crate::process::{run, unshare};
+
+    if std::process::Command::new("ip").arg("-V").output().is_err() {
+        return skip::missing("ip", "This test needs iproute2.");
+    }
+    let Some(mut shell) = unshare(&["--net", "--pid", "--fork", "--kill-child"]) else { return };
+    let dir = tempfile::tempdir().expect("a directory");
+    let script = r#"
+        ip link set lo up && ip addr add 10.9.0.1/32 dev lo || exit
+        "$@" run --cluster c --bind 10.9.0.1:7001 --insecure >/dev/null 2>&1 &
+        "$@" wait ready --timeout 60s && "$@" doctor
+        ip addr del 10.9.0.1/32 dev lo && echo deleted && "$@" doctor"#;
+    shell.args(["sh", "-c", script, "-", env!("CARGO_BIN_EXE_gossipd"), "--socket"]);
+    let output = run(shell.arg(dir.path().join("api.sock")));
+    let text = String::from_utf8_lossy(&output.stdout);
+    let (before, after) = text.split_once("deleted\n").expect("the address is deleted");
+    let finding = "no longer has the address 10.9.0.1";
+    assert!(!before.contains(finding) && after.contains(finding), "{text}");
+}

@@ -101,6 +101,18 @@ fn series_have_escaped_names_and_end_when_the_member_leaves_or_is_unreachable() 
     eventually("one has crashed", || has_series_of(&["n2"]));
     let crashed = listed(&n1, "n3");
     assert!(crashed["unreachable"] == true && crashed["phi"].is_null(), "{crashed}");
+    assert_eq!(crashed["health"], "unreachable");
+}
+
+#[test]
+fn a_voter_is_known_although_it_has_not_returned_after_all_have_crashed() {
+    let [mut n1, n2, n3] = Agent::three();
+    n1.kill();
+    drop((n2, n3));
+    n1.restart("n1", &["--voters", "n1,n2,n3", "--lease-length", "3s"]);
+    let about = n1.get("/v1/members/n3");
+    assert!(about["verdict"] != "alive" && about["vote"].is_string(), "{about}");
+    assert_eq!(n1.status("GET", "/v1/members/n4").0, 404);
 }
 
 #[test]

@@ -9,6 +9,14 @@ use super::finding::Finding;
 use super::input::AgentState;
 
 pub(super) fn check(state: &AgentState) -> Option<Finding> {
+    if state.own.addr_lost {
+        let message = format!(
+            "this host no longer has the address {}, to which the agent is bound: restart the \
+             agent with the new one in --bind, or with 0.0.0.0 or [::] to follow such changes",
+            state.own.addr.ip()
+        );
+        return Some(Finding::wrong("addresses", message));
+    }
     let heard: Vec<_> = (state.events.iter())
         .filter_map(|event| match &event.line.report {
             Report::Moved { node, addr, .. } => Some((node, *addr)),
