@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use crate::core::context::Route;
+use crate::core::failure_detection::probing::Reply;
 use crate::wire::Tag;
 
 /// The evidence, in units of φ, that failed relays must give before a suspicion. Without loss, that
@@ -21,6 +23,8 @@ pub(crate) struct ProbeRounds {
     rounds: u32,
     relays: Relays,
     answered: Option<Duration>,
+    /// The relay that forwarded the last reply, if any did.
+    answered_through: Option<Route>,
 }
 
 /// The indirect probes since the last reply.
@@ -96,18 +100,25 @@ impl ProbeRounds {
     }
 
     /// Records a reply. Returns false if it is stale or a duplicate.
-    pub(crate) fn answer(&mut self, now: Duration, nonce: Tag) -> bool {
-        let new = self.nonce == Some(nonce);
+    pub(crate) fn answer(&mut self, now: Duration, reply: Reply) -> bool {
+        let new = self.nonce == Some(reply.nonce);
         if new {
             *self = Self {
                 nonce: None,
                 rounds: 0,
                 relays: Relays::default(),
                 answered: Some(now),
+                answered_through: reply.relay,
                 ..*self
             };
         }
         new
+    }
+
+    /// The relay to ask in the first round after a relayed reply. The link is probably still bad, and
+    /// this saves the further rounds.
+    pub(crate) fn proven_relay(&self) -> Option<Route> {
+        self.answered_through.filter(|_| self.rounds == 1)
     }
 
     pub(crate) fn answered(&self) -> Option<Duration> {

@@ -48,7 +48,14 @@ impl Detection {
         if expects_reply {
             peer.silence.detector.on_probe_sent(now);
         }
-        Prober::probe(cx, permit, route, nonce);
+        if !uses_relays
+            && !cx.budget.is_overloaded()
+            && let Some(relay) = probes.proven_relay()
+        {
+            Prober::probe_through(cx, permit, relay, target, nonce);
+        } else {
+            Prober::probe(cx, permit, route, nonce);
+        }
 
         // New relays are asked only after the previous ones have timed out.
         if uses_relays && relays_due == Duration::MAX {
@@ -108,7 +115,7 @@ impl Detection {
         let peer = &mut self.peers[at];
         let late = peer.late_by(cx.arrived).saturating_sub(peer.silence.skip_cut());
         let Some(probes) = &mut peer.probes else { return };
-        let is_fresh = probes.answer(now, reply.nonce);
+        let is_fresh = probes.answer(now, reply);
         if !is_fresh {
             return;
         }
