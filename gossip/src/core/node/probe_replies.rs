@@ -53,7 +53,7 @@ impl Node {
                 match Notice::of(nonce) {
                     Some(Notice::Outage) => self.flaps.note_failure_of(&self.cx, origin),
                     Some(notice) => {
-                        self.reachability.on_notice(notice, self.detection.slowness(&self.cx))
+                        self.reachability.on_notice(notice, self.detection.slowness(&self.cx));
                     }
                     None => {}
                 }
