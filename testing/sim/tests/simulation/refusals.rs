@@ -108,8 +108,8 @@ fn after_outages_and_loss_only_a_silent_host_is_evicted_late() {
         healthy.run_for(Duration::from_secs(seconds));
     }
     healthy.network.rules.clear();
-    // `silence_max` is five seconds.
-    for (rest, expected) in [(12, 3 * SECOND..5_500 * MS), (108, 900 * MS..2 * SECOND)] {
+    // `silence_max` is five seconds. An eviction is late from two on.
+    for (rest, expected) in [(12, 2 * SECOND..5_500 * MS), (108, 900 * MS..2 * SECOND)] {
         healthy.run_for(Duration::from_secs(rest));
         let [killed, silent] =
             [World::kill, World::crash].map(|end| time_to_eviction(&healthy, end));

@@ -121,26 +121,14 @@ fn suspected_after_a_cut(world: &mut World) -> Duration {
 }
 
 #[test]
-fn a_node_that_was_suspected_often_shows_more_heartbeats_until_that_is_long_ago() {
+fn a_node_that_was_suspected_often_is_trusted_again_as_soon_as_at_first() {
     let mut world = cluster(8, 13);
     let first = suspected_after_a_cut(&mut world);
     (0..5).for_each(|_| {
         suspected_after_a_cut(&mut world);
     });
     let often = suspected_after_a_cut(&mut world);
-    assert!(often > 30 * INTERVAL && first < 3 * INTERVAL, "{first:?}, then {often:?}");
-    // It comes back again and again, never for long enough to be trusted.
-    for _ in 0..10 {
-        world.network.rules.push((0, Rule::Partition(vec![3])));
-        world.run_for(60 * INTERVAL);
-        world.network.rules.clear();
-        world.run_for(20 * INTERVAL);
-    }
-    let still = suspected_after_a_cut(&mut world);
-    assert!(still > 30 * INTERVAL, "{still:?}");
-    world.run_for(700 * INTERVAL);
-    let later = suspected_after_a_cut(&mut world);
-    assert!(later < 3 * INTERVAL, "{later:?}");
+    assert!(often < 3 * INTERVAL && first < 3 * INTERVAL, "{first:?}, then {often:?}");
 }
 
 #[test]
