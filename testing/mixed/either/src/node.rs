@@ -326,7 +326,7 @@ impl Node {
 
     pub fn counters(&self) -> Counters {
         let rejected = split!(self, node => node.counters().rejected_all(), node.rejected_all());
-        Counters { rejected }
+        Counters { rejected, pauses: split!(self, node => node.counters().pauses, 0) }
     }
 
     /// Version 0.1.0 has no cluster time, and that of later releases cannot be converted to today's
@@ -450,6 +450,8 @@ impl Node {
 #[derive(Debug, Clone, Copy)]
 pub struct Counters {
     rejected: u64,
+    /// Zero for a release, whose levels are not checked.
+    pub pauses: u64,
 }
 
 impl Counters {
