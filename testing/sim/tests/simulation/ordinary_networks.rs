@@ -62,6 +62,27 @@ fn two_members_on_wifi_overload_no_wired_one() {
     }
 }
 
+/// Such a member may miss a beacon just after its heartbeat is lost. If the wait for relays ignored
+/// jitter, there would be about six suspicions an hour.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn members_on_wifi_are_hardly_ever_suspected() {
+    let suspicions = |world: &World| -> u64 {
+        world.hosts.iter().flat_map(|host| &host.node).map(|node| node.counters().suspicions).sum()
+    };
+    let mut total = 0;
+    for seed in 0..30 {
+        let mut world = default_cluster(14, 0, seed);
+        let network = OrdinaryNetwork::named("powersave").expect("a network");
+        world.network.rules.push((0, Rule::Ordinary(network)));
+        world.run_for(Duration::from_secs(60));
+        let before = suspicions(&world);
+        world.run_for(Duration::from_secs(240));
+        total += suspicions(&world) - before;
+    }
+    assert!(total <= 2, "{total} in two hours");
+}
+
 #[test]
 fn absent_voters_do_not_turn_mild_loss_into_an_overload() {
     for seed in seed_range(0, 3) {

@@ -23,8 +23,13 @@ impl Jitter {
         }
     }
 
+    /// By how much the jitter alone lengthens a round trip, with few exceptions.
+    pub(crate) fn spread(&self) -> Duration {
+        SPREAD * self.mean
+    }
+
     /// By how much a round trip may exceed the shortest without showing a queue.
     pub(crate) fn allowance(&self, interval: Duration) -> Duration {
-        (SPREAD * self.mean).max(interval / 2)
+        self.spread().max(interval / 2)
     }
 }

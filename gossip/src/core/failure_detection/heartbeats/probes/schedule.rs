@@ -113,11 +113,13 @@ impl<'a> ProbeSchedule<'a> {
     }
 
     /// How long to wait for a relay. Across a broken link, relays are asked again and again, and
-    /// some are slow. So a peer that has replied in this silence gets the longest wait.
+    /// some are slow. So a peer that has replied in this silence gets the longest wait. So does one
+    /// whose round trips vary widely, such as a Wi-Fi host that receives only at beacons.
     pub(crate) fn relay_timeout(self) -> Duration {
         if self.is_urgent() && self.overlaps() && self.peer.replied_at().is_none() {
             let delay = read_delay_max(self.interval);
-            delay + delay.max(2 * self.rtt())
+            let round_trip = self.rtt() + self.peer.jitter.spread();
+            (delay + delay.max(2 * round_trip)).min(self.relay_timeout_max())
         } else {
             self.relay_timeout_max()
         }
