@@ -111,6 +111,16 @@ fn a_brief_suspicion_changes_nothing_and_a_lasting_one_removes_the_member() {
 }
 
 #[test]
+fn the_hold_time_lets_in_no_member_that_was_kept_out() {
+    let mut tracker = pair(Filter::default());
+    let partial = with(member("b"), Metadata::CONNECTED, "partially");
+    for (b, expected) in [(partial, "a"), (suspected(member("b")), "a"), (member("b"), "a b")] {
+        tracker.update(100 * MS, [member("a"), b]);
+        assert_eq!(names(tracker.snapshot()), expected);
+    }
+}
+
+#[test]
 fn a_member_that_is_gone_or_wants_no_work_is_removed_at_once() {
     let epoch = Epoch::GENESIS;
     let status = |status| {

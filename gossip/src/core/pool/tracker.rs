@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::hold::Hold;
 use super::{Filter, Peer, Snapshot};
 use crate::core::node::Node;
+use crate::core::types::exclusion::Exclusion;
 use crate::{Member, NodeId, Status, Verdict};
 
 /// A pool as a state machine without I/O, for programs that drive a
@@ -144,7 +145,11 @@ impl Tracker {
             self.entries.insert(id, Entry { peer, deadline: None, inherited: false, listed: true });
             return true;
         };
-        entry.listed = is_wanted && !is_gone;
+        // Nor does it let in one that was kept out, and stops asking for that while it is suspected.
+        let enters_suspected = !works
+            && self.snapshot.get(peer.id()).is_none()
+            && Exclusion::of(peer.metadata(), self.hold.length(false)).is_none();
+        entry.listed = is_wanted && !is_gone && !enters_suspected;
         entry.inherited = false;
         if works {
             entry.deadline = None;
