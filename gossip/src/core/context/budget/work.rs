@@ -12,7 +12,7 @@ pub(crate) enum Work {
     Sweep,
     /// A voter's polls of a suspect's observers.
     Polls,
-    /// Probes on behalf of other nodes.
+    /// Probes on behalf of other members.
     Relaying,
     /// First suspicions, failure reports and their refutations.
     Suspicions,
@@ -21,7 +21,7 @@ pub(crate) enum Work {
     /// The other records and opinions that are piggybacked on heartbeats.
     Updates,
     AntiEntropy,
-    /// Periodic join requests.
+    /// Periodic join requests, and probes on behalf of nodes that want to rejoin.
     Joins,
 }
 

@@ -138,14 +138,15 @@ impl Prober {
         None
     }
 
-    /// Relays a probe of the link test of a former member, which wants to know whether the voters are running.
+    /// Relays a probe of a former member, which asks whether the voters run before it rejoins. The
+    /// only relay between two zones may have used up its budget for the probes of members.
     pub(crate) fn relay_for_evicted(
         &mut self,
         cx: &mut Context,
         prober: (SocketAddr, InstanceId),
         target: &Record,
     ) {
-        cx.within_budget(Work::Relaying, |cx| {
+        cx.within_budget(Work::Joins, |cx| {
             self.relayed.relay_for_evicted(cx, prober, target, NO_NONCE);
         });
     }
