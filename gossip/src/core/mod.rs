@@ -83,8 +83,6 @@
 #![doc = include_str!("example_driver.rs")]
 //! ```
 
-// `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
-// state, and reads the others through arguments.
 /// Whether the simulator has switched on a deliberate bug of `mutant.rs`. False in any other build.
 macro_rules! mutant {
     ($bug:ident) => {{
@@ -96,6 +94,8 @@ macro_rules! mutant {
     }};
 }
 
+// `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
+// state, and reads the others through arguments.
 pub(crate) mod clocks;
 pub(crate) mod consensus;
 pub(crate) mod context;

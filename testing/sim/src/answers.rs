@@ -22,6 +22,8 @@ pub struct LastAnswers {
     /// A reply to a probe, and one that came through a relay.
     pub reply: Nanos,
     pub relayed: Nanos,
+    /// A heartbeat, which is no answer.
+    pub heartbeat: Nanos,
     /// The newest acknowledged heartbeat, with the incarnation that sent it.
     acknowledged: (Tag, u64),
 }
@@ -51,6 +53,7 @@ impl Answers {
             Head::Heartbeat(beat) => {
                 self.heartbeats.insert(host, now);
                 let last = self.last.entry((host, frame.from)).or_default();
+                last.heartbeat = now;
                 let (tag, newest) = last.acknowledged;
                 if let Some(ack) = beat.ack.filter(|ack| tag != frame.to || ack.seq.get() > newest)
                 {

@@ -80,6 +80,7 @@ struct History {
     /// The last level, if that was at the threshold.
     high: Option<SuspicionLevel>,
     low: Option<Moment>,
+    is_listed: bool,
     is_trusted: bool,
     working_since: Option<Nanos>,
     /// When the level must be at the threshold, while the member takes no work.
@@ -105,7 +106,11 @@ impl Check for Levels {
         }
         let reader = self.0.entry(host).or_default();
         reader.advance(world, host, node);
-        if reader.revision == node.revision() && world.now < reader.read.world + world.interval() {
+        // Any heartbeat may lower the level of a trusted member, without a new revision.
+        if reader.revision == node.revision()
+            && world.now < reader.read.world + world.interval()
+            && !reader.targets.values().any(|it| it.is_trusted && it.high.is_some())
+        {
             return Ok(());
         }
         let members = Vec::from_iter(world.hosts.iter().map(|target| node.member(&target.id)));
@@ -213,6 +218,7 @@ impl Reading<'_> {
         let mut history =
             History { instance, high, low, replied_at, relayed_at, fell_at, ..History::default() };
         let Some(member) = self.member else { return history };
+        history.is_listed = true;
         history.is_trusted = member.opinion == Some(Opinion::Trust);
         // Late timers delay each step of a node.
         let is_starved = self.is_new(self.reader.late_at);
@@ -262,7 +268,9 @@ impl Reading<'_> {
         } else if self.runs() && !self.is_dead() {
             let agrees = |since| now.awake <= since + AGREEMENT_INTERVALS * interval;
             ensure(history.working_since.is_none_or(agrees), "lowered: the member takes work")?;
-            let answers = self.answers.reply == now.world && self.member.is_some();
+            // A node keeps no replies of strangers.
+            let answers =
+                self.answers.reply == now.world && before.is_listed && self.member.is_some();
             ensure(!answers || self.is_suspected(), "lowered: the member answers")?;
             ensure(!self.has_recovered(), "lowered: all faults are long over")?;
         }
@@ -296,8 +304,7 @@ impl Reading<'_> {
     fn is_back(&self, before: History) -> bool {
         let is_cleared =
             self.member.is_none_or(|it| it.takes_work() || it.record.status != Status::Running);
-        let is_heard =
-            self.world.heard(self.host, self.target) > before.low.unwrap_or_default().world;
+        let is_heard = self.answers.heartbeat > before.low.unwrap_or_default().world;
         let lately =
             self.reader.now.awake.saturating_sub(RECOVERY_INTERVALS * self.world.interval());
         // It may have been accused again in the same batch of datagrams.

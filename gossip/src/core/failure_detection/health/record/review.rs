@@ -80,7 +80,8 @@ impl HealthRecord {
             || self.answers.get(&key) >= Some(&since);
         // After a local pause, an old accusation and its withdrawal are read together.
         let is_void = !assessment.is_missing && (is_back || since == cx.now.boot);
-        if is_void || (is_back && entry.has_failed_check()) {
+        let lacks_only_check = entry.has_failed_check() && assessment.health == Health::Unconfirmed;
+        if is_void || (is_back && lacks_only_check) {
             self.end_missing(key);
         }
         Some(assessment)
