@@ -8,6 +8,7 @@
 //! members in the same way, before it takes itself for cut off.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use super::MEMBERS_MAX;
 use super::entry::{FRESH_INTERVALS, ROUND_INTERVALS};
@@ -31,6 +32,9 @@ const BURST: i32 = 16;
 /// half of the members are silent.
 const PROBES_PER_ANSWER: i32 = 3;
 const CREDIT_MAX: i32 = 112;
+/// Many doubts are reviewed once an interval, or this often if the interval is longer. It is a quarter
+/// of the pools' default hold time, within which the answer must arrive.
+const REVIEW_GAP_MAX: Duration = Duration::from_millis(125);
 
 /// A healthy cluster has no entries.
 #[derive(Debug, Clone, Default)]
@@ -41,8 +45,9 @@ pub(crate) struct Accusations {
     /// The probes that count against [`BURST`]. It is negative after many answers.
     debt: i32,
     asks_all_until: u64,
-    /// The node's revision at the last review.
+    /// The node's revision at the last review, and its time.
     reviewed_at: u64,
+    review_time: Duration,
 }
 
 /// What had arrived against a member at some moment.
@@ -78,7 +83,9 @@ impl Arrived {
 impl Accusations {
     /// After each input: probes the members against which something new has arrived.
     pub(super) fn update(&mut self, cx: &mut Context, known: Knowledge<'_>) {
-        if self.reviewed_at != cx.revision() && known.has_few_doubts() {
+        if self.reviewed_at != cx.revision()
+            && (known.has_few_doubts() || cx.now.boot >= self.review_time + REVIEW_GAP_MAX)
+        {
             self.review(cx, known);
         }
     }
@@ -137,6 +144,7 @@ impl Accusations {
             stays
         });
         self.reviewed_at = cx.revision();
+        self.review_time = cx.now.boot;
         // On a saturated machine, the probes of all its nodes would delay the verdicts.
         if self.debt >= BURST || known.detection.local_health.is_starved() {
             return;
