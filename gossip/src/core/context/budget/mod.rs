@@ -74,8 +74,9 @@ const RATE_GROWTH: f64 = 1.05;
 const CALM_INTERVALS: u32 = 30;
 /// The same for one that a single stall of the link explains.
 const CALM_AFTER_STALL_INTERVALS: u32 = 5;
-/// A stall explains no overload that lasts longer.
-const STALL_INTERVALS_MAX: u32 = 30;
+/// A stall explains no overload that lasts longer. With 30, one stall in twelve leaves more work than
+/// that, and its overload then lasts for six seconds.
+const STALL_INTERVALS_MAX: u32 = 40;
 /// The burst of urgent work in an overload, in intervals of idle traffic: enough for one crash.
 const URGENT_BURST_INTERVALS: f64 = 8.0;
 /// What the sweep gets on top of its share. It grows with the cluster, and only voters sweep.
