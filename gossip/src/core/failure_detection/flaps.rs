@@ -218,8 +218,17 @@ impl Flaps {
             self.ignores_before = now;
             return;
         }
-        // Links that were broken before say nothing.
         let neighbours = || known.detection.peers().neighbours();
+        // The usual case, which is cheap to test: no neighbour can be lost yet.
+        let heard_by = now.saturating_sub(LOST_INTERVALS * cx.config.interval);
+        let acknowledged_by = now.saturating_sub(UNACKNOWLEDGED_INTERVALS * cx.config.interval);
+        if neighbours().all(|peer| {
+            peer.silence.last_contact() > heard_by
+                && peer.acks.advanced_at() > Some(acknowledged_by)
+        }) {
+            return;
+        }
+        // Links that were broken before say nothing.
         let newest =
             neighbours().filter_map(|peer| peer.acks.advanced_at()).max().unwrap_or_default();
         let mut oldest = newest.saturating_sub(intervals(cx, NOTICE_INTERVALS));
@@ -316,9 +325,11 @@ impl Lost {
         let unacknowledged = || {
             let acknowledged =
                 peer.acks.advanced_at().filter(|_| !known.detection.is_lossy())?.max(earliest);
-            let is_lost = is_silent || now >= acknowledged + UNACKNOWLEDGED_INTERVALS * interval;
+            if !is_silent && now < acknowledged + UNACKNOWLEDGED_INTERVALS * interval {
+                return None;
+            }
             let sent = known.detection.first_unanswered(peer, cx.config.interval)?;
-            is_lost.then_some((acknowledged, sent + peer.acks.rtt()? + interval))
+            Some((acknowledged, sent + peer.acks.rtt()? + interval))
         };
         let (was_silent, since, missed_at) = match unacknowledged() {
             // A peer that does not hear this node stops sending after a while. It was lost before.

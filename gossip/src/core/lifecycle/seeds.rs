@@ -216,7 +216,7 @@ impl Seeds {
             self.contact_member(cx, membership, member);
         }
         let reachable = membership.members.len();
-        let has_lost_any = membership.members.unreachable().newest().is_some();
+        let has_lost_any = membership.members.unreachable().has_marks();
         if (reachable > 1 && is_alone(detection))
             || (reachable == 1 && membership.has_unreachable())
         {

@@ -111,7 +111,7 @@ impl Members {
     pub(crate) fn is_untouched(&self) -> bool {
         self.len() <= 1
             && self.left_since.is_empty()
-            && self.unreachable.newest().is_none()
+            && !self.unreachable.has_marks()
             && self.iter().all(|(_, slot)| slot.opinions.is_none())
     }
 

@@ -66,6 +66,11 @@ impl Unreachable {
         self.slots.len()
     }
 
+    /// Whether there is an unreachable member or a tombstone.
+    pub(crate) fn has_marks(&self) -> bool {
+        !self.listed.by_key.is_empty() || !self.forgotten.by_key.is_empty()
+    }
+
     pub(crate) fn tombstones(&self) -> usize {
         self.forgotten.by_key.len()
     }

@@ -49,7 +49,7 @@ impl Node {
                 self.detection.note_other_datagram(&mut self.cx, frame.from);
             }
         }
-        if self.membership.members.unreachable().newest().is_some() {
+        if self.membership.members.unreachable().has_marks() {
             let (tracker, mut env) = self.reachability_and_surroundings();
             tracker.check_sender(&mut env, frame.from);
         }

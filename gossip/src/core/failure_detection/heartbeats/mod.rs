@@ -53,6 +53,8 @@ pub(crate) struct Detection {
     loss: LossRate,
     /// For how many intervals in a row half of the links, or all but one, have had a round trip.
     links_work_for: u32,
+    /// How many neighbours had no round trip at the last tick.
+    bad_links: usize,
     suspicions: SuspicionBroadcast,
     /// Whether many neighbours are expected to fail, and to be replaced by new ones. Heartbeats are
     /// then sent sparingly.

@@ -111,21 +111,20 @@ impl Vouched {
 
     /// Until when a majority of these voters vouches.
     fn majority_until(&self, voters: &Voters, since: Epoch) -> Moment {
-        // This runs with every heartbeat, and allocates nothing.
+        // This runs with every heartbeat, and allocates nothing. A voter without a voucher keeps
+        // the earliest moment.
         let mut until = [Moment::default(); VOTERS_MAX];
-        let mut count = 0;
-        for voter in voters.keys() {
-            let Some(last) = self.last_of(voter, since) else { continue };
-            until[count] = last;
-            count += 1;
+        for ((voter, voter_config), voucher) in &self.vouchers {
+            if *voter_config <= since
+                && let Some(at) = voters.keys().position(|it| it == voter)
+            {
+                until[at] = until[at].max(voucher.until);
+            }
         }
         let needed = voters.len() / 2 + 1;
-        if count < needed {
-            return Moment::default();
-        }
         // The same vouchers must be valid on both clocks. Choose those that last longest on one
         // clock, and take their earliest expiry on the other.
-        until.sort_unstable_by(|a, b| b.cmp(a));
+        until[..voters.len()].sort_unstable_by(|a, b| b.cmp(a));
         let chosen = &until[..needed];
         let raw = chosen.iter().map(|until| until.raw).min().unwrap_or_default();
         Moment { boot: chosen[needed - 1].boot, raw }

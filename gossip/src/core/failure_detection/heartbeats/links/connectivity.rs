@@ -20,6 +20,7 @@ impl Detection {
     pub(crate) fn judge_links(&mut self, cx: &Context) {
         let neighbours = self.peers.neighbours().count();
         let bad = self.peers.neighbours().filter(|peer| !has_round_trip(cx, peer)).count();
+        self.bad_links = bad;
         let is_working = neighbours > 0 && (bad < BAD_LINKS_MIN || 2 * bad <= neighbours);
         self.links_work_for = if is_working { self.links_work_for.saturating_add(1) } else { 0 };
     }
@@ -35,9 +36,11 @@ impl Detection {
         self.links_work_for >= SETTLE_INTERVALS
     }
 
-    /// The neighbours without a round trip, each with whether its heartbeats still arrive.
+    /// The neighbours without a round trip, each with whether its heartbeats still arrive. For use
+    /// right after [`Self::judge_links`], whose count ends the search.
     pub(crate) fn broken_links(&self, cx: &Context) -> impl Iterator<Item = (&Peer, bool)> {
-        self.peers.neighbours().filter(|peer| is_broken(cx, peer)).map(|peer| {
+        let broken = self.peers.neighbours().filter(|peer| is_broken(cx, peer));
+        broken.take(self.bad_links).map(|peer| {
             let lately = cx.now.boot.saturating_sub(SETTLE_INTERVALS * link_interval(cx, peer));
             (peer, peer.silence.last_contact() >= breaks_at(cx, peer).max(lately))
         })

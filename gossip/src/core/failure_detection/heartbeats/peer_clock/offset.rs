@@ -99,7 +99,11 @@ pub(crate) fn micros(time: Duration) -> i64 {
 /// How far two clocks may drift apart in `elapsed` microseconds, if their rates differ by at most
 /// `drift`.
 pub(crate) fn max_drift(drift: f64, elapsed: i64) -> i64 {
-    let exact = elapsed.unsigned_abs() as f64 * drift;
+    // Most wall clocks do not drift.
+    if drift == 0.0 {
+        return 0;
+    }
+    let exact = (elapsed as f64).abs() * drift;
     let truncated = exact as i64;
     // Round up by hand: `ceil` is a function call on common CPUs, and this runs several times per
     // heartbeat.
