@@ -73,9 +73,7 @@ impl ProbeRounds {
     pub(crate) fn on_indirect_probes(&mut self, now: Duration, relays: u32, of: usize) {
         self.relays.asked = now;
         self.relays.pending = relays;
-        // After a reply, the link is the likelier cause, and each further round can fail by chance.
-        let factor = if self.answered.is_some() { 2.0 } else { 1.0 };
-        self.relays.required = factor * EVIDENCE_REQUIRED.min(of as f64);
+        self.relays.required = EVIDENCE_REQUIRED.min(of as f64);
     }
 
     /// Adds `weight` to the evidence for each relay that has not replied within `wait`.
