@@ -66,6 +66,9 @@ struct Outage {
     /// How many neighbours stand for a majority of the members.
     majority: usize,
     lost: Vec<Lost>,
+    /// The other members that have told of an outage. They observe this node, which may not observe
+    /// them.
+    notified_by: BTreeSet<Key>,
     /// The other members that have answered meanwhile, and how many make a majority with this node.
     /// On rings, a rack can hold most neighbours of a node outside it.
     reached: BTreeSet<Key>,
@@ -149,6 +152,17 @@ impl Flaps {
         }
     }
 
+    /// Handles a member's notice that it has lost this node in an outage.
+    pub(crate) fn on_notice(&mut self, cx: &Context, key: Key) {
+        self.note_failure_of(cx, key);
+        if let Some(outage) = self.latest.as_mut().filter(|outage| outage.is_recent(cx))
+            && outage.lost.iter().all(|lost| lost.key != key)
+            && outage.notified_by.len() < MEMBERS_MAX
+        {
+            outage.notified_by.insert(key);
+        }
+    }
+
     pub(crate) fn note_eviction(&mut self) {
         if let Some(outage) = self.latest.as_mut().filter(|outage| outage.ended.is_none()) {
             outage.has_evicted = true;
@@ -163,7 +177,8 @@ impl Flaps {
         }
     }
 
-    /// Once an interval: tells the lost neighbours of an outage that has just ended, a few times.
+    /// Once an interval: tells the lost neighbours of an outage that has just ended, a few times, and
+    /// the members that have told of theirs.
     pub(crate) fn send_notices(&self, cx: &mut Context, known: Knowledge<'_>) {
         let repeats = known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into());
         if let Some(outage) = self.latest.as_ref().filter(|outage| outage.is_recent(cx))
@@ -171,7 +186,8 @@ impl Flaps {
             && !outage.is_with_majority
             && !known.detection.local_health.is_starved()
         {
-            for route in outage.lost.iter().filter_map(|lost| known.route_to(lost.key)) {
+            let lost = outage.lost.iter().map(|lost| &lost.key);
+            for route in lost.chain(&outage.notified_by).filter_map(|&key| known.route_to(key)) {
                 Prober::probe(
                     cx,
                     Permit::essential(Purpose::OutageNotice),
@@ -269,6 +285,7 @@ impl Flaps {
             has_evicted: false,
             majority,
             lost,
+            notified_by: BTreeSet::new(),
             reached: BTreeSet::new(),
             reached_needed: (known.members().len().min(MEMBERS_MAX) / 2).max(1),
             is_with_majority: false,

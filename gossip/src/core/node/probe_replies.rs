@@ -51,7 +51,7 @@ impl Node {
                 if self.is_addressee(frame) && members.by_instance(frame.from) == Some(origin) =>
             {
                 match Notice::of(nonce) {
-                    Some(Notice::Outage) => self.flaps.note_failure_of(&self.cx, origin),
+                    Some(Notice::Outage) => self.flaps.on_notice(&self.cx, origin),
                     Some(notice) => {
                         self.reachability.on_notice(notice, self.detection.slowness(&self.cx));
                     }
