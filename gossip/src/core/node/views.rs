@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Node;
-use crate::core::consensus::quorum::{Cause, View};
+use crate::core::consensus::quorum::{Cause, Subject, View};
 use crate::core::context::budget::Work;
 use crate::core::events::event::Event;
 use crate::core::membership::Removal;
@@ -92,6 +92,8 @@ impl Node {
         for (id, suspension) in before.suspended.iter() {
             if view.is_good(id, suspension.incarnation) {
                 self.detection.note_restored(&self.cx, id.key());
+                let subject = Subject { id: id.clone(), incarnation: suspension.incarnation };
+                self.voting.note_restored(&self.cx, subject);
             }
         }
     }

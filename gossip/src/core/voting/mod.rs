@@ -14,6 +14,7 @@ mod incarnation;
 mod messages;
 mod observations;
 mod requests;
+mod restorations;
 pub(crate) mod status;
 mod store;
 mod verdicts;
@@ -25,6 +26,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use self::auto_voters::AutoVoters;
+use self::restorations::Restorations;
 use self::store::StoreState;
 pub(crate) use self::voter_leave::LeaveStep;
 use self::voter_leave::VoterLeave;
@@ -39,7 +41,7 @@ use crate::core::membership::Membership;
 use crate::core::types::exit_notice::ExitNotice;
 use crate::core::types::identity::Incarnation;
 use crate::core::types::time::Now;
-use crate::core::types::view::View;
+use crate::core::types::view::{Subject, View};
 use crate::core::voting::status::cluster_version::VersionUpgrade;
 use crate::core::voting::status::verdicts::Verdicts;
 use crate::core::voting::status::voter_monitor::VoterMonitor;
@@ -52,6 +54,7 @@ const TIMER_GAP_MIN: Duration = Duration::from_millis(1);
 pub(crate) struct Voting {
     quorum: Quorum,
     verdicts: Verdicts,
+    restorations: Restorations,
     health: VoterMonitor,
     auto_voters: AutoVoters,
     voter_leave: VoterLeave,
@@ -96,6 +99,7 @@ impl Voting {
         Self {
             quorum: Quorum::new(cx.now, start),
             verdicts: Verdicts::default(),
+            restorations: Restorations::default(),
             health: VoterMonitor::default(),
             auto_voters: AutoVoters::default(),
             voter_leave: VoterLeave::default(),
@@ -121,6 +125,10 @@ impl Voting {
     /// Takes a reading of the clocks, which ends the leases that have expired.
     pub(crate) fn advance(&mut self, now: Now) {
         self.quorum.advance(now);
+    }
+
+    pub(crate) fn note_restored(&mut self, cx: &Context, subject: Subject) {
+        self.restorations.note(cx, subject);
     }
 
     pub(crate) fn handle_local_pause(&mut self, length: Duration) {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use super::restorations::Restorations;
 use super::{Surroundings, Voting};
 use crate::core::consensus::quorum::{Observation, Observations, Quorum, Subject};
 use crate::core::context::Context;
@@ -20,6 +21,7 @@ pub(super) struct LocalObservations<'a> {
     membership: &'a Membership,
     detection: &'a Detection,
     mass_failure: &'a MassFailure,
+    restorations: &'a Restorations,
     /// Whether unreachable members are suspects. Without a majority, polling about them would only
     /// cause traffic.
     judges_unreachable: bool,
@@ -33,14 +35,20 @@ const UNREACHABLE_SUSPECTS_MAX: usize = 128;
 impl Voting {
     /// The quorum, and the local observations that it needs.
     pub(super) fn quorum_and_observations<'a>(
-        &mut self,
+        &'a mut self,
         env: &'a Surroundings<'_>,
-    ) -> (&mut Quorum, LocalObservations<'a>) {
+    ) -> (&'a mut Quorum, LocalObservations<'a>) {
         let Surroundings { cx, membership, detection, mass_failure, .. } = env;
         let judges_unreachable = membership.has_unreachable()
             && self.knowledge(cx, membership, detection).has_majority();
-        let observations =
-            LocalObservations { cx, membership, detection, mass_failure, judges_unreachable };
+        let observations = LocalObservations {
+            cx,
+            membership,
+            detection,
+            mass_failure,
+            restorations: &self.restorations,
+            judges_unreachable,
+        };
         (&mut self.quorum, observations)
     }
 }
@@ -180,12 +188,16 @@ impl Observations for LocalObservations<'_> {
     }
 
     fn is_restored_unheard(&self, subject: &Subject) -> bool {
-        self.detection.neighbour(subject.id.key()).is_some_and(|peer| {
-            peer.incarnation == subject.incarnation
-                && !peer.is_heard()
-                && !peer.is_suspected()
-                && peer.isolation.is_restored_within(self.cx.now.boot, self.cx.deaf_after / 2)
-        })
+        if !self.restorations.is_recent(self.cx, subject) {
+            return false;
+        }
+        let key = subject.id.key();
+        match self.detection.neighbour(key) {
+            Some(peer) => {
+                peer.incarnation == subject.incarnation && !peer.is_heard() && !peer.is_suspected()
+            }
+            None => self.membership.is_unreachable(key),
+        }
     }
 
     fn probes_before_polls(&self) -> bool {

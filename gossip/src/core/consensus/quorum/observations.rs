@@ -65,8 +65,8 @@ pub trait Observations {
         false
     }
 
-    /// Whether a view has just restored a subject whose first heartbeat this voter still awaits. It
-    /// then opens no round for it (T4). False by default.
+    /// Whether a view has just restored a subject that is unreachable here, or whose first heartbeat
+    /// this voter still awaits. It then opens no round for it (T4). False by default.
     fn is_restored_unheard(&self, _subject: &Subject) -> bool {
         false
     }

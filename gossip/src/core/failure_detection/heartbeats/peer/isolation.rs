@@ -46,10 +46,6 @@ impl Isolation {
         now >= since.max(self.restored_at) + self.allowed(deaf_after)
     }
 
-    pub(crate) fn is_restored_within(&self, now: Duration, length: Duration) -> bool {
-        self.restorations > 0 && now < self.restored_at + length
-    }
-
     fn allowed(&self, deaf_after: Duration) -> Duration {
         deaf_after * (1 << self.restorations.saturating_sub(1))
     }
