@@ -32,6 +32,8 @@ struct Pool {
     out: BTreeSet<NodeId>,
     /// The hosts that must not enter it, each with the start of its node to which that applies.
     forbidden: Vec<(usize, u64)>,
+    /// How many incarnations its own host had started at the last update.
+    starts: u64,
 }
 
 impl Pool {
@@ -40,7 +42,14 @@ impl Pool {
         let mut keeper = PoolKeeper::with(&world.hosts[host], tracker);
         keeper.bug = world.mutants.pools;
         keeper.update(&world.hosts[host], world.now);
-        Self { host, filter, keeper, out: BTreeSet::new(), forbidden: Vec::new() }
+        Self {
+            host,
+            filter,
+            keeper,
+            out: BTreeSet::new(),
+            forbidden: Vec::new(),
+            starts: world.hosts[host].starts,
+        }
     }
 
     /// The pools of an evicted or partially connected node promise nothing.
@@ -106,6 +115,11 @@ impl PoolRules {
         let mut unfounded = None;
         for pool in &mut self.pools {
             pool.keeper.update(&world.hosts[pool.host], world.now);
+            if pool.starts != world.hosts[pool.host].starts {
+                // A new incarnation learns the running members anew, and has yet to test its links.
+                pool.starts = world.hosts[pool.host].starts;
+                pool.forbidden.retain(|&(host, _)| !world.hosts[host].is_up());
+            }
             unfounded = unfounded.or(pool.unfounded_member(world));
             if !pool.is_judged(world) {
                 // What it may take back now stays for the hold time when it is judged again.
