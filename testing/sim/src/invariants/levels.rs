@@ -307,9 +307,11 @@ impl Reading<'_> {
         let is_heard = self.answers.heartbeat > before.low.unwrap_or_default().world;
         let lately =
             self.reader.now.awake.saturating_sub(RECOVERY_INTERVALS * self.world.interval());
-        // It may have been accused again in the same batch of datagrams.
-        let regains_trust =
-            !before.is_trusted && self.member.is_some_and(|it| it.opinion == Some(Opinion::Trust));
+        // It may have been accused again in the same batch of datagrams, which is long after a pause.
+        let is_in_backlog =
+            self.reader.late_at == self.world.now && self.is_new(self.answers.heartbeat);
+        let regains_trust = (!before.is_trusted || is_in_backlog)
+            && self.member.is_some_and(|it| it.opinion == Some(Opinion::Trust));
         let would_answer = self.runs() && self.world.network.connects(self.host, self.target);
         (is_cleared || regains_trust)
             && (is_heard || would_answer || self.reader.busy_at >= Some(lately))
