@@ -44,7 +44,7 @@ impl Setting {
 
     /// A cluster whose nodes have known each other for a hundred intervals, and for twenty seconds
     /// at least.
-    fn cluster(&self, seed: u64) -> World {
+    pub fn cluster(&self, seed: u64) -> World {
         let voters = (0..5).map(|n| format!("n{n}"));
         let config = config(self.interval_ms()).full_mesh_max(16).voters(voters);
         let config = if *self == Self::Economy { config.economy() } else { config };

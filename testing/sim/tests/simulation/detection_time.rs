@@ -8,6 +8,8 @@ use gossip_sim::network::Rule;
 use gossip_sim::scenarios::detection::{Setting, bad_links};
 use gossip_sim::world::{World, config};
 
+use crate::support::run_under;
+
 #[test]
 fn a_crash_is_known_in_time_and_idle_traffic_is_low_in_both_profiles() {
     for setting in [Setting::Interval(100), Setting::Economy] {
@@ -38,6 +40,34 @@ fn neighbours_that_are_late_together_are_seldom_suspected() {
 #[test]
 fn a_jump_of_all_delays_causes_no_suspicion() {
     assert_eq!(Setting::Interval(100).mistakes(&Rule::Late(400 * MS), 2), (0.0, 0));
+}
+
+/// With probes that are a sixteenth of its interval apart, there are over two in a minute.
+#[test]
+fn the_economy_profile_probes_quickly_when_loss_begins() {
+    let (mistakes, _) = Setting::Economy.mistakes(&Rule::Loss(0.3), 10);
+    assert!(mistakes <= 0.5, "{mistakes} false suspicions a minute");
+}
+
+#[test]
+fn a_suspicion_ends_after_a_short_outage_without_waiting_for_a_rare_heartbeat() {
+    const MEMBER: usize = 7;
+    let is_suspected = |world: &World| {
+        let nodes = world.hosts.iter().flat_map(|host| &host.node);
+        let mut opinions = nodes.filter_map(|node| node.member(&world.hosts[MEMBER].id)?.opinion);
+        opinions.any(|opinion| opinion == Opinion::Suspect)
+    };
+    let mut cluster = Setting::Economy.cluster(1);
+    let mut noticed = 0;
+    for phase in 0..16 {
+        cluster.run_for(Duration::from_millis(50));
+        let mut world = cluster.clone();
+        run_under(&mut world, Rule::Partition(vec![MEMBER]), Duration::from_millis(500));
+        noticed += u32::from(is_suspected(&world));
+        world.run_for(Duration::from_millis(300));
+        assert!(!is_suspected(&world), "phase {phase}");
+    }
+    assert!(noticed > 0);
 }
 
 /// n0 never hears n1, and for a while no node does. Afterwards only replies to indirect probes can

@@ -32,15 +32,14 @@ const MIN_HALF_INTERVALS: u32 = 5;
 /// How long a reply counts: a little more than two probe rounds of a doubted neighbour, so that one
 /// lost reply changes no opinion.
 const REPLY_VALID_INTERVALS: u32 = 10;
-/// The time between two examinations of a doubted neighbour. It equals the gap between its probes,
-/// and nothing changes in between.
+/// The time between two examinations of a doubted neighbour that is not probed.
 const REEXAMINE_INTERVALS: u32 = 4;
 /// A silence of this length restarts a recovery even if the detector has learnt to expect it. It is
 /// an outage, and not the stall of a slow machine.
 const RECOVERY_SILENCE_INTERVALS: u32 = 10;
-/// The most examinations of one peer in an interval. Time must advance between two, and each wakes
-/// the process.
-const EXAMINATIONS_PER_INTERVAL: u32 = 16;
+/// The most examinations of one peer in a [`read_delay_max`]: twice as many as probe rounds. Time
+/// must advance between two, and each wakes the process.
+const EXAMINATIONS_PER_DELAY: u32 = 8;
 /// The lateness allowed, in [`read_delay_max`], if two neighbours are late: twice the usual, as a
 /// slow network is the likelier cause.
 const SHARED_LATENESS_DELAYS: u32 = 6;
@@ -99,8 +98,8 @@ impl Detection {
                 self.conclude_refusal_check(cx, at);
                 if self.peers[at].neighbour && self.peers[at].examine_at <= now {
                     let next = self.examine(cx, at);
-                    self.peers[at].examine_at =
-                        next.max(now + cx.config.interval / EXAMINATIONS_PER_INTERVAL);
+                    let gap_min = read_delay_max(cx.config.interval) / EXAMINATIONS_PER_DELAY;
+                    self.peers[at].examine_at = next.max(now + gap_min);
                 }
             }
         }
@@ -156,9 +155,7 @@ impl Detection {
         let next_probe = if !needs_probe {
             // A peer that has just replied is late again an interval later.
             peer.silence.detector.deadline(LATE_PHI)
-        } else if peer.is_reported_twice() && peer.opinion() == Opinion::Suspect {
-            // Hundreds of nodes would probe in vain until the verdict. If the peer is alive, its
-            // heartbeats refute the reports.
+        } else if ProbeSchedule::of(cx, peer).has_ended() {
             now + REEXAMINE_INTERVALS * interval
         } else {
             match self.probe_silent_peer(cx, at, phi) {
@@ -179,7 +176,7 @@ impl Detection {
             return now + read_delay_max(interval) / 2;
         };
         self.form_opinion(cx, at, opinion);
-        now + REEXAMINE_INTERVALS * interval
+        now + ProbeSchedule::of(cx, &self.peers[at]).gap()
     }
 
     /// Reports, once, a neighbour that should have been heard by now and has not.

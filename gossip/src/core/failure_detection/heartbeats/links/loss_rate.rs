@@ -23,7 +23,7 @@ const PROBES_MAX: u32 = 40;
 const GAP_GAIN: f64 = 1.0 / 8.0;
 /// The most by which bursts of loss divide the evidence of a relay. With more, a crash just after a
 /// neighbour's short outage would be noticed much later.
-const BURST_RATIO_MAX: f64 = 2.0;
+const BURST_RATIO_MAX: f64 = 3.0;
 
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct LossRate {
@@ -95,15 +95,15 @@ mod tests {
     }
 
     #[test]
-    fn bursts_halve_the_evidence_and_outages_do_not() {
-        for (lost, expected) in [(1, 1.0), (8, 0.5), (GAP_MAX, 1.0)] {
+    fn bursts_weaken_the_evidence_and_outages_do_not() {
+        for (lost, divisor) in [(1, 1.0), (8, 3.0), (GAP_MAX, 1.0)] {
             let mut loss = LossRate::default();
             for _ in 0..100 {
                 loss.heartbeat(lost);
                 (0..4 * lost).for_each(|_| loss.heartbeat(0));
             }
             let independent = LossRate { further_losses: 0.0, ..loss };
-            assert_eq!(loss.relay_evidence() / independent.relay_evidence(), expected, "{lost}");
+            assert_eq!(loss.relay_evidence(), independent.relay_evidence() / divisor, "{lost}");
         }
     }
 }

@@ -13,6 +13,10 @@ use crate::core::types::opinion::Opinion;
 /// at once if it is back, so the probes only have to tell a bad link from a crash, and can be rare.
 const REPROBE_INTERVALS: u32 = 4;
 
+/// The time between two rounds for a new suspect, if its heartbeats are rarer. After a short outage,
+/// the next one would come too late to keep it in the pools.
+const NEW_SUSPECT_GAP: Duration = Duration::from_millis(200);
+
 /// The probe rounds that must time out before a suspicion, so that the first delay of a punctual
 /// node is not taken for a crash. Each further round would add half a default interval to every
 /// detection.
@@ -75,13 +79,23 @@ impl<'a> ProbeSchedule<'a> {
     /// is a multiple of the first gaps.
     pub(crate) fn gap(self) -> Duration {
         let longest = read_delay_max(self.interval);
-        if !self.is_urgent() {
+        if self.probes_new_suspect() {
+            NEW_SUSPECT_GAP
+        } else if !self.is_urgent() {
             REPROBE_INTERVALS * self.interval
         } else if self.rounds() < self.limits.overlapping_rounds {
             self.peer.acks.rtt().map_or(longest, |rtt| (2 * rtt).clamp(longest / 4, longest))
         } else {
             self.reply_timeout()
         }
+    }
+
+    /// Whether the neighbour is no longer probed. Hundreds of nodes would do so in vain until the
+    /// verdict. If it is alive, its heartbeats refute the reports.
+    pub(crate) fn has_ended(self) -> bool {
+        self.peer.is_reported_twice()
+            && self.peer.opinion() == Opinion::Suspect
+            && !self.probes_new_suspect()
     }
 
     /// How soon a live neighbour normally replies. It may wait for a CPU, and an older release reads
@@ -140,6 +154,13 @@ impl<'a> ProbeSchedule<'a> {
     /// it in vain.
     fn is_urgent(self) -> bool {
         self.peer.is_trusted() && !self.peer.is_reported_twice()
+    }
+
+    fn probes_new_suspect(self) -> bool {
+        self.interval > NEW_SUSPECT_GAP
+            && self.overlaps()
+            && self.peer.opinion() == Opinion::Suspect
+            && !self.peer.judgement.is_dropped(self.now)
     }
 
     fn overlaps(self) -> bool {
