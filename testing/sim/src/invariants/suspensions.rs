@@ -74,7 +74,11 @@ impl SuspectedByMajority {
     }
 
     fn note_deaf(&mut self, world: &World, host: usize) {
-        let Some(view) = world.view(host) else { return };
+        // A node that has never heard a voter may have no view.
+        let views = (0..world.hosts.len()).filter_map(|other| world.view(other));
+        let Some(view) = world.view(host).or_else(|| views.max_by_key(|view| view.epoch)) else {
+            return;
+        };
         let (epoch, disks) = (view.epoch, world.disks.replaced.len());
         // The time of the last heartbeat never decreases, so there is nothing to check before then.
         let known = self.deaf_from.get(&host).filter(|known| (known.1, known.2) == (epoch, disks));

@@ -13,6 +13,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use super::accusations::PROBES_MIN;
 use super::entry::{Entry, ROUND_INTERVALS};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::context::{Context, Route};
@@ -69,6 +70,12 @@ pub(super) struct Check {
 }
 
 impl Check {
+    /// Whether its next round has priority if the budget is short. Most members answer a first probe,
+    /// and an unconfirmed one counts as running unless a few fail in time.
+    fn goes_first(&self) -> bool {
+        self.rounds == 0 || (self.target.cause == Cause::Unconfirmed && self.rounds < PROBES_MIN)
+    }
+
     /// `probes_needed` is the number of rounds that the present loss calls for.
     fn has_sent_all(&self, probes_needed: u32) -> bool {
         // One round is sent in each interval. In five, an observer asks all its other neighbours to
@@ -128,13 +135,12 @@ impl ReachabilityTracker {
                     failed.push(check.target);
                 }
             } else if now >= check.sent + interval / 2 {
-                due.push((check.rounds > 0, check.sent, key));
+                due.push((!check.goes_first(), check.sent, key));
             }
         }
         for target in &failed {
             self.checks.remove(&target.key);
         }
-        // If the budget is short, first probes go first, as most members answer them.
         due.sort_unstable();
         for (_, _, key) in due {
             self.send_round(env, key);

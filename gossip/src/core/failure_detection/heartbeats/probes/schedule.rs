@@ -17,6 +17,9 @@ const REPROBE_INTERVALS: u32 = 4;
 /// the next one would come too late to keep it in the pools.
 const NEW_SUSPECT_GAP: Duration = Duration::from_millis(200);
 
+/// The most rounds in an interval after the first few. A tolerated outage can last for many.
+const LATER_ROUNDS_PER_INTERVAL: u32 = 16;
+
 /// The probe rounds that must time out before a suspicion, so that the first delay of a punctual
 /// node is not taken for a crash. Each further round would add half a default interval to every
 /// detection.
@@ -86,7 +89,7 @@ impl<'a> ProbeSchedule<'a> {
         } else if self.rounds() < self.limits.overlapping_rounds {
             self.peer.acks.rtt().map_or(longest, |rtt| (2 * rtt).clamp(longest / 4, longest))
         } else {
-            self.reply_timeout()
+            self.reply_timeout().max(self.interval / LATER_ROUNDS_PER_INTERVAL)
         }
     }
 
