@@ -165,6 +165,19 @@ fn other_clusters_recover_with_three_times_their_idle_need() {
     assert_recovers(200, false, &[Bottleneck::Cpu], &[Trigger::Start]);
 }
 
+/// Single runs vary widely, so this checks the mean. Its standard error is about 0.6 s.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn a_nearly_full_link_recovers_from_a_partition_within_18_s_on_average() {
+    let mut seconds = 0;
+    for seed in 0..120 {
+        let cluster = IdleCluster::new(Shape { nodes: 20, voters: 0, economy: false, seed });
+        let recovery = cluster.recovery(Bottleneck::Link, 1.5, Trigger::Partition);
+        seconds += recovery.periods.unwrap_or_else(|| panic!("{recovery}"));
+    }
+    assert!(seconds <= 18 * 120, "{seconds} s in 120 runs");
+}
+
 /// Twenty nodes that are old enough to take loss for congestion.
 fn settled() -> World {
     let mut world = Zone::new(20, 0).cluster();

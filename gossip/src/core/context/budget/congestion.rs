@@ -76,6 +76,11 @@ impl Congestion {
         self.usual_loss > USUAL_LOSS_MAX / 8.0
     }
 
+    /// Whether queueing alone is severe congestion.
+    pub(super) fn has_full_queue(&self) -> bool {
+        QUEUE_WEIGHT * self.queued >= self.heartbeats.max(HEARTBEATS_MIN)
+    }
+
     /// Notes that the present loss causes no trouble.
     pub(super) fn learn_usual_loss(&mut self) {
         let loss = (self.losses / self.heartbeats.max(HEARTBEATS_MIN)).min(USUAL_LOSS_MAX);
@@ -83,14 +88,20 @@ impl Congestion {
     }
 
     /// Ends an interval, and returns its level: 0 without congestion, and 1 or more if it is severe.
-    pub(super) fn tick(&mut self, trouble: Trouble, has_high_load: bool) -> f64 {
+    pub(super) fn tick(
+        &mut self,
+        trouble: Trouble,
+        has_high_load: bool,
+        has_bottleneck: bool,
+    ) -> f64 {
         let mut level: f64 = 0.0;
         let signs = self.latest_signs.iter().flatten();
         let links = signs.filter(|(_, tick)| self.tick < tick + SIGN_INTERVALS).count();
         // A node that sends so much cannot blame the other ends.
         let working = if has_high_load { 0 } else { trouble.working };
-        // Two are enough if many other neighbours are in trouble, or no other link works.
-        let needs_three = trouble.neighbours <= FEW_NEIGHBOURS && working > 2;
+        // Two are enough if many other neighbours are in trouble, no other link works, or the
+        // bottleneck is known.
+        let needs_three = trouble.neighbours <= FEW_NEIGHBOURS && working > 2 && !has_bottleneck;
         if links >= if needs_three { 3 } else { 2 } {
             let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
             level = QUEUE_WEIGHT * self.queued / heartbeats;

@@ -42,6 +42,9 @@ impl Limits {
         backlog_transmits: usize::MAX,
     };
 
+    /// Quick retries help against loss. Behind a queue, they would start the next overload.
+    pub(super) const BEHIND_BOTTLENECK: Self = Self { overlapping_rounds: 0, ..Self::NORMAL };
+
     pub(crate) const OVERLOADED: Self = Self {
         heartbeats_before_probes: Some(3),
         overlapping_rounds: 0,

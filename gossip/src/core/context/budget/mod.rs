@@ -89,6 +89,8 @@ const SMALL_MEMBERS_MAX: f64 = 20.0;
 const SLOWDOWN: u32 = 5;
 /// For how long that holds after an overload, since those of other nodes may end later.
 const SLOW_INTERVALS: u32 = 100;
+/// For how long a queue that an overload has filled counts as a bottleneck.
+const BOTTLENECK_INTERVALS: u32 = 600;
 
 /// In an overload, traffic that cannot wait takes at most this part of the rate. It is remembered up
 /// to so many intervals' worth. So no flood of requests stops a node's own work.
@@ -113,6 +115,7 @@ pub(crate) struct Budget {
     /// Counted down in intervals.
     sweeps_for: u32,
     slow_for: u32,
+    bottleneck_for: u32,
     may_be_stall_for: u32,
 }
 
@@ -147,7 +150,13 @@ impl Budget {
     }
 
     pub(crate) fn limits(&self) -> Limits {
-        if self.is_overloaded() { Limits::OVERLOADED } else { Limits::NORMAL }
+        if self.is_overloaded() {
+            Limits::OVERLOADED
+        } else if self.bottleneck_for > 0 {
+            Limits::BEHIND_BOTTLENECK
+        } else {
+            Limits::NORMAL
+        }
     }
 
     /// The factor for timeouts that wait for traffic which a budget may postpone.
@@ -258,7 +267,8 @@ impl Budget {
         if !self.alarm.is_raised() && !self.is_overloaded() {
             self.congestion.learn_usual_loss();
         }
-        let level = self.congestion.tick(trouble, self.alarm.has_high_load());
+        let level =
+            self.congestion.tick(trouble, self.alarm.has_high_load(), self.bottleneck_for > 0);
         self.may_be_stall_for = self.may_be_stall_for.saturating_sub(1);
         match self.overload {
             Some(overload) => self.overload = self.continued(overload, level),
@@ -266,6 +276,12 @@ impl Budget {
         }
         self.slow_for =
             if self.is_overloaded() { SLOW_INTERVALS } else { self.slow_for.saturating_sub(1) };
+        let is_queue_full = self.is_congested() && self.congestion.has_full_queue();
+        self.bottleneck_for = if is_queue_full {
+            BOTTLENECK_INTERVALS
+        } else {
+            self.bottleneck_for.saturating_sub(1)
+        };
         let has_swept = self.debts[Work::Sweep as usize] > self.idle;
         self.sweeps_for =
             if has_swept { SWEEP_GAP_INTERVALS } else { self.sweeps_for.saturating_sub(1) };

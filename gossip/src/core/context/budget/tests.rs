@@ -82,6 +82,16 @@ fn link_tests_stay_limited_for_a_while_after_an_overload() {
     assert_eq!(limited_for, SLOW_INTERVALS - 1);
 }
 
+#[test]
+fn probe_rounds_do_not_overlap_for_a_minute_after_a_full_queue() {
+    let mut budget = overloaded();
+    for overlaps in [false, false, false, true] {
+        run(&mut budget, [], 0, 0);
+        assert!(!budget.is_overloaded());
+        assert_eq!(budget.limits().overlapping_rounds > 0, overlaps);
+    }
+}
+
 /// In how many of 6,000 intervals a node is overloaded that sends four times its idle traffic over
 /// queued links. Its neighbours are in trouble for the first few.
 fn overloaded_intervals(troubled_for: u32) -> u32 {

@@ -40,6 +40,8 @@ impl ReachabilityTracker {
             }
             let Some(key) = self.retry_queue.pop() else { return };
             if let Some(mark) = env.known.members().unreachable().mark(key) {
+                // An open check may wait for the budget behind many others.
+                self.repeat_probe(env.cx, key);
                 self.start_check(env, Target::of(mark, Cause::Retry));
             }
         }

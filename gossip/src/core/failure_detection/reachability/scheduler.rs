@@ -115,6 +115,14 @@ impl ReachabilityTracker {
         }
     }
 
+    /// Sends a further direct probe in a member's check, if it has one. That counts as no round.
+    pub(super) fn repeat_probe(&self, cx: &mut Context, key: Key) {
+        if let Some(&Check { target, nonce, .. }) = self.checks.get(&key) {
+            let route = (target.addr, target.instance.tag());
+            Prober::probe(cx, Permit::essential(Purpose::Check), route, nonce);
+        }
+    }
+
     /// Sends the next round of each check, and returns the targets that have answered none.
     pub(super) fn send_rounds(&mut self, env: &mut Surroundings<'_>) -> Vec<Target> {
         let (now, interval, detection) =

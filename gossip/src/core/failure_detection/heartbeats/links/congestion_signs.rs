@@ -5,10 +5,10 @@
 
 use std::time::Duration;
 
-use super::connectivity::has_round_trip;
 use crate::core::context::Context;
 use crate::core::context::budget::{Signs, Trouble};
 use crate::core::failure_detection::heartbeats::Detection;
+use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::heartbeats::probes::schedule::missed_at;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::Heartbeat;
@@ -110,12 +110,17 @@ impl Detection {
         let Some(at) = self.peers.position(sender) else { return };
         let peer = &mut self.peers[at];
         let is_missed = peer.neighbour && cx.arrived >= missed_at(peer, cx.config.interval);
-        // A peer that has long not heard this node may have given it up.
-        if is_missed && !peer.losses.has_long_run() && has_round_trip(cx, peer) {
+        // A peer that no longer hears this node may have given it up.
+        if is_missed && !peer.losses.has_run() && has_working_link(cx, peer) {
             let is_repeated = peer.losses.repeats(self.schedule.seq());
             if is_repeated {
                 cx.budget.note_heartbeat(peer.key, Signs { losses: 1, was_queued: false });
             }
         }
     }
+}
+
+fn has_working_link(cx: &Context, peer: &Peer) -> bool {
+    let last_round_trip = peer.acks.advanced_at();
+    last_round_trip.is_some_and(|at| cx.now.boot < at + WORKING_INTERVALS * cx.config.interval)
 }

@@ -56,7 +56,7 @@ fn link_interval(cx: &Context, peer: &Peer) -> Duration {
     cx.config.interval.max(peer.silence.detector.interval())
 }
 
-pub(crate) fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
+fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
     peer.acks.advanced_at().is_some() && !is_broken(cx, peer)
 }
 

@@ -33,8 +33,9 @@ impl Losses {
         self.unacknowledged
     }
 
-    pub(crate) fn has_long_run(&self) -> bool {
-        self.unacknowledged == RUN_MAX
+    /// Whether several heartbeats in a row have lacked their acknowledgement.
+    pub(crate) fn has_run(&self) -> bool {
+        self.unacknowledged > 1
     }
 
     /// Ends that run, and returns its length.

@@ -123,8 +123,8 @@ impl<'a> ProbeSchedule<'a> {
         }
         // If relays waited for the level alone, the detector would learn to wait out the bursts of
         // loss that they can get around. If they came sooner, it would not allow for those of relays.
-        let is_overdue =
-            self.now + self.gap() > self.first_round() + read_delay_max(self.interval) * 3 / 2;
+        let is_overdue = self.overlaps()
+            && self.now + self.gap() > self.first_round() + read_delay_max(self.interval) * 3 / 2;
         // A doubted peer may be reachable only through relays.
         (is_level_high || is_overdue || !self.peer.is_trusted()) && !self.peer.is_reported()
     }
