@@ -2,12 +2,7 @@
 
 use std::time::Duration;
 
-/// How long a suspected member stays in a pool by default. With the default detector, a crashed
-/// member is out within 2 s.
-///
-/// With a shorter hold, each brief false suspicion would move keys. With a longer one, requests go
-/// to a crashed member for longer.
-pub const HOLD_DEFAULT: Duration = Duration::from_millis(500);
+pub use crate::core::types::health::HOLD_DEFAULT;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Hold {

@@ -1,5 +1,14 @@
 //! What a node makes of all that it knows about a member.
 
+use std::time::Duration;
+
+/// How long a suspected member stays in a pool by default. With the default detector, a crashed
+/// member is out within 2 s.
+///
+/// With a shorter hold, each brief false suspicion would move keys. With a longer one, requests go
+/// to a crashed member for longer.
+pub const HOLD_DEFAULT: Duration = Duration::from_millis(500);
+
 /// Whether a member can work, as far as this node knows, or else the strongest reason why not.
 ///
 /// [`Member::takes_work`](crate::Member::takes_work), the pools and the [suspicion

@@ -80,6 +80,8 @@ fn a_member_that_is_back_at_work_is_low_on_all_nodes() -> Result<(), Failure> {
     catches(&cluster(24, 3), mutant, |run| {
         play(run, Fault::Pause(21), 500 * MS)?;
         play(run, Fault::Net(Rule::Partition(vec![22])), 600 * MS)?;
+        // This outage ends after the last probe within the pools' hold time.
+        play(run, Fault::Net(Rule::Partition(vec![20])), 850 * MS)?;
         play(run, Fault::Net(Rule::Partition(vec![23])), 10 * SECOND)
     })
 }

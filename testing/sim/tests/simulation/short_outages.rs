@@ -1,10 +1,11 @@
-//! From which length on outages make a member flapping.
+//! From which length on outages take a member out of the pools, or make it flapping.
 
 use std::time::Duration;
 
 use gossip::Metadata;
 use gossip_sim::invariants::pools::pools_are_exact;
 use gossip_sim::network::Rule;
+use gossip_sim::pool_keeper::PoolKeeper;
 use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
 
@@ -89,5 +90,37 @@ fn a_slow_machine_that_was_suspected_twice_regains_trust() {
             world.run_for(Duration::from_millis(30));
         }
         assert_eq!(pools_are_exact(&world), Ok(()), "seed {seed}");
+    }
+}
+
+/// Whether another node's default pool changes if the member is cut off for so long.
+fn leaves_a_pool(mut world: World, length_ms: u64) -> bool {
+    const STEP_MS: u64 = 10;
+    let mut pools = Vec::from_iter(world.hosts.iter().map(PoolKeeper::of));
+    world.network.rules.push((0, Rule::Partition(vec![MEMBER])));
+    for step in 0..2 * length_ms / STEP_MS {
+        if step == length_ms / STEP_MS {
+            world.network.rules.pop();
+        }
+        world.run_for(Duration::from_millis(STEP_MS));
+        for (pool, host) in pools.iter_mut().zip(&world.hosts) {
+            pool.update(host, world.now);
+        }
+    }
+    pools.remove(MEMBER);
+    pools.iter().any(|pool| pool.changes() > 0)
+}
+
+/// No suspicion comes within 150 ms, and each node probes the member within 100 ms of its return.
+/// Withdrawn suspicions and the end of a suspension arrive later.
+#[test]
+fn an_outage_a_little_longer_than_the_hold_time_changes_no_pool() {
+    for voters in [0, 3] {
+        let mut cluster = default_cluster(20, voters, 1);
+        for phase in 0..20 {
+            cluster.run_for(Duration::from_millis(53));
+            assert!(!leaves_a_pool(cluster.clone(), 550), "{voters} voters, phase {phase}");
+        }
+        assert!(leaves_a_pool(cluster, 1_000));
     }
 }

@@ -18,6 +18,7 @@ use crate::core::failure_detection::knowledge::Knowledge;
 use crate::core::failure_detection::probing::{Permit, Prober, Purpose, Reply};
 use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::membership::slot::Slot;
+use crate::core::types::health::HOLD_DEFAULT;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::view::Epoch;
 use crate::wire::Tag;
@@ -64,7 +65,8 @@ struct Accused {
     /// The nonce of the unanswered probes, and what had arrived before the first of them.
     asked: Option<(Tag, Arrived)>,
     unanswered: u32,
-    /// The tick of the next probe.
+    /// The ticks of the last probe and of the next.
+    probed_at: u64,
     due: u64,
     /// What the last answer outweighs, and its tick.
     outweighed: Option<Arrived>,
@@ -136,8 +138,11 @@ impl Accusations {
         let asks_all = !known.membership.is_full_mesh()
             && (self.tick < self.asks_all_until || known.detection.is_cut_off());
         self.accused.retain(|&key, accused| {
+            // A member whose suspicions are withdrawn may still need an answer to take work.
+            let is_awaited =
+                accused.expects_answer(self.tick) && !known.members().may_be_accused(key);
             let stays = known.members().by_instance(accused.instance) == Some(key)
-                && needs_answer(known, key, asks_all);
+                && (needs_answer(known, key, asks_all) || is_awaited);
             if !stays && accused.outweighed.is_some() {
                 cx.note_change();
             }
@@ -199,7 +204,11 @@ impl Accusations {
             .asked
             .get_or_insert_with(|| (Prober::random_nonce(cx), Arrived::against(slot, known)));
         accused.unanswered = accused.unanswered.saturating_add(1);
-        accused.due = self.tick + if accused.has_failed(known) { ROUND_INTERVALS } else { 1 };
+        accused.probed_at = self.tick;
+        // Until pools drop the member, an answer keeps it in them. Withdrawn suspicions arrive later.
+        let is_held = cx.config.interval.saturating_mul(accused.unanswered) <= HOLD_DEFAULT;
+        let is_urgent = is_held || !accused.has_failed(known);
+        accused.due = self.tick + if is_urgent { 1 } else { ROUND_INTERVALS };
         self.debt += 1;
         if let Some(route) = known.route_to(key) {
             Prober::probe(cx, permit, route, nonce);
@@ -276,7 +285,20 @@ impl Accusations {
 
 impl Accused {
     fn new(instance: InstanceId) -> Self {
-        Self { instance, asked: None, unanswered: 0, due: 0, outweighed: None, answered_at: 0 }
+        Self {
+            instance,
+            asked: None,
+            unanswered: 0,
+            probed_at: 0,
+            due: 0,
+            outweighed: None,
+            answered_at: 0,
+        }
+    }
+
+    /// Whether a first answer may be on its way.
+    fn expects_answer(&self, tick: u64) -> bool {
+        self.outweighed.is_none() && tick <= self.probed_at + 1
     }
 
     fn has_failed(&self, known: Knowledge<'_>) -> bool {

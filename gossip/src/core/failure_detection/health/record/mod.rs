@@ -26,6 +26,10 @@ use crate::core::types::identity::{Incarnation, Key, NodeId};
 use crate::core::types::suspicion_level::LevelSource;
 use crate::core::types::view::{Cause, View};
 
+/// The voters may be about to evict a member that returns after so many intervals. With fewer, that
+/// would also apply to members that the default pools still hold.
+const LONG_ABSENCE_INTERVALS: u32 = 6;
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct HealthRecord {
     /// When each member last replied, while that counts. Acknowledgements are read from the peers.
@@ -164,7 +168,7 @@ impl HealthRecord {
     fn end_missing(&mut self, key: Key) {
         if let Some(entry) = self.missing.remove(&key) {
             self.has_changed_work |= entry.has_failed_check();
-            if self.awaited.get(&key) >= Some(&(ANSWER_INTERVALS / 2)) {
+            if self.awaited.get(&key) >= Some(&LONG_ABSENCE_INTERVALS) {
                 self.returned.insert(key, ANSWER_INTERVALS);
             }
             self.note_change();

@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
+use crate::core::types::health::HOLD_DEFAULT;
 use crate::core::types::opinion::{Level, Opinion, SuspicionReason};
 
 /// After this many heartbeats, voters hear that a suspect is trusted, since its leases might expire
 /// before it fully regains trust. A single one could be a delayed datagram of a crashed process.
 const HEARD_AGAIN_BEATS: u32 = 2;
-/// The default hold time of a pool.
-const DROPPED_AFTER: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Clone)]
 pub(crate) struct Judgement {
@@ -94,7 +93,7 @@ impl Judgement {
 
     /// Whether the peer has been suspected for so long that pools have dropped it.
     pub(crate) fn is_dropped(&self, now: Duration) -> bool {
-        self.opinion == Opinion::Suspect && now >= self.changed_at + DROPPED_AFTER
+        self.opinion == Opinion::Suspect && now >= self.changed_at + HOLD_DEFAULT
     }
 
     pub(crate) fn is_published(&self) -> bool {
