@@ -154,6 +154,15 @@ fn fifty_nodes_with_a_limited_packet_rate_do_not_relapse() {
     }
 }
 
+/// With these seeds, the lease is lost if the voters' neighbours keep probing at their usual pace.
+#[test]
+fn the_replies_of_voters_behind_rate_limiters_do_not_crowd_out_their_vouchers() {
+    for seed in [4, 11, 27] {
+        let cluster = IdleCluster::new(Shape { nodes: 50, voters: 3, economy: false, seed });
+        assert_eq!(cluster.recovery(Bottleneck::Packets, 3.0, Trigger::Pause).check(), Ok(()));
+    }
+}
+
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn other_clusters_recover_with_three_times_their_idle_need() {

@@ -123,6 +123,11 @@ impl ProbeRounds {
         self.answered
     }
 
+    /// The time of the last reply, unless a relay has forwarded it.
+    pub(crate) fn answered_directly(&self) -> Option<Duration> {
+        self.answered.filter(|_| self.answered_through.is_none())
+    }
+
     /// Whether the neighbour has replied within `valid_for`, and too few relays have failed since
     /// to outweigh that.
     pub(crate) fn show_alive(&self, now: Duration, valid_for: Duration) -> bool {

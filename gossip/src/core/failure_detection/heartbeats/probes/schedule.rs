@@ -28,6 +28,10 @@ const ROUNDS_MIN: u32 = 2;
 /// Neighbours that fail together are found silent within this time, also at the reduced rate.
 const TOGETHER_INTERVALS: u32 = 10;
 
+/// Random loss seldom explains a link that carries replies, but no heartbeat for so long. With 8,
+/// probes may slow down too late to save a lease.
+const ONLY_REPLIES_INTERVALS: u32 = 6;
+
 /// The schedule for one neighbour, as of now.
 #[derive(Clone, Copy)]
 pub(crate) struct ProbeSchedule<'a> {
@@ -39,10 +43,8 @@ pub(crate) struct ProbeSchedule<'a> {
 
 impl<'a> ProbeSchedule<'a> {
     pub(crate) fn of(cx: &Context, peer: &'a Peer) -> Self {
-        // A peer's overload may outlast this node's. More replies would then crowd out its heartbeats.
-        let may_be_overloaded =
-            cx.budget.slowdown() > 1 && peer.replied_at().is_some() && !peer.is_suspected();
-        let limits = if may_be_overloaded { Limits::OVERLOADED } else { cx.budget.limits() };
+        let limits =
+            if may_be_overloaded(cx, peer) { Limits::OVERLOADED } else { cx.budget.limits() };
         Self { peer, now: cx.now.boot, interval: cx.config.interval, limits }
     }
 
@@ -181,6 +183,15 @@ impl<'a> ProbeSchedule<'a> {
     fn rtt(self) -> Duration {
         self.peer.acks.rtt().unwrap_or_default()
     }
+}
+
+/// Whether a peer's replies may be crowding out its heartbeats, as behind a rate limiter. Any reply
+/// suggests that just after this node's own overload, which the peer's may outlast.
+fn may_be_overloaded(cx: &Context, peer: &Peer) -> bool {
+    let Some(probes) = peer.probes.as_ref().filter(|_| !peer.is_suspected()) else { return false };
+    let long_silence = peer.silence.reaches(ONLY_REPLIES_INTERVALS * cx.config.interval);
+    probes.answered_directly() >= Some(long_silence)
+        || (cx.budget.slowdown() > 1 && probes.answered().is_some())
 }
 
 /// The earliest time at which to probe a peer.
