@@ -187,6 +187,18 @@ fn a_nearly_full_link_recovers_from_a_partition_within_18_s_on_average() {
     assert!(seconds <= 18 * 120, "{seconds} s in 120 runs");
 }
 
+/// If the nodes notice the overload two intervals later, over a third of the runs lose the lease.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn a_partition_behind_tight_rate_limiters_seldom_costs_the_lease() {
+    let loses_lease = |&seed: &u64| {
+        let cluster = IdleCluster::new(Shape { nodes: 50, voters: 3, economy: false, seed });
+        cluster.recovery(Bottleneck::Packets, 2.0, Trigger::Partition).has_lost_lease
+    };
+    let lost = Vec::from_iter((0..40).filter(loses_lease));
+    assert!(lost.len() <= 8, "seeds {lost:?}");
+}
+
 /// Twenty nodes that are old enough to take loss for congestion.
 fn settled() -> World {
     let mut world = Zone::new(20, 0).cluster();

@@ -144,6 +144,11 @@ impl Budget {
         self.sweeps_for > 0
     }
 
+    /// Whether the node sends so much that this alone raises the alarm.
+    pub(crate) fn has_high_load(&self) -> bool {
+        self.alarm.has_high_load()
+    }
+
     /// Whether the network loses many datagrams even while all is well.
     pub(crate) fn is_used_to_loss(&self) -> bool {
         self.congestion.is_used_to_loss()

@@ -112,7 +112,11 @@ impl Detection {
         let is_missed = peer.neighbour && cx.arrived >= missed_at(peer, cx.config.interval);
         // A peer that no longer hears this node may have given it up.
         if is_missed && !peer.losses.has_run() && has_working_link(cx, peer) {
-            let is_repeated = peer.losses.repeats(self.schedule.seq());
+            // A node that sends so much may be losing its vouchers, and cannot rule out an outage first.
+            let is_repeated = match cx.budget.has_high_load() {
+                true => peer.losses.repeats_after(self.schedule.seq(), 1),
+                false => peer.losses.repeats(self.schedule.seq()),
+            };
             if is_repeated {
                 cx.budget.note_heartbeat(peer.key, Signs { losses: 1, was_queued: false });
             }

@@ -20,11 +20,16 @@ pub(crate) struct Losses {
 impl Losses {
     /// Notes a loss. Returns whether it repeats an earlier one. Only one counts in an interval.
     pub(crate) fn repeats(&mut self, now: u64) -> bool {
+        self.repeats_after(now, OUTAGE_INTERVALS)
+    }
+
+    /// The same, if the losses need to be only so many intervals apart.
+    pub(crate) fn repeats_after(&mut self, now: u64, intervals: u64) -> bool {
         let previous = std::mem::replace(&mut self.last, now);
         if now > previous + RELATED_INTERVALS {
             self.first = now;
         }
-        now > previous && now >= self.first + OUTAGE_INTERVALS
+        now > previous && now >= self.first + intervals
     }
 
     /// Returns the length of the run so far.
