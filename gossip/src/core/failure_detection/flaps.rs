@@ -334,8 +334,7 @@ impl Lost {
     /// node.
     fn of(cx: &Context, known: Knowledge<'_>, peer: &Peer, earliest: Duration) -> Option<Self> {
         // The peer may have another profile.
-        let (now, interval) =
-            (cx.now.boot, cx.config.interval.max(peer.silence.detector.interval()));
+        let (now, interval) = (cx.now.boot, peer.link_interval(cx.config.interval));
         let earliest = earliest.max(peer.silence.added_at());
         let heard = peer.silence.last_contact().max(earliest);
         let is_silent = now >= heard + LOST_INTERVALS * interval;

@@ -84,7 +84,7 @@ impl<'a> Sources<'a> {
     }
 
     fn acknowledges(&self, peer: &Peer) -> bool {
-        let interval = peer.silence.detector.interval().max(self.cx.config.interval);
+        let interval = peer.link_interval(self.cx.config.interval);
         peer.acks
             .answered_at()
             .is_some_and(|at| self.cx.now.boot < at + ANSWER_INTERVALS * interval)

@@ -27,7 +27,7 @@ impl Detection {
 
     /// How many of this node's intervals the longest one of any peer takes, rounded up.
     pub(crate) fn slowness(&self, cx: &Context) -> u32 {
-        let longest = self.peers.iter().map(|peer| link_interval(cx, peer)).max();
+        let longest = self.peers.iter().map(|peer| peer.link_interval(cx.config.interval)).max();
         longest.map_or(1, |longest| longest.div_duration_f64(cx.config.interval).ceil() as u32)
     }
 
@@ -41,7 +41,10 @@ impl Detection {
     pub(crate) fn broken_links(&self, cx: &Context) -> impl Iterator<Item = (&Peer, bool)> {
         let broken = self.peers.neighbours().filter(|peer| is_broken(cx, peer));
         broken.take(self.bad_links).map(|peer| {
-            let lately = cx.now.boot.saturating_sub(SETTLE_INTERVALS * link_interval(cx, peer));
+            let lately = cx
+                .now
+                .boot
+                .saturating_sub(SETTLE_INTERVALS * peer.link_interval(cx.config.interval));
             (peer, peer.silence.last_contact() >= breaks_at(cx, peer).max(lately))
         })
     }
@@ -49,11 +52,6 @@ impl Detection {
     pub(crate) fn working_links(&self, cx: &Context) -> impl Iterator<Item = &Peer> {
         self.peers.iter().filter(|peer| has_round_trip(cx, peer))
     }
-}
-
-/// The interval of the slower end of a link.
-fn link_interval(cx: &Context, peer: &Peer) -> Duration {
-    cx.config.interval.max(peer.silence.detector.interval())
 }
 
 fn has_round_trip(cx: &Context, peer: &Peer) -> bool {
@@ -67,5 +65,5 @@ fn is_broken(cx: &Context, peer: &Peer) -> bool {
 
 fn breaks_at(cx: &Context, peer: &Peer) -> Duration {
     let since = peer.acks.advanced_at().unwrap_or(peer.silence.added_at());
-    since + UNACKNOWLEDGED_INTERVALS * link_interval(cx, peer)
+    since + UNACKNOWLEDGED_INTERVALS * peer.link_interval(cx.config.interval)
 }

@@ -198,6 +198,11 @@ impl Peer {
             + self.silence.detector.interval()
     }
 
+    /// The interval of the slower end of the link.
+    pub(crate) fn link_interval(&self, own: Duration) -> Duration {
+        own.max(self.silence.detector.interval())
+    }
+
     /// When the peer last replied to a probe in its current silence.
     pub(crate) fn replied_at(&self) -> Option<Duration> {
         self.probes.as_ref().and_then(ProbeRounds::answered)

@@ -189,7 +189,8 @@ impl<'a> ProbeSchedule<'a> {
 /// suggests that just after this node's own overload, which the peer's may outlast.
 fn may_be_overloaded(cx: &Context, peer: &Peer) -> bool {
     let Some(probes) = peer.probes.as_ref().filter(|_| !peer.is_suspected()) else { return false };
-    let long_silence = peer.silence.reaches(ONLY_REPLIES_INTERVALS * cx.config.interval);
+    let interval = peer.link_interval(cx.config.interval);
+    let long_silence = peer.silence.reaches(ONLY_REPLIES_INTERVALS * interval);
     probes.answered_directly() >= Some(long_silence)
         || (cx.budget.slowdown() > 1 && probes.answered().is_some())
 }

@@ -68,7 +68,7 @@ impl Detection {
 
 fn has_round_trips(cx: &Context, peer: &Peer) -> bool {
     let latest = peer.acks.advanced_at().unwrap_or_default().max(peer.candidates.answered_at());
-    let interval = cx.config.interval.max(peer.silence.detector.interval());
+    let interval = peer.link_interval(cx.config.interval);
     // Both ends may skip heartbeats.
     cx.now.boot < latest + (STOPPED_INTERVALS + 2 * peer.rate.skips_max()) * interval
 }
