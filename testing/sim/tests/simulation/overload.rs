@@ -187,16 +187,29 @@ fn a_nearly_full_link_recovers_from_a_partition_within_18_s_on_average() {
     assert!(seconds <= 18 * 120, "{seconds} s in 120 runs");
 }
 
-/// If the nodes notice the overload two intervals later, over a third of the runs lose the lease.
+/// The seeds with which the holder loses its lease, behind a bottleneck of twice the idle need.
+fn lost_leases(nodes: usize, bottleneck: Bottleneck, trigger: Trigger, runs: u64) -> Vec<u64> {
+    let loses_lease = |&seed: &u64| {
+        let cluster = IdleCluster::new(Shape { nodes, voters: 3, economy: false, seed });
+        cluster.recovery(bottleneck, 2.0, trigger).has_lost_lease
+    };
+    (0..runs).filter(loses_lease).collect()
+}
+
+/// If the nodes notice lost heartbeats two intervals later, a sixth of the runs lose the lease.
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn a_partition_behind_tight_rate_limiters_seldom_costs_the_lease() {
-    let loses_lease = |&seed: &u64| {
-        let cluster = IdleCluster::new(Shape { nodes: 50, voters: 3, economy: false, seed });
-        cluster.recovery(Bottleneck::Packets, 2.0, Trigger::Partition).has_lost_lease
-    };
-    let lost = Vec::from_iter((0..40).filter(loses_lease));
-    assert!(lost.len() <= 8, "seeds {lost:?}");
+    let lost = lost_leases(50, Bottleneck::Packets, Trigger::Partition, 40);
+    assert!(lost.len() <= 4, "seeds {lost:?}");
+}
+
+/// If a full queue did not bring the alarm forward, two runs in five would lose the lease.
+#[test]
+#[ignore = "slow: .ci/slow runs it"]
+fn a_pause_in_a_small_cluster_on_a_nearly_full_link_seldom_costs_the_lease() {
+    let lost = lost_leases(10, Bottleneck::Link, Trigger::Pause, 50);
+    assert!(lost.len() <= 5, "seeds {lost:?}");
 }
 
 /// Twenty nodes that are old enough to take loss for congestion.

@@ -1,7 +1,7 @@
 //! Decides when signs of congestion count. Ordinary networks have loss and delay too, so they count
 //! only while there is more trouble than one or two crashes explain, or for a trial.
 
-/// So many neighbours can be silent or doubted without an alarm.
+/// So many neighbours can be silent or doubted without an alarm, unless a queue is full.
 pub(super) const FEW_NEIGHBOURS: usize = 2;
 /// Traffic beyond this multiple of the idle rate raises the alarm. Full-rate heartbeats are four.
 const LOAD_MAX: f64 = 7.0;
@@ -57,10 +57,18 @@ impl Alarm {
     }
 
     /// Ends an interval in which the node has sent `load` times its idle traffic.
-    pub(super) fn tick(&mut self, load: f64, trouble: Trouble, is_overloaded: bool) {
+    pub(super) fn tick(
+        &mut self,
+        load: f64,
+        has_full_queue: bool,
+        trouble: Trouble,
+        is_overloaded: bool,
+    ) {
         self.load += (load - self.load) / LOAD_INTERVALS;
+        // In a small cluster, the traffic after a single fault can fill a queue and cost a lease.
+        let neighbours_max = if has_full_queue { 0 } else { FEW_NEIGHBOURS };
         let has_cause =
-            trouble.neighbours > FEW_NEIGHBOURS || self.has_high_load() || trouble.is_starved;
+            trouble.neighbours > neighbours_max || self.has_high_load() || trouble.is_starved;
         self.cause_for =
             if has_cause && is_overloaded { self.cause_for.saturating_add(1) } else { 0 };
         self.raised_for = self.raised_for.saturating_sub(1);

@@ -15,8 +15,8 @@ const QUEUE_WEIGHT: f64 = 4.0;
 /// loses nothing, so a short burst of work is best finished at once.
 const LATENESS_WEIGHT: f64 = 0.25;
 const LATENESS_LEVEL_MAX: f64 = 0.6;
-/// Signs count only if several links have shown them within this time. So one member behind a bad
-/// link does not slow down its neighbours.
+/// Signs usually count only if several links have shown them within this time. So one member behind
+/// a bad link does not slow down its neighbours.
 const SIGN_INTERVALS: u64 = 10;
 /// For how long a new process ignores loss. At 50 % loss, a hundred nodes need their full traffic
 /// for that long to form a cluster.
@@ -99,10 +99,16 @@ impl Congestion {
         let links = signs.filter(|(_, tick)| self.tick < tick + SIGN_INTERVALS).count();
         // A node that sends so much cannot blame the other ends.
         let working = if has_high_load { 0 } else { trouble.working };
-        // Two are enough if many other neighbours are in trouble, no other link works, or the
-        // bottleneck is known.
-        let needs_three = trouble.neighbours <= FEW_NEIGHBOURS && working > 2 && !has_bottleneck;
-        if links >= if needs_three { 3 } else { 2 } {
+        let are_many_troubled = trouble.neighbours > FEW_NEIGHBOURS;
+        let needed = if are_many_troubled && has_high_load && self.heartbeats <= HEARTBEATS_MIN {
+            // So few heartbeats arrive that a second link's sign may come too late to save a lease.
+            1
+        } else if are_many_troubled || working <= 2 || has_bottleneck {
+            2
+        } else {
+            3
+        };
+        if links >= needed {
             let heartbeats = self.heartbeats.max(HEARTBEATS_MIN);
             level = QUEUE_WEIGHT * self.queued / heartbeats;
             if self.tick >= JOINING_INTERVALS {

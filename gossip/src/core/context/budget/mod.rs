@@ -265,7 +265,8 @@ impl Budget {
         self.idle = idle.min(idle_max).max(IDLE_MIN);
         self.members = members as f64;
         self.excess += self.spent - EXCESS_FROM * self.idle;
-        self.alarm.tick(self.spent / self.idle, trouble, self.is_overloaded());
+        let has_full_queue = self.congestion.has_full_queue();
+        self.alarm.tick(self.spent / self.idle, has_full_queue, trouble, self.is_overloaded());
         self.spent = 0.0;
         self.excess = self.excess.clamp(0.0, EXCESS_INTERVALS_MAX * self.idle);
 

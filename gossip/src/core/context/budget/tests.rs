@@ -47,6 +47,36 @@ fn an_overload_takes_both_an_excess_and_congestion_on_two_links() {
 }
 
 #[test]
+fn one_link_counts_if_it_alone_is_heard_while_much_is_sent_and_many_are_in_trouble() {
+    for (load, neighbours, expected) in [(10, 3, true), (5, 3, false), (10, 2, false)] {
+        let mut budget = Budget::default();
+        for _ in 0..10 {
+            budget.note_heartbeat(Key(0), Signs { losses: 0, was_queued: true });
+            budget.meter((load * IDLE).into());
+            budget.tick(IDLE.into(), 20, Trouble { neighbours, ..Trouble::default() });
+        }
+        assert_eq!(budget.is_overloaded(), expected, "load {load}, {neighbours} in trouble");
+    }
+}
+
+#[test]
+fn behind_a_full_queue_one_neighbour_in_trouble_raises_the_alarm() {
+    for (neighbours, was_queued, expected) in [(1, true, true), (2, false, false), (0, true, false)]
+    {
+        let mut budget = Budget::default();
+        for _ in 0..10 {
+            budget.note_heartbeat(Key(0), Signs { losses: 0, was_queued });
+            budget.tick(IDLE.into(), 20, Trouble { neighbours, ..Trouble::default() });
+        }
+        assert_eq!(
+            budget.alarm.is_raised(),
+            expected,
+            "{neighbours} in trouble, queued: {was_queued}"
+        );
+    }
+}
+
+#[test]
 fn relaying_is_bounded_without_an_overload() {
     let [relayed] = run(&mut Budget::default(), [Work::Relaying], 0, 0);
     assert!((45.0..47.0).contains(&relayed), "{relayed}");
@@ -101,7 +131,7 @@ fn overloaded_intervals(troubled_for: u32) -> u32 {
             budget.note_heartbeat(Key(link), Signs { losses: 0, was_queued: true });
         }
         budget.meter((4 * IDLE).into());
-        let neighbours = if interval < troubled_for { 3 } else { 2 };
+        let neighbours = if interval < troubled_for { 3 } else { 0 };
         budget.tick(IDLE.into(), 20, Trouble { neighbours, ..Trouble::default() });
         overloaded += u32::from(budget.is_overloaded());
     }
