@@ -146,7 +146,10 @@ impl<'a> ProbeSchedule<'a> {
 
     /// Allows for a longer path, and for the relay and the target both reading late.
     pub(crate) fn relay_timeout_max(self) -> Duration {
-        2 * read_delay_max(self.interval) + 2 * self.rtt() + self.rtt().min(self.interval)
+        let detour = self.rtt().min(self.interval);
+        // A Wi-Fi host that misses a beacon replies after up to four of its mean round trips.
+        let jitter = self.peer.jitter.spread().min(detour);
+        2 * read_delay_max(self.interval) + 2 * self.rtt() + detour + jitter
     }
 
     /// Whether a reply can arrive between a round that leaves now and the next. The detector is
