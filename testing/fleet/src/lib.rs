@@ -13,26 +13,12 @@ mod fleet;
 pub mod interrupt;
 pub mod netns;
 mod parent;
+mod ports;
 mod process;
 #[cfg(all(test, unix))]
 mod tests;
 
 pub use fleet::{Fleet, Heard, State};
 pub use parent::die_with_parent;
+pub use ports::free_addrs;
 pub use process::{Printed, Process};
-
-use std::net::{SocketAddr, UdpSocket};
-
-use anyhow::Context as _;
-
-/// Finds `count` free UDP addresses on loopback.
-///
-/// # Errors
-///
-/// This process cannot open enough sockets.
-pub fn free_addrs(count: usize) -> anyhow::Result<Vec<SocketAddr>> {
-    // All sockets are open at the same time, so that the addresses differ.
-    let sockets: Result<Vec<_>, _> = (0..count).map(|_| UdpSocket::bind("127.0.0.1:0")).collect();
-    let addrs = sockets.and_then(|sockets| sockets.iter().map(UdpSocket::local_addr).collect());
-    addrs.context("cannot find free ports on loopback")
-}

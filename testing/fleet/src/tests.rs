@@ -110,3 +110,9 @@ fn free_addresses_differ() {
     let addrs: BTreeSet<_> = free_addrs(50).unwrap().into_iter().collect();
     assert!(addrs.len() == 50 && addrs.iter().all(|addr| addr.ip().is_loopback()));
 }
+
+#[test]
+fn an_unused_address_is_not_given_out_again() {
+    let addrs: BTreeSet<_> = (0..20).flat_map(|_| free_addrs(48).unwrap()).collect();
+    assert_eq!(addrs.len(), 20 * 48);
+}
