@@ -81,8 +81,10 @@ fn the_level_of_a_silent_member_passes_the_threshold() {
         member["phi"] == 0.0 && member["timeout"].as_f64() < Some(2.0)
     });
     kill_process(n2.process.pid(), Signal::STOP).expect("it runs");
-    eventually("the level is high", || listed(&n1, "n2")["phi"].as_f64() >= Some(5.0));
-    assert!(samples(&scrape(&n1), PHI)["n2"] >= 5.0);
+    // φ can fall between two readings, because n1 subtracts its own pauses from the silence.
+    eventually("the level is high in the API and in the metrics", || {
+        listed(&n1, "n2")["phi"].as_f64() >= Some(5.0) && samples(&scrape(&n1), PHI)["n2"] >= 5.0
+    });
 }
 
 #[test]
