@@ -30,6 +30,8 @@ impl Detection {
         let expects_reply = schedule.expects_reply();
         let peer = &mut self.peers[at];
         let (route, instance, target) = (peer.route(), peer.instance, peer.key);
+        let may_use_proven_relay =
+            !uses_relays && !peer.is_reported() && !cx.budget.is_overloaded();
 
         let probes = peer.probes.get_or_insert_default();
         probes.count_failed_relays(now, relay_wait, self.loss.relay_evidence());
@@ -48,10 +50,7 @@ impl Detection {
         if expects_reply {
             peer.silence.detector.on_probe_sent(now);
         }
-        if !uses_relays
-            && !cx.budget.is_overloaded()
-            && let Some(relay) = probes.proven_relay()
-        {
+        if may_use_proven_relay && let Some(relay) = probes.proven_relay() {
             Prober::probe_through(cx, permit, relay, target, nonce);
         } else {
             Prober::probe(cx, permit, route, nonce);
