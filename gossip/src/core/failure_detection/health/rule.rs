@@ -25,7 +25,7 @@ pub(super) struct MemberEvidence {
     pub(super) heartbeats: Heartbeats,
     /// The credible observers that suspect it, and that it has not answered.
     pub(super) accusers: usize,
-    /// Its process has ended, by an exit notice or by refusals.
+    /// Probes have shown it alive, but its process has ended, by an exit notice or by refusals.
     pub(super) has_ended: bool,
     pub(super) is_suspended: bool,
     pub(super) is_pausing: bool,

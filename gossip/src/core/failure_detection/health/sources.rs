@@ -23,7 +23,7 @@ pub(crate) struct Sources<'a> {
     pub(super) known: Knowledge<'a>,
     pub(super) reachability: &'a ReachabilityTracker,
     /// These take a scan of all doubts, and are seldom needed.
-    accusers: OnceCell<BTreeMap<Key, usize>>,
+    published: OnceCell<BTreeMap<Key, usize>>,
     ended: OnceCell<BTreeSet<Key>>,
 }
 
@@ -33,19 +33,15 @@ impl<'a> Sources<'a> {
         known: Knowledge<'a>,
         reachability: &'a ReachabilityTracker,
     ) -> Self {
-        Self { cx, known, reachability, accusers: OnceCell::new(), ended: OnceCell::new() }
+        Self { cx, known, reachability, published: OnceCell::new(), ended: OnceCell::new() }
     }
 
     /// The evidence about a member, apart from what the health record has.
     pub(super) fn evidence(&self, key: Key, slot: &Slot) -> MemberEvidence {
         let (known, peer) = (self.known, self.known.detection.peers().get(key));
         let is_unreachable = known.membership.is_unreachable(key);
-        let may_have_accusers =
-            slot.suspected_by > 0 || known.members().reports().of(key).is_some() || is_unreachable;
-        let accusers = match may_have_accusers {
-            true => self.accusers().get(&key).copied().unwrap_or_default(),
-            false => 0,
-        };
+        let accusers = self.accusers(key, slot);
+        let probes = self.reachability.results(known, key, &slot.record);
         MemberEvidence {
             answers: peer.is_some_and(|peer| self.acknowledges(peer)) || self.tolerates_pause(key),
             answers_indirectly: false,
@@ -53,11 +49,13 @@ impl<'a> Sources<'a> {
             has_just_returned: false,
             was_missing: false,
             has_failed_check: false,
-            probes: self.reachability.results(known, key, &slot.record),
+            probes,
             is_unreachable,
             heartbeats: peer.map_or(Heartbeats::NotExpected, heartbeats),
             accusers,
-            has_ended: accusers > 0 && self.ended.get_or_init(|| known.ended()).contains(&key),
+            has_ended: accusers > 0
+                && probes.show_life()
+                && self.ended.get_or_init(|| known.ended()).contains(&key),
             is_suspended: known.is_suspended(key),
             is_pausing: matches!(slot.record.status, Status::Pausing { .. }),
             is_cut_off: key != known.own
@@ -73,8 +71,27 @@ impl<'a> Sources<'a> {
         untrusted.map(|peer| peer.key).chain(self.known.suspended())
     }
 
-    pub(super) fn accusers(&self) -> &BTreeMap<Key, usize> {
-        self.accusers.get_or_init(|| self.reachability.accusations.counts(self.known))
+    /// The members about which there are reports or published doubts. Some come twice.
+    pub(super) fn doubted_by_others(&self) -> impl Iterator<Item = Key> {
+        let members = self.known.members();
+        members.doubt_targets().chain(members.reports().iter().map(|(key, _)| key))
+    }
+
+    /// How many credible observers suspect a member, and are not outweighed by its answer.
+    fn accusers(&self, key: Key, slot: &Slot) -> usize {
+        let (known, members) = (self.known, self.known.members());
+        let is_credible = |observer| known.is_credible(observer);
+        let mut published = 0;
+        if slot.suspected_by > 0 || known.membership.is_unreachable(key) {
+            let counts = self.published.get_or_init(|| members.published_counts(is_credible));
+            published = counts.get(&key).copied().unwrap_or_default();
+        }
+        let count = members.suspicion_count(key, published, is_credible);
+        count.min(self.reachability.accusations.unanswered(known, key))
+    }
+
+    pub(super) fn has_accusers(&self, key: Key) -> bool {
+        self.known.members().listed(key).is_some_and(|slot| self.accusers(key, slot) > 0)
     }
 
     /// Whether a member is a neighbour whose announced pause is still under way.

@@ -229,20 +229,19 @@ impl Accusations {
 /// Findings.
 impl Accusations {
     /// For each member, how many credible observers suspect it and are not outweighed. Zero counts
-    /// are omitted, and so is this node, which knows that it runs.
+    /// are omitted.
     pub(crate) fn counts(&self, known: Knowledge<'_>) -> BTreeMap<Key, usize> {
         let mut counts = known.members().suspicion_counts(|it| known.is_credible(it));
         counts.retain(|&key, count| {
             *count = self.unanswered(known, key).min(*count);
-            *count > 0 && key != known.own
+            *count > 0
         });
         counts
     }
 
     /// Whether two such observers suspect another member.
     pub(super) fn is_accused(&self, known: Knowledge<'_>, key: Key) -> bool {
-        key != known.own
-            && self.unanswered(known, key) >= ACCUSERS_MIN
+        self.unanswered(known, key) >= ACCUSERS_MIN
             && known.members().is_accused(key, |it| known.is_credible(it))
     }
 
@@ -267,7 +266,11 @@ impl Accusations {
     }
 
     /// At most so many accusations have arrived since the last probe that the member has answered.
-    fn unanswered(&self, known: Knowledge<'_>, key: Key) -> usize {
+    /// None counts against this node, which knows that it runs.
+    pub(crate) fn unanswered(&self, known: Knowledge<'_>, key: Key) -> usize {
+        if key == known.own {
+            return 0;
+        }
         self.outweighed(known, key).map_or(usize::MAX, |(slot, outweighed)| {
             slot.accusations.wrapping_sub(outweighed.accusations).into()
         })

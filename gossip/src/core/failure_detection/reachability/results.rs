@@ -23,6 +23,13 @@ pub(crate) struct ProbeResults {
     pub(crate) outweighs_suspension: bool,
 }
 
+impl ProbeResults {
+    /// Whether they outweigh suspicions, unless the member's process is known to have ended.
+    pub(crate) fn show_life(self) -> bool {
+        self.is_partial || self.is_excused || self.link_works == Some(true)
+    }
+}
+
 impl ReachabilityTracker {
     pub(crate) fn results(&self, known: Knowledge<'_>, key: Key, record: &Record) -> ProbeResults {
         let blank = Entry::default();

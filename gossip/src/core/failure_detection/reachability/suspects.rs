@@ -133,9 +133,11 @@ impl ReachabilityTracker {
                 self.check(env, key, cause);
             }
         }
+        if has_majority {
+            return;
+        }
         for key in members.doubt_targets().chain(members.reported().map(|(key, _)| key)) {
-            if !has_majority && self.is_suspected(known, key) && !members.reports().is_refuted(key)
-            {
+            if self.is_suspected(known, key) && !members.reports().is_refuted(key) {
                 self.set_needs_reply(env.cx, key, true);
             }
         }

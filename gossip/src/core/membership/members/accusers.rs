@@ -57,24 +57,42 @@ impl Members {
     /// For each member, how many `counted` observers suspect its current incarnation. Zero counts
     /// are omitted.
     pub(crate) fn suspicion_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
-        let mut counts = self.tally(&counted, Doubt::is_suspicion);
-        for (key, entry) in self.reports.iter() {
-            for (observer, _) in entry.suspicions() {
-                // A suspicion that is published as well has been counted already.
-                if counted(*observer)
-                    && !self.published(*observer, key).is_some_and(Doubt::is_suspicion)
-                {
-                    *counts.entry(key).or_default() += 1;
-                }
-            }
-            // An entry with two reports rejects further reports, so it stands even if one of its
-            // observers fails too.
-            if entry.is_reported_twice() {
-                let count = counts.entry(key).or_default();
-                *count = entry.suspicions().len().max(*count);
+        let mut counts = self.published_counts(&counted);
+        for (key, _) in self.reports.iter() {
+            let published = counts.get(&key).copied().unwrap_or_default();
+            let count = self.suspicion_count(key, published, &counted);
+            if count > 0 {
+                counts.insert(key, count);
             }
         }
         counts
+    }
+
+    /// The same without reports.
+    pub(crate) fn published_counts(&self, counted: impl Fn(Key) -> bool) -> BTreeMap<Key, usize> {
+        self.tally(counted, Doubt::is_suspicion)
+    }
+
+    /// Adds the reports about one member to its [`published`](Self::published_counts) count.
+    pub(crate) fn suspicion_count(
+        &self,
+        member: Key,
+        published: usize,
+        counted: impl Fn(Key) -> bool,
+    ) -> usize {
+        let Some(entry) = self.reports.of(member) else { return published };
+        let mut count = published;
+        for &(observer, _) in entry.suspicions() {
+            // A suspicion that is published as well has been counted already.
+            if counted(observer)
+                && !self.published(observer, member).is_some_and(Doubt::is_suspicion)
+            {
+                count += 1;
+            }
+        }
+        // An entry with two reports rejects further reports, so it stands even if one of its
+        // observers fails too.
+        if entry.is_reported_twice() { count.max(ACCUSERS_MIN) } else { count }
     }
 
     /// Counts published doubts by target, in one pass over all of them.

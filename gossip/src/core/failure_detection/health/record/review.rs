@@ -23,8 +23,9 @@ impl HealthRecord {
             let has_few_doubts = sources.known.has_few_doubts();
             let mut keys = Vec::new();
             if has_few_doubts {
-                keys.extend(sources.doubted().chain(sources.accusers().keys().copied()));
-                keys.retain(|&key| !self.is_missing(key));
+                keys.extend(sources.doubted().filter(|&key| !self.is_missing(key)));
+                let others = sources.doubted_by_others().filter(|&key| !self.is_missing(key));
+                keys.extend(others.filter(|&key| sources.has_accusers(key)));
             }
             for peer in sources.known.detection.peers().neighbours() {
                 match (peer.is_suspected(), self.is_missing(peer.key)) {
@@ -106,10 +107,13 @@ impl HealthRecord {
         self.ticked_at = keys.is_empty().then_some(cx.revision());
         self.awaited.retain(|key, _| keys.contains(key));
         for key in keys {
+            if self.is_still_reported(sources, key) {
+                self.await_longer(key);
+                continue;
+            }
             let assessment = self.review(sources, key);
             if assessment.is_some_and(|it| it.health != Health::Healthy) {
-                let intervals = self.awaited.entry(key).or_default();
-                *intervals = intervals.saturating_add(1);
+                self.await_longer(key);
             } else {
                 self.awaited.remove(&key);
             }
@@ -144,17 +148,32 @@ impl HealthRecord {
         to_check
     }
 
+    fn await_longer(&mut self, key: Key) {
+        let intervals = self.awaited.entry(key).or_default();
+        *intervals = intervals.saturating_add(1);
+    }
+
+    /// Whether a member is missing by two reports, and stays so until it answers or they end. In a
+    /// mass failure, reviewing all such members would take a quarter of a node's CPU time.
+    fn is_still_reported(&self, sources: &Sources<'_>, key: Key) -> bool {
+        let is_accused = |it: &Entry| it.source == LevelSource::Reports && it.cleared_for == 0;
+        sources.known.members().reports().is_reported_twice(key)
+            && self.missing.get(&key).is_some_and(is_accused)
+            && sources.known.detection.neighbour(key).is_none()
+    }
+
     /// The members whose entry may have to change. There may be thousands of unreachable ones, which
     /// cost no lookup once they are missing.
     fn in_doubt(&self, sources: &Sources<'_>) -> BTreeSet<Key> {
-        let mut keys = BTreeSet::from_iter(sources.doubted());
-        keys.extend(sources.accusers().keys().copied().chain(sources.reachability.probed()));
+        let mut keys = Vec::from_iter(sources.doubted().chain(sources.reachability.probed()));
+        let doubted = sources.doubted_by_others();
+        keys.extend(doubted.filter(|&key| !self.is_missing(key) && sources.has_accusers(key)));
         let unreachable = || sources.known.members().unreachable().keys();
         let missing = || self.missing.keys().copied();
         let mut others = SortedKeys::new(missing());
         keys.extend(unreachable().filter(|&key| !others.advance_to(key)));
         let mut others = SortedKeys::new(unreachable());
         keys.extend(missing().filter(|&key| !others.advance_to(key)));
-        keys
+        BTreeSet::from_iter(keys)
     }
 }
