@@ -100,12 +100,15 @@ impl<R: AsyncFn(Vec<Numbered>) -> Option<Failed>> Shrinker<R> {
 
 /// Variant 0 is the fault itself. The other faults may only have moved a lease to its host, or have
 /// made it begin or end at the right moment, or have prolonged its effect. So odd variants aim it
-/// at the holder, and later ones change its times.
+/// at the holder, and later ones change its times. Loss and delay hold up all hosts, and a pause
+/// does that to the holder alone.
 fn vary(fault: &Fault, variant: u64) -> Fault {
     let mut fault = fault.clone();
     if variant % 2 == 1 {
         fault.effect = match fault.effect {
-            Effect::Pause(_) => Effect::Pause(Target::Holder),
+            Effect::Pause(_) | Effect::Loss { .. } | Effect::Delay { .. } => {
+                Effect::Pause(Target::Holder)
+            }
             Effect::Crash(_) => Effect::Crash(Target::Holder),
             Effect::Isolate(_) | Effect::Partition(_) => Effect::Isolate(Target::Holder),
             Effect::Cut(_, to) => Effect::Cut(Target::Holder, to),
