@@ -145,6 +145,31 @@ fn a_late_peer_is_probed_and_not_suspected_while_it_replies() {
 }
 
 #[test]
+fn a_relay_that_has_reached_a_peer_is_asked_first_unless_the_peer_is_reported() {
+    for (reports, first_asked) in [(0, addr(3)), (1, addr(5))] {
+        let mut observer = Observer::of(2..=5);
+        (1..100).for_each(|seq| observer.pass(seq, 2..=5));
+        let mut intervals = 100..120;
+        let mut next_probe = |observer: &mut Observer| {
+            let probe = intervals.find_map(|seq| {
+                observer.pass(seq, 2..=4);
+                observer.probes().first().copied()
+            });
+            probe.expect("the silent peer is probed")
+        };
+        let (nonce, to) = next_probe(&mut observer);
+        assert_eq!(to, addr(5));
+
+        let Observer { cx, detection } = &mut observer;
+        let relay = detection.neighbour(identity(3).id.key()).map(|peer| peer.route());
+        let from = identity(5).instance_id();
+        detection.on_probe_reply(cx, Reply { from, nonce, relay });
+        detection.set_reports(|key| if key == identity(5).id.key() { reports } else { 0 }, false);
+        assert_eq!(next_probe(&mut observer).1, first_asked, "with {reports} reports");
+    }
+}
+
+#[test]
 fn a_peer_that_another_observer_suspects_is_probed_before_it_is_late() {
     let mut observer = Observer::of(2..=5);
     (1..100).for_each(|seq| observer.pass(seq, 2..=5));
