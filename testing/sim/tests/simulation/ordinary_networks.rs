@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use gossip_sim::MS;
 use gossip_sim::network::Rule;
 use gossip_sim::ordinary::{OrdinaryNetwork, SLEEPING_HOSTS};
 use gossip_sim::scenarios::lossy_pools::{
@@ -12,7 +13,7 @@ use gossip_sim::scenarios::ordinary::Case;
 use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
 
-use crate::support::{default_cluster, run_under};
+use crate::support::{default_cluster, run_under, sends_work};
 
 /// An overloaded node would take about two seconds.
 #[test]
@@ -37,6 +38,25 @@ fn a_silent_host_loses_its_work_within_the_published_medians() {
         let network = OrdinaryNetwork::named(name).expect("a network");
         let figures = Case { network, nodes: 20, voters: 5 }.measure(1, 15);
         assert!(figures.detection.quantile(0.5) <= Some(median_max), "{figures}");
+    }
+}
+
+/// For half a minute, the longer round trips look like a queue.
+#[test]
+fn a_crash_after_a_route_has_become_longer_is_detected_in_time() {
+    let (site, other_site): (Vec<_>, Vec<_>) = (0..10).partition(|host| host % 2 == 0);
+    for rule in [Rule::Late(75 * MS), Rule::Slow(site, other_site, 150 * MS)] {
+        let mut world = default_cluster(10, 0, 1);
+        world.run_for(Duration::from_secs(20));
+        world.network.rules.push((0, rule.clone()));
+        for seconds in (3..=30).step_by(3) {
+            world.run_for(Duration::from_secs(3));
+            let mut world = world.clone();
+            world.crash(9);
+            world.run_for(Duration::from_millis(1200));
+            let gets_work = (0..9).any(|host| sends_work(&world, host, 9));
+            assert!(!gets_work, "a crash {seconds} s after {rule:?}");
+        }
     }
 }
 

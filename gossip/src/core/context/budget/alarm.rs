@@ -1,8 +1,12 @@
 //! Decides when signs of congestion count. Ordinary networks have loss and delay too, so they count
 //! only while there is more trouble than one or two crashes explain, or for a trial.
 
-/// So many neighbours can be silent or doubted without an alarm, unless a queue is full.
+/// So many neighbours can be silent or doubted without an alarm, unless a queue has filled since.
 pub(super) const FEW_NEIGHBOURS: usize = 2;
+/// A longer route looks like a full queue for half a minute, with gaps. So a delay that is seen at
+/// low traffic and without trouble explains any queue for this long.
+const HARMLESS_DELAY_INTERVALS: u32 = 50;
+const LOW_LOAD_MAX: f64 = 2.0;
 /// Traffic beyond this multiple of the idle rate raises the alarm. Full-rate heartbeats are four.
 const LOAD_MAX: f64 = 7.0;
 /// The traffic is averaged over about this time. With 10, the alarm comes too late to save a lease.
@@ -39,6 +43,8 @@ pub(super) struct Alarm {
     cause_for: u32,
     /// For how much longer it is raised.
     raised_for: u32,
+    /// For how much longer a delay is taken to be harmless.
+    harmless_delay_for: u32,
     excess_for: f64,
     backoff: f64,
 }
@@ -65,8 +71,13 @@ impl Alarm {
         is_overloaded: bool,
     ) {
         self.load += (load - self.load) / LOAD_INTERVALS;
+        self.harmless_delay_for = self.harmless_delay_for.saturating_sub(1);
+        if has_full_queue && trouble.neighbours == 0 && self.load < LOW_LOAD_MAX {
+            self.harmless_delay_for = HARMLESS_DELAY_INTERVALS;
+        }
         // In a small cluster, the traffic after a single fault can fill a queue and cost a lease.
-        let neighbours_max = if has_full_queue { 0 } else { FEW_NEIGHBOURS };
+        let has_new_queue = has_full_queue && self.harmless_delay_for == 0;
+        let neighbours_max = if has_new_queue { 0 } else { FEW_NEIGHBOURS };
         let has_cause =
             trouble.neighbours > neighbours_max || self.has_high_load() || trouble.is_starved;
         self.cause_for =
