@@ -75,17 +75,17 @@ impl Alarm {
         if has_full_queue && trouble.neighbours == 0 && self.load < LOW_LOAD_MAX {
             self.harmless_delay_for = HARMLESS_DELAY_INTERVALS;
         }
-        // In a small cluster, the traffic after a single fault can fill a queue and cost a lease.
         let has_new_queue = has_full_queue && self.harmless_delay_for == 0;
-        let neighbours_max = if has_new_queue { 0 } else { FEW_NEIGHBOURS };
         let has_cause =
-            trouble.neighbours > neighbours_max || self.has_high_load() || trouble.is_starved;
+            trouble.neighbours > FEW_NEIGHBOURS || self.has_high_load() || trouble.is_starved;
         self.cause_for =
             if has_cause && is_overloaded { self.cause_for.saturating_add(1) } else { 0 };
         self.raised_for = self.raised_for.saturating_sub(1);
         if self.cause_for >= CONFIRMED_AFTER_INTERVALS {
             self.raised_for = CONFIRMED_INTERVALS;
-        } else if has_cause {
+        } else if has_cause || (has_new_queue && trouble.neighbours > 0) {
+            // In a small cluster, the traffic after one fault can fill a queue and cost a lease.
+            // That confirms nothing, because the fault may also have made a route longer.
             self.raised_for = self.raised_for.max(ALARM_INTERVALS);
         }
     }
