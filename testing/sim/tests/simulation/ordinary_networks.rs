@@ -67,14 +67,16 @@ fn time_overloaded(world: &World, host: usize) -> Duration {
 
 #[test]
 fn a_crash_that_makes_a_route_longer_causes_no_lasting_overload() {
-    let mut world = default_cluster(14, 0, 1);
-    world.run_for(Duration::from_secs(20));
-    world.crash(13);
-    world.network.rules.push((0, Rule::Late(75 * MS)));
-    world.run_for(Duration::from_secs(15));
-    world.crash(12);
-    world.run_for(Duration::from_millis(1200));
-    assert!(!(0..12).any(|host| sends_work(&world, host, 12)));
+    for seed in seed_range(0, 3) {
+        let mut world = default_cluster(14, 0, seed);
+        world.run_for(Duration::from_secs(20));
+        world.crash(13);
+        world.network.rules.push((0, Rule::Late(75 * MS)));
+        world.run_for(Duration::from_secs(15));
+        world.crash(12);
+        world.run_for(Duration::from_millis(1200));
+        assert!(!(0..12).any(|host| sends_work(&world, host, 12)), "seed {seed}");
+    }
 }
 
 #[test]
