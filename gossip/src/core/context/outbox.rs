@@ -60,8 +60,12 @@ impl Outbox {
         self.last.push_back(outgoing);
     }
 
+    pub(crate) fn len(&self) -> usize {
+        self.queue.len() + self.last.len()
+    }
+
     fn make_room(&mut self) {
-        if self.queue.len() + self.last.len() >= Self::DATAGRAMS_MAX {
+        if self.len() >= Self::DATAGRAMS_MAX {
             let longer =
                 if self.last.len() > self.queue.len() { &mut self.last } else { &mut self.queue };
             longer.pop_front();

@@ -25,10 +25,12 @@ pub(crate) enum Timer {
     Sweep = 8,
     /// When the wait for the next incarnation begins or ends.
     Rejoin = 9,
+    /// When to send the next batch of replies to probes.
+    Replies = 10,
 }
 
 impl Timer {
-    const ALL: [Self; 10] = [
+    const ALL: [Self; 11] = [
         Self::Tick,
         Self::Detection,
         Self::Join,
@@ -39,6 +41,7 @@ impl Timer {
         Self::Reports,
         Self::Sweep,
         Self::Rejoin,
+        Self::Replies,
     ];
 }
 

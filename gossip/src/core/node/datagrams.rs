@@ -22,8 +22,8 @@ impl Node {
             return;
         }
         let incoming = Incoming::classify(frame, items);
-        // Two flapping nodes must not answer each other's answers.
-        if !matches!(incoming, Incoming::Excluded(_)) {
+        // Two flapping nodes must not answer each other's answers. A prober is warned with its reply.
+        if !matches!(incoming, Incoming::Excluded(_)) && !matches!(frame.head, Head::Ping { .. }) {
             self.warn_of_flapping(frame.from);
         }
         if mutant!(TakesAnyDatagramForAnswer)

@@ -19,6 +19,7 @@ mod levels;
 mod mass_failure;
 pub(crate) mod member;
 mod neighbours;
+mod pings;
 mod probe_replies;
 mod queries;
 mod reachability;
@@ -267,6 +268,7 @@ impl Node {
                 Timer::Rejoin => self.start_link_test(),
                 Timer::Resume => self.end_pause(),
                 Timer::Quorum => self.run_voting(),
+                Timer::Replies => self.answer_batch_of_probes(),
             }
         }
         self.update_health();

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use super::Node;
-use crate::core::failure_detection::probing::{NO_NONCE, Notice, Reply};
+use crate::core::failure_detection::probing::{NO_NONCE, Reply};
 use crate::core::types::time::Now;
 use crate::wire::{Frame, Head, Item};
 
@@ -38,35 +38,19 @@ impl Node {
 
     /// Handles one of the messages that make up a probe.
     pub(super) fn on_probe_message(&mut self, from: SocketAddr, frame: &Frame, items: &[Item]) {
-        let (source, from) = (from, self.detection.reply_addr(frame.from, from));
-        if source != from
-            && let Head::Ping { nonce, origin } = frame.head
-        {
-            // The peer may just have moved to its source, so it gets a reply at both addresses.
-            self.reply(source, frame, &Head::Pong { nonce, origin });
+        if let Head::Ping { nonce, origin } = frame.head {
+            return self.on_ping(from, frame, nonce, origin);
         }
+        let from = self.detection.reply_addr(frame.from, from);
         let members = &self.membership.members;
-        match frame.head {
-            Head::Ping { nonce, origin }
-                if self.is_addressee(frame) && members.by_instance(frame.from) == Some(origin) =>
-            {
-                match Notice::of(nonce) {
-                    Some(Notice::Outage) => self.flaps.on_notice(&self.cx, origin),
-                    Some(notice) => {
-                        self.reachability.on_notice(notice, self.detection.slowness(&self.cx));
-                    }
-                    None => {}
-                }
+        if let Head::Probe { nonce: NO_NONCE, target } = frame.head
+            && self.is_stranger(frame.from)
+            && self.departures.has(frame.from)
+        {
+            if let Some(target) = members.listed(target) {
+                self.prober.relay_for_evicted(&mut self.cx, (from, frame.from), &target.record);
             }
-            Head::Probe { nonce: NO_NONCE, target }
-                if self.is_stranger(frame.from) && self.departures.has(frame.from) =>
-            {
-                if let Some(target) = members.listed(target) {
-                    self.prober.relay_for_evicted(&mut self.cx, (from, frame.from), &target.record);
-                }
-                return;
-            }
-            _ => {}
+            return;
         }
         let tables = (members, self.detection.peers());
         let Some(reply) = self.prober.on_message(&mut self.cx, tables, from, frame, items) else {

@@ -11,6 +11,7 @@ use crate::wire::{
 impl Node {
     /// Writes the next datagram to send into `buf`.
     pub fn poll_transmit(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> Option<Transmit> {
+        self.answer_urgent_probes();
         let mut transmit = self.write_datagram(buf)?;
         // A member that has yet to learn its address is listed with an unspecified one, which the
         // system would take to mean this host.

@@ -1,6 +1,7 @@
 //! Starting, pausing, crashing and moving the process of a host.
 
 use std::net::SocketAddr;
+use std::time::Duration;
 
 use gossip::Event;
 
@@ -45,6 +46,22 @@ impl World {
         self.read_inbox(index, read);
         self.time_out(index);
         self.drain(index)
+    }
+
+    /// Runs for `length` while one process has a small share of a CPU: after each turn, it waits for
+    /// `cost` per datagram that it has sent, and at least once that.
+    pub fn run_throttled(&mut self, index: usize, cost: Duration, length: Duration) {
+        let sent =
+            |world: &Self| world.hosts[index].node.as_ref().map_or(0, |node| node.counters().sent);
+        let end = self.now + length.as_nanos() as Nanos;
+        while self.now < end {
+            let before = sent(self);
+            self.unpause(index);
+            let datagrams = sent(self).saturating_sub(before).max(1);
+            self.pause(index);
+            self.run_for(datagrams as u32 * cost);
+        }
+        self.unpause(index);
     }
 
     /// What a driver must not do: handle each missed timer as if it had not been paused.

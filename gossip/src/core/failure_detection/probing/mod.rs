@@ -8,9 +8,10 @@
 //! indirect   prober ──Probe──► relay ──Ping──► target ──Pong──► relay ──Alive──► prober
 //! ```
 //!
-//! The prober has no timer, and never decides that a member is down. Its callers choose when to
-//! probe and through which relays, and compare the nonces of the replies.
+//! The prober never decides that a member is down. Its callers choose when to probe and through
+//! which relays, and compare the nonces of the replies.
 
+mod backlog;
 pub(crate) mod name_conflict;
 mod notice;
 mod permit;
@@ -19,6 +20,7 @@ mod relay;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+pub(crate) use self::backlog::{Backlog, Unanswered};
 pub(crate) use self::notice::Notice;
 pub(crate) use self::permit::{Permit, Purpose};
 pub(crate) use self::relay::PeerTable;
@@ -39,6 +41,7 @@ const RANDOM_BIT: u32 = 1 << 31;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Prober {
     relayed: RelayedProbes,
+    pub(crate) backlog: Backlog,
 }
 
 /// A member's reply to one of this node's probes.
@@ -98,8 +101,8 @@ impl Prober {
 
 /// Receiving.
 impl Prober {
-    /// Handles any of the four messages of a probe. Returns the reply if the message is one for
-    /// this node.
+    /// Handles a message for a prober or a relay. Returns the reply if the message is one for this
+    /// node.
     pub(crate) fn on_message(
         &mut self,
         cx: &mut Context,
@@ -110,10 +113,6 @@ impl Prober {
     ) -> Option<Reply> {
         let sender = (from, frame.from.tag());
         match frame.head {
-            // This node is the target.
-            Head::Ping { nonce, origin } => {
-                cx.send(from, frame.from.tag(), &Head::Pong { nonce, origin }, &[]);
-            }
             // This node is the prober.
             Head::Pong { nonce, origin } if origin == cx.key => {
                 return Some(Reply { from: frame.from, nonce, relay: None });

@@ -1,0 +1,78 @@
+//! The replies to probes that wait while much else is being sent.
+//!
+//! All members probe an accused node. If it is short of CPU time and answered them all at once, its
+//! heartbeats would be late again, until it is evicted. So replies leave in batches, between which
+//! the driver receives datagrams and runs timers.
+
+use std::collections::VecDeque;
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use crate::core::context::Context;
+use crate::core::context::timers::Timer;
+use crate::core::types::identity::{InstanceId, Key};
+use crate::wire::Tag;
+
+/// A reply waits while the driver has so many datagrams to send. They take about as long as the
+/// heartbeats of one interval.
+const BATCH: usize = 16;
+/// The time between two batches: the shortest that most timers can keep.
+const BATCH_GAP: Duration = Duration::from_millis(1);
+/// Beyond so many, the oldest replies are dropped. Their probes have been repeated or given up.
+const WAITING_MAX: usize = 1024;
+
+/// A probe that this node has yet to answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Unanswered {
+    pub(crate) nonce: Tag,
+    pub(crate) origin: Key,
+    /// The prober or its relay.
+    pub(crate) sender: InstanceId,
+    pub(crate) addr: SocketAddr,
+}
+
+/// Both queues have the oldest probe first.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Backlog {
+    /// These wait only until the driver sends, so that repeated probes get one reply.
+    urgent: VecDeque<Unanswered>,
+    others: VecDeque<Unanswered>,
+}
+
+impl Backlog {
+    pub(crate) fn is_batch_full(cx: &Context) -> bool {
+        cx.outbox.len() >= BATCH
+    }
+
+    /// Adds a probe, in place of an equal one.
+    pub(crate) fn push(&mut self, cx: &mut Context, probe: Unanswered, is_urgent: bool) {
+        let queue = if is_urgent { &mut self.urgent } else { &mut self.others };
+        if let Some(at) = queue.iter().rposition(|waiting| *waiting == probe) {
+            queue.remove(at);
+        } else if queue.len() >= WAITING_MAX {
+            queue.pop_front();
+        }
+        queue.push_back(probe);
+        self.set_timer(cx);
+    }
+
+    pub(crate) fn pop_urgent(&mut self) -> Option<Unanswered> {
+        self.urgent.pop_front()
+    }
+
+    /// Takes the newest probe, whose sender is the most likely to wait still. If the batch is full, it
+    /// sets the timer for the next instead.
+    pub(crate) fn pop(&mut self, cx: &mut Context) -> Option<Unanswered> {
+        if Self::is_batch_full(cx) {
+            self.set_timer(cx);
+            return None;
+        }
+        self.others.pop_back()
+    }
+
+    fn set_timer(&self, cx: &mut Context) {
+        if !self.others.is_empty() && !cx.timers.are_stopped() {
+            cx.timers.set(Timer::Replies, cx.now.boot + BATCH_GAP);
+        }
+    }
+}
