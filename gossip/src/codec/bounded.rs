@@ -42,7 +42,7 @@ impl<'de> Deserialize<'de> for Micros {
 }
 
 /// Half of a hash, in four bytes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Tag(pub u32);
 
 impl InstanceId {

@@ -47,6 +47,13 @@ impl<'a> Knowledge<'a> {
         self.view.map(voter_keys).unwrap_or_default()
     }
 
+    /// Whether the probes of all nodes together could keep a member busy that is short of CPU time.
+    pub(crate) fn is_large_cluster(self) -> bool {
+        /// A check by so many takes about a thousand probes.
+        const SMALL_MAX: usize = 128;
+        self.members().len() > SMALL_MAX
+    }
+
     /// Whether a majority of the voters has been alive lately and is not accused, so that verdicts
     /// can be expected.
     pub(crate) fn has_majority(self) -> bool {

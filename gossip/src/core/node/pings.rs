@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use super::Node;
-use crate::core::failure_detection::probing::{Backlog, Notice, Unanswered};
+use crate::core::failure_detection::probing::{Backlog, Notice, Prober, Unanswered};
 use crate::core::types::identity::Key;
 use crate::wire::{Frame, Head, Tag};
 
@@ -32,10 +32,10 @@ impl Node {
         if !Backlog::is_batch_full(&self.cx) {
             return self.answer_probe(probe);
         }
-        // Observers and voters decide whether this node is evicted.
+        // The probes of observers, and the polls and sweeps of voters, decide on an eviction.
         let is_urgent = is_direct
             && (self.detection.peers().get(probe.origin).is_some()
-                || self.knowledge().voter_keys().contains(&probe.origin));
+                || !Prober::is_random(probe.nonce));
         self.prober.backlog.push(&mut self.cx, probe, is_urgent);
     }
 

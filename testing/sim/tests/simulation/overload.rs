@@ -87,12 +87,13 @@ fn a_node_that_hardly_runs_stays_excluded_without_changing_its_record() {
 /// All members probe it after its stall. The replies take it longer than a lease.
 #[test]
 fn the_probes_of_a_large_cluster_do_not_keep_a_throttled_node_from_its_heartbeats() {
-    for voters in [3, 0] {
+    // Without voters, each member waits for a reply of its own.
+    for (voters, seconds) in [(3, 1), (0, 3)] {
         let (throttled, mut world) = (9, Zone { voters, ..Zone::new(200, 0) }.cluster());
         let identity = world.hosts[throttled].node.as_ref().expect("it runs").identity().clone();
         world.pause(throttled);
         world.run_for(Duration::from_millis(500));
-        world.run_throttled(throttled, Duration::from_millis(3), Duration::from_secs(3));
+        world.run_throttled(throttled, Duration::from_millis(3), Duration::from_secs(seconds));
         for node in world.hosts.iter().filter_map(|host| host.node.as_ref()) {
             let member = node.member(&identity.id).filter(|it| it.record.identity == identity);
             assert!(member.is_some_and(|it| it.takes_work()), "{voters} voters");

@@ -4,7 +4,7 @@
 //! heartbeats would be late again, until it is evicted. So replies leave in batches, between which
 //! the driver receives datagrams and runs timers.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::net::SocketAddr;
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ const BATCH_GAP: Duration = Duration::from_millis(1);
 const WAITING_MAX: usize = 1024;
 
 /// A probe that this node has yet to answer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Unanswered {
     pub(crate) nonce: Tag,
     pub(crate) origin: Key,
@@ -31,12 +31,11 @@ pub(crate) struct Unanswered {
     pub(crate) addr: SocketAddr,
 }
 
-/// Both queues have the oldest probe first.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Backlog {
     /// These wait only until the driver sends, so that repeated probes get one reply.
-    urgent: VecDeque<Unanswered>,
-    others: VecDeque<Unanswered>,
+    urgent: Waiting,
+    others: Waiting,
 }
 
 impl Backlog {
@@ -44,20 +43,15 @@ impl Backlog {
         cx.outbox.len() >= BATCH
     }
 
-    /// Adds a probe, in place of an equal one.
+    /// Adds a probe, unless an equal one waits.
     pub(crate) fn push(&mut self, cx: &mut Context, probe: Unanswered, is_urgent: bool) {
-        let queue = if is_urgent { &mut self.urgent } else { &mut self.others };
-        if let Some(at) = queue.iter().rposition(|waiting| *waiting == probe) {
-            queue.remove(at);
-        } else if queue.len() >= WAITING_MAX {
-            queue.pop_front();
-        }
-        queue.push_back(probe);
+        let waiting = if is_urgent { &mut self.urgent } else { &mut self.others };
+        waiting.push(probe);
         self.set_timer(cx);
     }
 
     pub(crate) fn pop_urgent(&mut self) -> Option<Unanswered> {
-        self.urgent.pop_front()
+        self.urgent.pop()
     }
 
     /// Takes the newest probe, whose sender is the most likely to wait still. If the batch is full, it
@@ -67,12 +61,38 @@ impl Backlog {
             self.set_timer(cx);
             return None;
         }
-        self.others.pop_back()
+        self.others.pop()
     }
 
     fn set_timer(&self, cx: &mut Context) {
-        if !self.others.is_empty() && !cx.timers.are_stopped() {
+        if !self.others.all.is_empty() && !cx.timers.are_stopped() {
             cx.timers.set(Timer::Replies, cx.now.boot + BATCH_GAP);
         }
+    }
+}
+
+/// A bounded stack without duplicates.
+#[derive(Debug, Clone, Default)]
+struct Waiting {
+    oldest_first: VecDeque<Unanswered>,
+    all: BTreeSet<Unanswered>,
+}
+
+impl Waiting {
+    fn push(&mut self, probe: Unanswered) {
+        if self.all.insert(probe) {
+            self.oldest_first.push_back(probe);
+        }
+        if self.all.len() > WAITING_MAX
+            && let Some(oldest) = self.oldest_first.pop_front()
+        {
+            self.all.remove(&oldest);
+        }
+    }
+
+    fn pop(&mut self) -> Option<Unanswered> {
+        let newest = self.oldest_first.pop_back()?;
+        self.all.remove(&newest);
+        Some(newest)
     }
 }

@@ -60,6 +60,11 @@ impl Prober {
         Tag(cx.rng.word() as u32 | RANDOM_BIT)
     }
 
+    /// Whether a nonce is such a one. Those of polls, sweeps, link tests and notices are not.
+    pub(crate) fn is_random(nonce: Tag) -> bool {
+        nonce.0 & RANDOM_BIT != 0
+    }
+
     /// The nonce of the voter's poll with this number.
     pub(crate) fn poll_nonce(number: u32) -> Tag {
         Tag(number)

@@ -23,7 +23,7 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::view::Epoch;
 use crate::wire::Tag;
 
-/// So many probes follow each other in consecutive intervals, or more on a lossy network. If all
+/// So many probes follow each other closely, or more on a lossy network. If all
 /// fail, an earlier answer is void.
 pub(super) const PROBES_MIN: u32 = 3;
 /// The most unanswered probes in a burst. One more is allowed in each interval. So false accusations
@@ -205,10 +205,11 @@ impl Accusations {
             .get_or_insert_with(|| (Prober::random_nonce(cx), Arrived::against(slot, known)));
         accused.unanswered = accused.unanswered.saturating_add(1);
         accused.probed_at = self.tick;
+        let gap: u32 = if known.is_large_cluster() { 2 } else { 1 };
         // Until pools drop the member, an answer keeps it in them. Withdrawn suspicions arrive later.
-        let is_held = cx.config.interval.saturating_mul(accused.unanswered) <= HOLD_DEFAULT;
+        let is_held = (gap * cx.config.interval).saturating_mul(accused.unanswered) <= HOLD_DEFAULT;
         let is_urgent = is_held || !accused.has_failed(known);
-        accused.due = self.tick + if is_urgent { 1 } else { ROUND_INTERVALS };
+        accused.due = self.tick + if is_urgent { gap.into() } else { ROUND_INTERVALS };
         self.debt += 1;
         if let Some(route) = known.route_to(key) {
             Prober::probe(cx, permit, route, nonce);

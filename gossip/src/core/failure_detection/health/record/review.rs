@@ -139,6 +139,7 @@ impl HealthRecord {
                         self.end_missing(key);
                     } else if !cx.budget.is_overloaded()
                         && !known.detection.local_health.is_starved()
+                        && !known.is_large_cluster()
                     {
                         to_check.push(key);
                     }
