@@ -51,13 +51,11 @@ impl World {
     /// Runs for `length` while one process has a small share of a CPU: after each turn, it waits for
     /// `cost` per datagram that it has sent, and at least once that.
     pub fn run_throttled(&mut self, index: usize, cost: Duration, length: Duration) {
-        let sent =
-            |world: &Self| world.hosts[index].node.as_ref().map_or(0, |node| node.counters().sent);
         let end = self.now + length.as_nanos() as Nanos;
         while self.now < end {
-            let before = sent(self);
+            let before = self.network.stats.datagrams;
             self.unpause(index);
-            let datagrams = sent(self).saturating_sub(before).max(1);
+            let datagrams = (self.network.stats.datagrams - before).max(1);
             self.pause(index);
             self.run_for(datagrams as u32 * cost);
         }
