@@ -44,7 +44,7 @@ pub struct Counters {
     /// Updates dropped because the dissemination queue was full. Anti-entropy delivers them later.
     #[doc(alias = "updates_dropped")]
     pub news_dropped: u64,
-    /// Datagrams dropped because the driver did not poll them in time.
+    /// Datagrams dropped because the driver did not poll them in time, or too many replies waited.
     pub sends_dropped: u64,
     /// Datagrams that the operating system refused (full buffer, no route, firewall). `sent`
     /// includes them.

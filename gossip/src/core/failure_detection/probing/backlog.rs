@@ -46,7 +46,7 @@ impl Backlog {
     /// Adds a probe, unless an equal one waits.
     pub(crate) fn push(&mut self, cx: &mut Context, probe: Unanswered, is_urgent: bool) {
         let waiting = if is_urgent { &mut self.urgent } else { &mut self.others };
-        waiting.push(probe);
+        waiting.push(cx, probe);
         self.set_timer(cx);
     }
 
@@ -79,7 +79,7 @@ struct Waiting {
 }
 
 impl Waiting {
-    fn push(&mut self, probe: Unanswered) {
+    fn push(&mut self, cx: &mut Context, probe: Unanswered) {
         if self.all.insert(probe) {
             self.oldest_first.push_back(probe);
         }
@@ -87,6 +87,7 @@ impl Waiting {
             && let Some(oldest) = self.oldest_first.pop_front()
         {
             self.all.remove(&oldest);
+            cx.counters.sends_dropped += 1;
         }
     }
 
@@ -94,5 +95,25 @@ impl Waiting {
         let newest = self.oldest_first.pop_back()?;
         self.all.remove(&newest);
         Some(newest)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::Config;
+    use crate::core::context::tests::{addr, context, identity};
+
+    #[test]
+    fn the_oldest_probes_are_dropped_and_counted_but_repeated_ones_are_merged() {
+        let (mut cx, mut backlog) = (context(1, &Config::builder("test")), Backlog::default());
+        let (sender, probes) = (identity(2).instance_id(), WAITING_MAX as u32 + 3);
+        for nonce in (0..probes).flat_map(|number| [Tag(number); 2]) {
+            let probe = Unanswered { nonce, origin: Key(2), sender, addr: addr(2) };
+            backlog.push(&mut cx, probe, false);
+        }
+        let answered = std::iter::from_fn(|| backlog.pop(&mut cx)).map(|probe| probe.nonce.0);
+        assert!(answered.eq((3..probes).rev()));
+        assert_eq!(cx.counters.sends_dropped, 3);
     }
 }

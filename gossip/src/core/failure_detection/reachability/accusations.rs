@@ -23,8 +23,8 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::view::Epoch;
 use crate::wire::Tag;
 
-/// So many probes follow each other closely, or more on a lossy network. If all
-/// fail, an earlier answer is void.
+/// So many probes follow each other closely, or more on a lossy network. If all fail, an earlier
+/// answer is void.
 pub(super) const PROBES_MIN: u32 = 3;
 /// The most unanswered probes in a burst. One more is allowed in each interval. So false accusations
 /// are tested at once, and a real mass failure costs few probes.
