@@ -6,12 +6,14 @@ use std::fs;
 use crate::published::manual::{line, publish, table};
 use crate::published::raw::{Figures, results, rows};
 
-const FILES: [&str; 8] = [
+const FILES: [&str; 10] = [
     "compare/kill/figures.csv",
     "compare/frontier/figures.csv",
     "compare/frontier-chitchat/figures.csv",
     "compare/lossy/figures.csv",
+    "compare/lossy-chitchat/figures.csv",
     "compare/distant/figures.csv",
+    "compare/distant-chitchat/figures.csv",
     "compare/partition/figures.csv",
     "compare/pauses/figures.csv",
     "compare/loss/figures.csv",
@@ -79,8 +81,8 @@ impl Runs {
         self.seconds("no work median", "still takes work")
     }
 
-    fn total(&self, name: &str) -> String {
-        self.0.iter().map(|run| run.sum(name)).sum::<f64>().to_string()
+    fn total(&self, name: &str) -> f64 {
+        self.0.iter().map(|run| run.sum(name)).sum()
     }
 
     /// The cells under [`STAGES`]. The other systems tell the application only once.
@@ -94,6 +96,22 @@ impl Runs {
             self.seconds("dead for all median", "dead reports missing"),
         ]
     }
+}
+
+/// Tuned chitchat with the lowest threshold below its default that made no false suspicion.
+fn fastest_chitchat(scenario: &str) -> Option<String> {
+    (3..=7)
+        .map(|threshold| format!("chitchat, tuned, threshold {threshold}"))
+        .find(|system| Runs::of(scenario, system).total("accusations") == 0.0)
+}
+
+/// These settings, with [`fastest_chitchat`] before tuned chitchat.
+fn with_fastest_chitchat(scenario: &str, mut settings: Vec<String>) -> Vec<String> {
+    if let Some(fastest) = fastest_chitchat(scenario) {
+        let tuned = settings.iter().position(|system| system == "chitchat, tuned").unwrap();
+        settings.insert(tuned, fastest);
+    }
+    settings
 }
 
 /// A table with a row for each system.
@@ -178,10 +196,11 @@ fn silent_host_on_bad_networks() {
     for scenario in ["silent-lossy", "silent-distant"] {
         let row = |system: String| {
             let runs = Runs::of(scenario, &system);
-            let costs = [runs.total("accusations"), runs.amount("wire mean", 1e3, 1)];
+            let costs = [runs.total("accusations").to_string(), runs.amount("wire mean", 1e3, 1)];
             line([system].into_iter().chain(runs.stages()).chain(costs))
         };
-        publish("compare.md", scenario, &table(&names, settings.clone().map(row)));
+        let settings = with_fastest_chitchat(scenario, settings.clone().collect());
+        publish("compare.md", scenario, &table(&names, settings.into_iter().map(row)));
     }
 }
 
