@@ -172,17 +172,18 @@ fn silent_host_and_idle_cost() {
         "serf, local",
         "serf, default",
     ];
-    let row = |system: &str| {
-        let runs = Runs::of("frontier", system);
+    let settings = with_fastest_chitchat("frontier", settings.map(str::to_owned).to_vec());
+    let row = |system: String| {
+        let runs = Runs::of("frontier", &system);
         let costs = [
             runs.amount("wire mean", 1e3, 1),
             runs.amount("processor mean", 1.0, 2),
             runs.amount("memory mean", 1e3, 0),
         ];
-        line([system.to_owned()].into_iter().chain(runs.stages()).chain(costs))
+        line([system].into_iter().chain(runs.stages()).chain(costs))
     };
     let names = [&["system"], &STAGES[..], &["sent, kB/s", "CPU, %", "memory, MB"]].concat();
-    publish("compare.md", "frontier", &table(&names, settings.map(row)));
+    publish("compare.md", "frontier", &table(&names, settings.into_iter().map(row)));
 }
 
 #[test]
