@@ -145,6 +145,18 @@ fn pools_keep_their_promises_at_ten_percent_loss() {
     assert_eq!(changes_in_partial_partition(0.1, 1), 0);
 }
 
+/// With these seeds, a node becomes overloaded before its link test starts, and just after.
+#[test]
+fn an_overloaded_node_tests_its_links_when_told_of_a_partial_partition() {
+    assert_eq!([175, 25].map(|seed| changes_in_partial_partition(0.1, seed)), [0, 0]);
+}
+
+/// With this seed, an overloaded node gets no notice and hardly any relayed reply for a long time.
+#[test]
+fn a_long_overload_does_not_end_a_link_test() {
+    assert_eq!(changes_in_partial_partition(0.1, 1076), 0);
+}
+
 /// The nodes are overloaded, and other updates wait for many seconds.
 #[test]
 fn a_drain_overtakes_other_updates() {

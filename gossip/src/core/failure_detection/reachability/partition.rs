@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use super::ReachabilityTracker;
-use super::entry::{Entry, FRESH_INTERVALS, ROUND_INTERVALS};
+use super::entry::{Entry, FRESH_INTERVALS, RELAYED_INTERVALS, ROUND_INTERVALS};
 use super::notice::Notices;
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::BAD_LINKS_MIN;
@@ -78,10 +78,13 @@ impl ReachabilityTracker {
             || self.partition.is_found
             || now < self.partition.has_cause_until;
         // A lack of CPU time or bandwidth looks like bad links, and probes would add to it. So such a
-        // node only continues a settled test, slowly, unless it needs one to return.
-        let lacks_capacity =
-            (known.detection.local_health.is_starved() || cx.budget.is_overloaded()) && !is_out;
-        if !has_cause || (lacks_capacity && !self.is_settled()) {
+        // node tests slowly, unless it needs the result to return, and only if the partial partition
+        // is confirmed. Another node's notice does that for an overloaded one: on a lossy network,
+        // the partition itself can cause an overload that lasts for a minute.
+        let is_starved = known.detection.local_health.is_starved();
+        let lacks_capacity = (is_starved || cx.budget.is_overloaded()) && !is_out;
+        let is_confirmed = self.is_settled() || (is_told && !is_starved);
+        if !has_cause || (lacks_capacity && !is_confirmed) {
             self.set_tested(known, &BTreeSet::new());
             self.partition.is_found = false;
             return self.set_decides_pools(cx, false);
@@ -90,7 +93,9 @@ impl ReachabilityTracker {
         self.give_up_links(cx, known.detection.probes_needed().max(PROBES_MIN));
         self.drop_outdated_replies(known);
         let is_many = self.is_many(self.count(Entry::is_broken));
-        let running = self.count(|entry| entry.is_indirect(now));
+        // In an overload, most requests to relays are postponed, so their replies count for longer.
+        let within = RELAYED_INTERVALS * u64::from(cx.budget.slowdown());
+        let running = self.count(|entry| entry.is_broken() && entry.was_relayed(now, within));
         self.partition.is_found = is_many && running >= BAD_LINKS_MIN;
         if self.is_own_fault(known) {
             self.partition.is_own_until = now + RESULT_INTERVALS;
