@@ -4,6 +4,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
@@ -14,6 +15,16 @@ use crate::process::{Process, soon};
 
 /// Far longer than anything here takes, even on a busy machine.
 const SOON: &str = "60s";
+
+/// The name of the cluster of the test on this thread.
+///
+/// Members keep sending to the port of one that has ended, and the system may give that port to an
+/// agent of another test. If both tests used one name, their clusters would merge.
+pub(crate) fn cluster_name() -> String {
+    static THREADS: AtomicU32 = AtomicU32::new(0);
+    thread_local!(static THREAD: u32 = THREADS.fetch_add(1, Ordering::Relaxed));
+    THREAD.with(|thread| format!("test-{}-{thread}", std::process::id()))
+}
 
 /// `gossipd` without the `GOSSIP_` variables of the test's environment.
 pub(crate) fn gossipd() -> Command {
@@ -102,7 +113,7 @@ impl Agent {
         more: &[&str],
     ) -> Command {
         let mut run = gossipd_at(&dir.join("api.sock"));
-        run.args(["run", "--cluster", "test", "--bind", "127.0.0.1:0", "--name", name]);
+        run.args(["run", "--cluster", &cluster_name(), "--bind", "127.0.0.1:0", "--name", name]);
         if !more.contains(&"--store") {
             run.arg("--data").arg(dir.join("data"));
         }

@@ -40,9 +40,10 @@ fn the_doctor_tells_why_a_seed_does_not_help() {
     let first = Agent::start("n1", None, &["--voters", "n1"]);
     let sealed = Agent::start("n1", None, &keys);
     let silent = UdpSocket::bind("127.0.0.1:0").expect("a socket");
-    let closed = UdpSocket::bind("127.0.0.1:0")
-        .and_then(|socket| socket.local_addr())
-        .expect("an unused port");
+    // A connected socket refuses all others, and keeps its port from other tests.
+    let refusing = UdpSocket::bind("127.0.0.1:0").expect("a socket");
+    let closed = refusing.local_addr().expect("an address");
+    refusing.connect(closed).expect("loopback");
     let other = Agent::launch("elsewhere", None, &["--cluster", "other"]);
     other.ask(&["wait", "ready", "--timeout", "60s"]);
     let silent_addr = silent.local_addr().expect("an address");

@@ -8,7 +8,7 @@ use gossip::faults::{Direction, Fault, LinkFaults};
 
 use rustix::process::{Signal, kill_process};
 
-use crate::agents::{Agent, eventually};
+use crate::agents::{Agent, cluster_name, eventually};
 
 #[tokio::test]
 async fn an_agent_that_one_member_reaches_is_not_ready_and_says_why() {
@@ -17,7 +17,7 @@ async fn an_agent_that_one_member_reaches_is_not_ready_and_says_why() {
     let faults = LinkFaults::new(1);
     let mut others = Vec::new();
     for name in ["n1", "n2"] {
-        let builder = Node::builder("test", name).seed(relay.addr()).faults(faults.clone());
+        let builder = Node::builder(cluster_name(), name).seed(relay.addr()).faults(faults.clone());
         others.push(builder.start_on_thread().await.expect("starts"));
     }
     let pool_size = |agent: &Agent| agent.json(&["pool"])["members"].as_array().map(Vec::len);

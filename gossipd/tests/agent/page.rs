@@ -1,44 +1,19 @@
 //! The agent's page in a real browser.
 
-use std::net::{TcpListener, UdpSocket};
-use std::process::Command;
-
 use browser::Browser;
 use gossip::voters::QuorumStatus;
 use gossip::{Event, Node};
 
-use crate::process::Process;
+use crate::agents::{Agent, cluster_name};
 
 #[tokio::test]
 async fn a_new_visitor_of_the_page_sees_earlier_events() {
     let Some(browser) = Browser::start() else { return };
-    let dir = tempfile::tempdir().unwrap();
-    // The system does not reassign these ports so soon.
-    let udp = UdpSocket::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
-    let http = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_gossipd"));
-    command.args([
-        "run",
-        "--cluster",
-        "orders",
-        "--name",
-        "n1",
-        "--voters",
-        "n1",
-        "--bind",
-        &udp,
-        "--http",
-        &http,
-    ]);
-    command
-        .arg("--data")
-        .arg(dir.path().join("data"))
-        .arg("--socket")
-        .arg(dir.path().join("socket"));
-    let agent = Process::spawn(&mut command);
+    let agent = Agent::start("n1", None, &["--voters", "n1", "--http", "127.0.0.1:0"]);
+    let (udp, http) = (agent.addr(), agent.http_addr());
 
     let join = async |name: &str| {
-        Node::builder("orders", name).seed(&udp).start_on_thread().await.unwrap()
+        Node::builder(cluster_name(), name).seed(&udp).start_on_thread().await.unwrap()
     };
     // A node that hears no other node suspects none of them, since it may be cut off itself.
     let other = join("web-2").await;
@@ -54,7 +29,7 @@ async fn a_new_visitor_of_the_page_sees_earlier_events() {
     browser.open(&format!("http://{http}/"));
     let headline = "document.getElementById('headline').textContent";
     browser.wait_until(&format!("{headline}.startsWith('web-1 died')"));
-    assert_eq!(browser.run("return document.title"), "! orders");
+    assert_eq!(browser.run("return document.title"), format!("! {}", cluster_name()));
     let lane = "document.querySelector('#members tbody tr:first-child .lane')";
     browser.wait_until(&format!("{lane}.querySelector('.alive') && {lane}.querySelector('.dead')"));
     assert_eq!(browser.run("return document.querySelectorAll('button, input, form').length"), 0);
