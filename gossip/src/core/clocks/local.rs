@@ -65,6 +65,10 @@ impl LocalClocks {
     /// Records a reading of the clocks.
     pub(super) fn read(&mut self, now: Now, drift: f64) -> ClockEvent {
         let Some(before) = self.latest.replace(now) else { return ClockEvent::Nothing };
+        // The datagrams of a batch share one reading.
+        if now == before {
+            return ClockEvent::Nothing;
+        }
         let boot = micros(now.boot.saturating_sub(before.boot));
         let raw = micros(now.raw.saturating_sub(before.raw));
         let by = match (before.wall, now.wall) {
