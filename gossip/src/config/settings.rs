@@ -51,12 +51,12 @@ settings! {
 
     /// Sets the suspicion level φ at which an observer suspects a node. Default 5; 1 to 100.
     ///
-    /// At level 5, one heartbeat in 10⁵ from a live node comes too late. Failed indirect probes add
-    /// up to 2 to the level, so a silence of level 3 may be enough.
+    /// At level 5, one heartbeat in 10⁵ from a live node comes too late. An unanswered probe raises
+    /// the level too. A node that is short of CPU time raises its own threshold by up to half.
     ///
     /// To get about one false suspicion per neighbour in time T, use log₁₀(T / interval). Outages
     /// beyond [`silence_max`](Self::silence_max) come on top of that, at any threshold. Processes
-    /// that stall were suspected several times as often, and adding 2 only halved that.
+    /// that stall were suspected several times as often, and adding 2 only about halved that.
     ///
     /// Beyond the threshold, a member's level rises with time and is no probability.
     threshold: f64 = 5.0, check number(1.0, 100.0);
