@@ -3,6 +3,7 @@
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
@@ -62,8 +63,19 @@ pub struct Health {
     pub transfers_failed: u64,
 }
 
+/// A cluster name that this program has not used yet.
+///
+/// All clusters have the same addresses, and the slow link can still deliver a heartbeat of one
+/// when the next has started. Under the same name, a voter would then wait for the old cluster
+/// instead of bootstrapping.
+fn unused_name() -> String {
+    static USED: AtomicUsize = AtomicUsize::new(0);
+    format!("run{:02}", USED.fetch_add(1, Ordering::Relaxed))
+}
+
 /// Dropping it kills the processes.
 pub struct Cluster {
+    name: String,
     pub system: System,
     /// By index. The first `size` are the members, and later ones are newcomers.
     processes: Vec<Child>,
@@ -77,9 +89,9 @@ impl Cluster {
     /// Starts `size` nodes, of which `writers` have `keys` keys each, and waits until all have all
     /// of them.
     pub fn start(system: System, size: usize, writers: usize, keys: usize) -> Result<Self> {
-        let (lines, data) = (channel(), tempfile::tempdir()?);
+        let (name, lines, data) = (unused_name(), channel(), tempfile::tempdir()?);
         let mut cluster =
-            Self { system, processes: Vec::new(), size, keys: writers * keys, lines, data };
+            Self { name, system, processes: Vec::new(), size, keys: writers * keys, lines, data };
         for index in 0..size {
             let preload = if writers == size { size } else { 0 };
             cluster.spawn(
@@ -123,7 +135,7 @@ impl Cluster {
     ) -> Result<()> {
         let node = self.processes.len();
         command
-            .args(["node", "--bind", &bind.to_string(), "--data"])
+            .args(["node", "--cluster", &self.name, "--bind", &bind.to_string(), "--data"])
             .arg(self.data.path().join(node.to_string()));
         let numbers = [
             ("index", node),

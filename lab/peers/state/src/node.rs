@@ -27,6 +27,8 @@ pub struct Args {
     #[arg(long)]
     pub chitchat: Option<u64>,
     #[arg(long)]
+    pub cluster: String,
+    #[arg(long)]
     pub index: usize,
     #[arg(long)]
     pub bind: SocketAddr,

@@ -26,7 +26,7 @@ pub async fn start(args: &Args, interval_ms: u64) -> Result<Chitchat> {
     let own = id(args.index, args.bind);
     let config = ChitchatConfig {
         chitchat_id: own.clone(),
-        cluster_id: "state".into(),
+        cluster_id: args.cluster.clone(),
         gossip_interval: Duration::from_millis(interval_ms),
         listen_addr: args.bind,
         seed_nodes: (0..3).map(|seed| addr(seed).to_string()).collect(),

@@ -22,7 +22,7 @@ pub struct Gossip {
 }
 
 pub async fn start(args: &Args) -> Result<Gossip> {
-    let mut builder = Node::builder("state", format!("n{}", args.index))
+    let mut builder = Node::builder(args.cluster.as_str(), format!("n{}", args.index))
         .bind(args.bind)
         .insecure(true)
         .seeds((0..3).map(|seed| addr(seed).to_string()))
