@@ -28,9 +28,10 @@ enum Release {
     V0_5,
     V0_6,
     V0_7,
+    V0_8,
     Today,
 }
-use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5, V0_6, V0_7};
+use Release::{Today, V0_1, V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8};
 
 struct Cluster {
     nodes: Nodes,
@@ -56,6 +57,7 @@ fn program(release: Release) -> PathBuf {
         V0_5 => released("0.5.0"),
         V0_6 => released("0.6.0"),
         V0_7 => released("0.7.0"),
+        V0_8 => released("0.8.0"),
         Today => current_program(),
     }
 }
@@ -273,6 +275,12 @@ fn a_cluster_of_0_6_is_upgraded_while_it_runs() {
 #[ignore = "needs the program of the release: run .ci/upgrade"]
 fn a_cluster_of_0_7_is_upgraded_while_it_runs() {
     upgrade_within_cluster_version(V0_7);
+}
+
+#[test]
+#[ignore = "needs the program of the release: run .ci/upgrade"]
+fn a_cluster_of_0_8_is_upgraded_while_it_runs() {
+    upgrade_within_cluster_version(V0_8);
 }
 
 /// The release knows today's cluster version, so no node is ever outdated.

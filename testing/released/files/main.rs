@@ -353,6 +353,22 @@ fn configurations_of_detectors_give_the_same_settings() {
     }
 }
 
+#[test]
+fn a_stored_recommended_configuration_is_still_the_recommended_one() {
+    let interval = Duration::from_millis(100);
+    let recommended = phi_detector::Config::recommended(interval);
+    for path in in_releases("recommended.bincode") {
+        let saved = fs::read(&path).expect("a file");
+        let expected = [recommended, phi_detector::Config::new(interval)];
+        assert_eq!(unpack(&saved), Ok(expected), "{path:?}");
+        assert_eq!(pack(&expected), saved, "{path:?}");
+    }
+    for path in in_releases("recommended.json") {
+        let config = phi_detector::Config::deserialize(json(&path)).expect("it is read");
+        assert_eq!(config, recommended, "{path:?}");
+    }
+}
+
 /// The JSON forms of `gossip`'s types, which programs may have stored.
 #[test]
 fn values_have_the_same_json_form() {

@@ -19,7 +19,9 @@ mod v0_4;
 mod v0_5;
 #[cfg(feature = "earlier")]
 mod v0_6;
+#[cfg(feature = "earlier")]
 mod v0_7;
+mod v0_8;
 
 pub use today::*;
 

@@ -20,7 +20,9 @@ pub enum Version {
     V0_5,
     #[cfg(feature = "earlier")]
     V0_6,
+    #[cfg(feature = "earlier")]
     V0_7,
+    V0_8,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.

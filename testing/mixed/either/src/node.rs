@@ -13,9 +13,9 @@ use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
 use crate::state::{Batch, Snapshot};
-use crate::v0_7;
+use crate::v0_8;
 #[cfg(feature = "earlier")]
-use crate::{v0_1, v0_2, v0_3, v0_4, v0_5, v0_6};
+use crate::{v0_1, v0_2, v0_3, v0_4, v0_5, v0_6, v0_7};
 
 /// A node of today, or one of a release.
 #[derive(Debug, Clone)]
@@ -33,7 +33,9 @@ pub enum Node {
     V0_5(Box<v0_5::Old>),
     #[cfg(feature = "earlier")]
     V0_6(Box<v0_6::Old>),
+    #[cfg(feature = "earlier")]
     V0_7(Box<v0_7::Old>),
+    V0_8(Box<v0_8::Old>),
 }
 
 /// Evaluates the first expression for a node of today, and the second for one of a release.
@@ -59,8 +61,11 @@ macro_rules! split {
             #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_6($node) => $old,
+            #[cfg(feature = "earlier")]
             #[allow(unused_variables, reason = "a release may lack what is asked for")]
             Node::V0_7($node) => $old,
+            #[allow(unused_variables, reason = "a release may lack what is asked for")]
+            Node::V0_8($node) => $old,
         }
     };
 }
@@ -78,7 +83,9 @@ macro_rules! since_0_3 {
             Node::V0_5($node) => $new,
             #[cfg(feature = "earlier")]
             Node::V0_6($node) => $new,
+            #[cfg(feature = "earlier")]
             Node::V0_7($node) => $new,
+            Node::V0_8($node) => $new,
             #[cfg(feature = "earlier")]
             Node::V0_1(_) | Node::V0_2(_) => $older,
         }
@@ -133,8 +140,12 @@ impl Node {
             Version::V0_6 if v0_6::Old::reads(&setup.durable) => {
                 Self::V0_6(Box::new(v0_6::Old::new(now, &setup)))
             }
+            #[cfg(feature = "earlier")]
             Version::V0_7 if v0_7::Old::reads(&setup.durable) => {
                 Self::V0_7(Box::new(v0_7::Old::new(now, &setup)))
+            }
+            Version::V0_8 if v0_8::Old::reads(&setup.durable) => {
+                Self::V0_8(Box::new(v0_8::Old::new(now, &setup)))
             }
             _ => {
                 setup.identity.boot = Minor::announce(random);
@@ -155,7 +166,9 @@ impl Node {
             Version::V0_5 => Self::V0_5(Box::new(v0_5::Old::with_store(now, &setup, None))),
             #[cfg(feature = "earlier")]
             Version::V0_6 => Self::V0_6(Box::new(v0_6::Old::with_store(now, &setup, None))),
+            #[cfg(feature = "earlier")]
             Version::V0_7 => Self::V0_7(Box::new(v0_7::Old::with_store(now, &setup, None))),
+            Version::V0_8 => Self::V0_8(Box::new(v0_8::Old::with_store(now, &setup, None))),
             _ => Self::Today(Box::new(today::core::Node::with_store(now, setup, None))),
         }
     }
@@ -183,7 +196,9 @@ impl Node {
             Self::V0_5(_) => Version::V0_5,
             #[cfg(feature = "earlier")]
             Self::V0_6(_) => Version::V0_6,
+            #[cfg(feature = "earlier")]
             Self::V0_7(_) => Version::V0_7,
+            Self::V0_8(_) => Version::V0_8,
         }
     }
 
@@ -209,7 +224,9 @@ impl Node {
             Self::Today(node) => node.retry_write(now),
             #[cfg(feature = "earlier")]
             Self::V0_6(node) => node.retry_write(now),
+            #[cfg(feature = "earlier")]
             Self::V0_7(node) => node.retry_write(now),
+            Self::V0_8(node) => node.retry_write(now),
             #[cfg(feature = "earlier")]
             _ => false,
         }
@@ -410,7 +427,9 @@ impl Node {
             Self::V0_5(node) => node.write_state(now, batch),
             #[cfg(feature = "earlier")]
             Self::V0_6(node) => node.write_state(now, batch),
+            #[cfg(feature = "earlier")]
             Self::V0_7(node) => node.write_state(now, batch),
+            Self::V0_8(node) => node.write_state(now, batch),
             #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
         }
@@ -426,7 +445,9 @@ impl Node {
             Self::V0_5(node) => node.flush_state(now),
             #[cfg(feature = "earlier")]
             Self::V0_6(node) => node.flush_state(now),
+            #[cfg(feature = "earlier")]
             Self::V0_7(node) => node.flush_state(now),
+            Self::V0_8(node) => node.flush_state(now),
             #[cfg(feature = "earlier")]
             Self::V0_1(_) | Self::V0_2(_) | Self::V0_3(_) => 0,
         }

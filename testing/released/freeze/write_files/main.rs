@@ -54,7 +54,7 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// The detector's `Config` with no, one and all settings.
+/// The detector's `Config` with no, one and all settings, and with the recommended ones.
 fn detector_configs(out: &Path) -> Result<()> {
     let fixed = phi_detector::Config::new(100 * MS);
     let full = fixed
@@ -66,6 +66,9 @@ fn detector_configs(out: &Path) -> Result<()> {
     let learning = phi_detector::Config::learning();
     // In a row, so that a reader that takes a byte too many or too few fails.
     fs::write(out.join("detector.bincode"), wire::pack(&[learning, fixed, full]))?;
+    let recommended = phi_detector::Config::recommended(100 * MS);
+    fs::write(out.join("recommended.bincode"), wire::pack(&[recommended, fixed]))?;
+    write_json(&out.join("recommended.json"), &json!(recommended))?;
     let named = json!({ "learning": learning, "fixed": fixed, "full": full });
     write_json(&out.join("detector.json"), &named)
 }
