@@ -45,6 +45,10 @@ use core::time::Duration;
 /// `recommended` needs the interval, and starts from [those settings](Self::recommended).
 /// Milliseconds may have a fraction, which is exact to the nanosecond for up to a week. Reading
 /// fails if a field is unknown or out of its range.
+///
+/// Binary formats work too, with field names (CBOR, MessagePack) or without (bincode). When they
+/// are written, `recommended` is stored as bit 31 of `slow_memory`, and every format reads that
+/// form as well.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Config {
     pub(crate) interval: Option<Duration>,

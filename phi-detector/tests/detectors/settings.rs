@@ -65,6 +65,34 @@ fn a_refusal_names_the_field_as_it_is_in_the_file() {
     }
 }
 
+#[test]
+fn the_documented_keys_are_read_from_binary_formats_with_field_names() {
+    let settings = json!({ "interval_ms": 100, "recommended": true, "timeout_max_ms": 5_000.0 });
+    let expected = Config::recommended(ms(100)).timeout_max(ms(5_000));
+
+    let packed = rmp_serde::to_vec_named(&settings).unwrap();
+    assert_eq!(rmp_serde::from_slice::<Config>(&packed).unwrap(), expected);
+
+    let mut cbor = Vec::new();
+    ciborium::into_writer(&settings, &mut cbor).unwrap();
+    assert_eq!(ciborium::from_reader::<Config, _>(&cbor[..]).unwrap(), expected);
+
+    let misspelt = rmp_serde::to_vec_named(&json!({ "recomended": true })).unwrap();
+    let message = rmp_serde::from_slice::<Config>(&misspelt).unwrap_err().to_string();
+    assert!(message.contains("unknown field `recomended`"), "{message}");
+}
+
+#[test]
+fn settings_survive_binary_formats_with_and_without_field_names() {
+    let configs = [Config::recommended(ms(100)), Config::new(ms(7)), Config::learning()];
+    for packed in [rmp_serde::to_vec(&configs), rmp_serde::to_vec_named(&configs)] {
+        assert_eq!(rmp_serde::from_slice::<[Config; 3]>(&packed.unwrap()).unwrap(), configs);
+    }
+    let mut cbor = Vec::new();
+    ciborium::into_writer(&configs, &mut cbor).unwrap();
+    assert_eq!(ciborium::from_reader::<[Config; 3], _>(&cbor[..]).unwrap(), configs);
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 

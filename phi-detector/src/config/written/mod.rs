@@ -3,6 +3,8 @@
 //! Durations are numbers with the unit in the field's name. Every format has numbers, whereas
 //! serde's own form of a `Duration` is a pair of seconds and nanoseconds.
 
+mod binary;
+
 use super::{Config, FAST_MEMORY, SLOW_MEMORY, SLOW_MEMORY_MAX};
 use crate::error::ConfigError;
 use core::fmt;
@@ -12,7 +14,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const NS_PER_MS: u32 = 1_000_000;
 
-/// In [`Binary`], this bit of `slow_memory` stands for `recommended`. No valid memory has it.
+/// In a binary format, this bit of `slow_memory` stands for `recommended`. No valid memory has it.
 const RECOMMENDED_BIT: u32 = 1 << 31;
 const RECOMMENDED_MAX: u32 = RECOMMENDED_BIT + SLOW_MEMORY_MAX;
 
@@ -32,7 +34,7 @@ impl<'de> Deserialize<'de> for Config {
         let mut written = if deserializer.is_human_readable() {
             Written::deserialize(deserializer)?
         } else {
-            Binary::deserialize(deserializer)?
+            binary::read(deserializer)?
         };
         // Within a flattened struct or an untagged enum, serde calls every format readable.
         if let Some(memory @ RECOMMENDED_BIT..=RECOMMENDED_MAX) = written.slow_memory {
@@ -47,30 +49,14 @@ impl<'de> Deserialize<'de> for Config {
 /// back.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields, expecting = "the settings of a failure detector")]
-pub(super) struct Written {
-    interval_ms: Option<f64>,
-    first_interval_ms: Option<f64>,
-    timeout_min_ms: Option<f64>,
-    timeout_max_ms: Option<f64>,
+pub(super) struct Written<Ms = f64> {
+    interval_ms: Option<Ms>,
+    first_interval_ms: Option<Ms>,
+    timeout_min_ms: Option<Ms>,
+    timeout_max_ms: Option<Ms>,
     fast_memory: Option<u32>,
     slow_memory: Option<u32>,
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
-    recommended: bool,
-}
-
-/// Reads [`Written`] from a binary format. One without field names, such as bincode, cannot tell
-/// whether a seventh field follows, and releases have stored six.
-#[derive(Deserialize)]
-#[serde(remote = "Written", rename = "Written")]
-#[serde(deny_unknown_fields, expecting = "the settings of a failure detector")]
-struct Binary {
-    interval_ms: Option<f64>,
-    first_interval_ms: Option<f64>,
-    timeout_min_ms: Option<f64>,
-    timeout_max_ms: Option<f64>,
-    fast_memory: Option<u32>,
-    slow_memory: Option<u32>,
-    #[serde(skip)]
     recommended: bool,
 }
 
