@@ -1,66 +1,117 @@
-//! The failure detector on its own: it records a peer's heartbeats, computes the suspicion level φ
-//! of a silence, and shows how the threshold trades detection time against false suspicions.
+//! A server that watches its clients with a `PeerSet`, over real UDP sockets on this host.
 //!
 //!     cargo run --example detector
 //!
-//! The caller supplies the time, so a whole day of heartbeats takes only a moment here.
+//! Fifty clients send a heartbeat every 100 ms. Client 7 crashes, and client 3 restarts after a
+//! while. The server suspects both, sees client 3 recover, and finally removes client 7.
 
-use phi_detector::{Config, ConfigError, PhiDetector};
+use anyhow::Result;
+use phi_detector::{Config, Heartbeat, PeerEvent, PeerSet, Received};
+use std::net::SocketAddr;
 use std::time::Duration;
+use tokio::net::UdpSocket;
+use tokio::task::JoinSet;
+use tokio::time::{self, Instant};
 
-fn main() -> Result<(), ConfigError> {
-    let interval = Duration::from_millis(100);
-    let mut detector = PhiDetector::new(Config::recommended(interval))?;
+const INTERVAL: Duration = Duration::from_millis(100);
+const CLIENTS: u64 = 50;
+const CRASHES: u64 = 7;
+const RESTARTS: u64 = 3;
 
-    // A day of heartbeats. Each is delayed a little, one in fifty by up to 40 ms more, and one in a
-    // hundred is lost.
-    let mut last = Duration::ZERO;
-    for seq in 0..864_000 {
-        let sample = (f64::from(seq) * 0.618_033_988_749_895).fract();
-        let stall_ms = if sample < 0.02 { sample * 2_000.0 } else { 0.0 };
-        if sample < 0.99 {
-            last = interval * seq + Duration::from_secs_f64((20.0 + 5.0 * sample + stall_ms) / 1e3);
-            detector.heartbeat(u64::from(seq), last);
+#[tokio::main(flavor = "current_thread")]
+async fn main() -> Result<()> {
+    let start = Instant::now();
+    let socket = UdpSocket::bind("127.0.0.1:0").await?;
+    let mut clients = JoinSet::new();
+    for client in 0..CLIENTS {
+        clients.spawn(run_client(client, socket.local_addr()?, start));
+    }
+    say(start, &format!("{CLIENTS} clients send a heartbeat every {INTERVAL:?}"));
+    tokio::select! {
+        served = serve(&socket, start) => served,
+        // A client ends only if its socket fails.
+        Some(ended) = clients.join_next() => ended?,
+    }
+}
+
+/// Watches the clients until the one that crashes has been removed.
+async fn serve(socket: &UdpSocket, start: Instant) -> Result<()> {
+    let mut clients = PeerSet::<u64>::new(Config::recommended(INTERVAL), 4.0)?
+        .remove_after(Duration::from_secs(4));
+    let mut buffer = [0; 24];
+    loop {
+        let received =
+            time::timeout_at(start + clients.next_poll(), socket.recv(&mut buffer)).await;
+        let now = start.elapsed();
+        if let Ok(Ok(length)) = received
+            && let Some((client, heartbeat)) = decode(&buffer[..length])
+        {
+            match clients.heartbeat(&client, heartbeat, now) {
+                Ok(Received::Restarted) => say(start, &format!("server: {client} has restarted")),
+                Ok(_) => {}
+                Err(full) => say(start, &format!("server: {full}")),
+            }
+        }
+        while let Some(event) = clients.poll(now) {
+            match event {
+                PeerEvent::Suspected { peer, .. } => {
+                    let level = clients.phi(&peer, now).unwrap_or_default();
+                    say(start, &format!("server: {peer} is suspected, at level {level:.1}"));
+                }
+                PeerEvent::Recovered { peer } => say(start, &format!("server: {peer} is back")),
+                PeerEvent::Removed { peer } => {
+                    say(start, &format!("server: {peer} is removed, {} remain", clients.len()));
+                    if peer == CRASHES {
+                        return Ok(());
+                    }
+                }
+                _ => {}
+            }
         }
     }
+}
 
-    println!(
-        "A peer that sent a heartbeat every {interval:?} has just crashed.\n\nsilence        φ"
-    );
-    for silence_ms in [100, 200, 250, 300, 500, 1_000, 3_000] {
-        let phi = detector.phi(last + Duration::from_millis(silence_ms));
-        println!("{silence_ms:>4} ms {phi:>8.2}");
+async fn run_client(client: u64, server: SocketAddr, start: Instant) -> Result<()> {
+    match client {
+        CRASHES => {
+            send_heartbeats(client, 1, 60, server).await?;
+            say(start, &format!("client {client} crashes"));
+        }
+        RESTARTS => {
+            send_heartbeats(client, 1, 40, server).await?;
+            say(start, &format!("client {client} crashes"));
+            time::sleep(Duration::from_secs(3)).await;
+            say(start, &format!("client {client} starts again, with sequence number 0"));
+            send_heartbeats(client, 2, u64::MAX, server).await?;
+        }
+        _ => send_heartbeats(client, 1, u64::MAX, server).await?,
     }
+    std::future::pending().await
+}
 
-    println!("\nthreshold   suspected after   aims at one false suspicion in");
-    for threshold in [3.0, 4.0, 5.0, 6.0, 7.0] {
-        let silence = detector.deadline(threshold) - last;
-        let between = interval.mul_f64(10f64.powf(threshold));
-        println!(
-            "{threshold:>9}   {:>12} ms   {:.1} minutes",
-            silence.as_millis(),
-            between.as_secs_f64() / 60.0
-        );
+/// Sends `count` heartbeats. A real client could use the time of its start as its incarnation.
+async fn send_heartbeats(
+    client: u64,
+    incarnation: u64,
+    count: u64,
+    server: SocketAddr,
+) -> Result<()> {
+    let socket = UdpSocket::bind("127.0.0.1:0").await?;
+    let mut ticks = time::interval(INTERVAL);
+    for seq in 0..count {
+        ticks.tick().await;
+        let datagram = [client, incarnation, seq].map(u64::to_be_bytes);
+        socket.send_to(datagram.as_flattened(), server).await?;
     }
-
-    // The recommended settings limit the timeout while the detector knows little about the link.
-    println!("\nA peer that crashes after its first heartbeat reaches threshold 8");
-    for (name, config) in [
-        ("Config::recommended", Config::recommended(interval)),
-        ("Config::new", Config::new(interval)),
-    ] {
-        let mut new = PhiDetector::new(config)?;
-        new.heartbeat(0, Duration::ZERO);
-        println!("{name:>21} after {:.1?}", new.deadline(8.0));
-    }
-
-    let (kept, level) = (detector.calibration(), 2);
-    println!(
-        "\nThe detector checks its own calibration: φ had exceeded {level} before {} of {} \
-         heartbeats; {:.0} are allowed.",
-        kept.exceeded(level).unwrap_or_default(),
-        kept.heartbeats(),
-        kept.expected(level),
-    );
     Ok(())
+}
+
+fn decode(datagram: &[u8]) -> Option<(u64, Heartbeat)> {
+    let (&[client, incarnation, seq], []) = datagram.as_chunks() else { return None };
+    let [client, incarnation, seq] = [client, incarnation, seq].map(u64::from_be_bytes);
+    Some((client, Heartbeat::numbered(seq).incarnation(incarnation)))
+}
+
+fn say(start: Instant, text: &str) {
+    println!("{:5.2} s  {text}", start.elapsed().as_secs_f64());
 }

@@ -40,6 +40,8 @@ pub enum ConfigError {
         /// The maximum.
         max: f64,
     },
+    /// The settings have no heartbeat interval, which a `PeerSet` needs.
+    NoInterval,
 }
 
 impl ConfigError {
@@ -92,6 +94,10 @@ impl fmt::Display for ConfigError {
             Self::Number { field, value, min, max } => {
                 write!(f, "`{field}` is {value}; set it to between {min} and {max}")
             }
+            Self::NoInterval => f.write_str(
+                "`interval` is not set, but the peers of a `PeerSet` must share one; use \
+                 `Config::recommended(interval)`, with one set for each interval",
+            ),
         }
     }
 }

@@ -1,10 +1,40 @@
-//! A phi accrual failure detector whose suspicion level is a calibrated probability.
+//! A phi accrual failure detector, which tells you when to suspect that a peer has failed.
 //!
-//! [`PhiDetector`] turns the arrival times of one peer's heartbeats into a suspicion level φ =
-//! -log10 P(a live peer is silent this long). At a threshold of 4, about one heartbeat in 10,000
-//! causes a false suspicion, on any network: the detector counts its mistakes and corrects itself.
-//! The number of mistakes that it can make meanwhile has a bound that needs no assumption about the
-//! network (`docs/design/detector.md`).
+//! Instead of using a fixed timeout, the detector learns how late a peer's heartbeats can be. It
+//! turns each silence into a *suspicion level* φ = -log10 P(a live peer is silent this long), and
+//! you suspect the peer when that level reaches your *threshold*. The crate does no I/O and reads no
+//! clock, so you pass the time to each call.
+//!
+//! # A server with many clients
+//!
+//! Use a [`PeerSet`]. Its peers share what they learn, and it handles clients that restart, pauses
+//! of the server itself, and the removal of clients that are gone.
+//!
+//! ```
+//! use core::time::Duration;
+//! use phi_detector::{Config, Heartbeat, PeerEvent, PeerSet};
+//!
+//! let second = Duration::from_secs(1);
+//! let mut clients = PeerSet::<String>::new(Config::recommended(second), 4.0)?;
+//!
+//! // When a heartbeat arrives. Use any monotonic clock, but the same one for every call.
+//! clients.heartbeat("ada", Heartbeat::numbered(0), Duration::ZERO)?;
+//!
+//! let event = loop {
+//!     // A server waits until this time, or until the next heartbeat arrives.
+//!     let now = clients.next_poll();
+//!     if let Some(event) = clients.poll(now) {
+//!         break event;
+//!     }
+//! };
+//! // The set has no data yet, so it has waited for ten intervals.
+//! assert_eq!(event, PeerEvent::Suspected { peer: "ada".to_owned(), since: second * 10 });
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # One peer
+//!
+//! Use a [`PhiDetector`], which never allocates.
 //!
 //! ```
 //! use core::time::Duration;
@@ -12,7 +42,6 @@
 //!
 //! let mut detector = PhiDetector::new(Config::recommended(Duration::from_millis(100)))?;
 //! for seq in 0..100 {
-//!     // Use any monotonic clock, but the same one for every call.
 //!     detector.heartbeat(seq, Duration::from_millis(100) * seq as u32);
 //! }
 //! let last = Duration::from_millis(9_900);
@@ -23,11 +52,25 @@
 //! # Ok::<(), phi_detector::ConfigError>(())
 //! ```
 //!
+//! # What the threshold means
+//!
+//! A threshold of 4 aims at no more than one false suspicion in 10,000 heartbeats, and 5 at one in
+//! 100,000. The detector counts its mistakes and corrects itself, so a long-lived peer stays at or
+//! below that rate (`docs/design/detector.md` in the repository has the bound). Until then, the
+//! rate can differ in both directions:
+//!
+//! - A new detector on a steady link makes far fewer mistakes, and waits longer. A [`PeerSet`] is
+//!   faster because it learns sooner, and then uses the mistakes that the threshold allows.
+//! - Short-lived peers on links with outages cause more mistakes, because the first outage of each
+//!   comes without warning.
+//!
+//! # Other parts
+//!
 //! - [`Config::recommended`] tolerates one lost heartbeat, and learns a limit on the time to a
 //!   suspicion. [`Config::timeout_min`] and [`Config::timeout_max`] are fixed bounds.
 //! - [`SeqExtender`] is for sequence numbers that wrap around, and
 //!   [`PhiDetector::heartbeat_unnumbered`] for heartbeats that have none.
-//! - [`Monitor`] watches many peers with a single timer, and shows the loop of a server.
+//! - [`Monitor`] watches peers that need different settings, with a single timer.
 //! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner,
 //!   with fewer heartbeats.
 //! - [`Learnt`] is a detector's learnt state, which you can save, restore and pool across peers.
@@ -38,7 +81,7 @@
 //!
 //! - `std` (default): [`InstantClock`], which turns `Instant`s into the `Duration`s used here.
 //!   Implies `alloc`.
-//! - `alloc`: [`Monitor`], and detectors in a `Box`.
+//! - `alloc`: [`PeerSet`], [`Monitor`], and detectors in a `Box`.
 //! - `serde`: [`Config`], [`Learnt`] and [`LearntAnswers`] can be serialised.
 //!
 //! Without these features, the crate needs neither an allocator nor an operating system.
@@ -68,6 +111,8 @@ mod math;
 #[cfg(feature = "alloc")]
 mod monitor;
 mod normal;
+#[cfg(feature = "alloc")]
+mod peer_set;
 mod probing;
 mod response_times;
 mod search;
@@ -88,6 +133,8 @@ pub use learnt_answers::LearntAnswers;
 #[cfg(feature = "alloc")]
 pub use monitor::{Heard, Monitor, Status, Suspicion};
 pub use normal::{Normal, NormalConfig};
+#[cfg(feature = "alloc")]
+pub use peer_set::{Heartbeat, PeerEvent, PeerSet, Received, TooManyPeers};
 pub use probing::ProbingDetector;
 pub use seq_extender::SeqExtender;
 

@@ -25,8 +25,13 @@ impl Limit {
     pub(crate) const NONE: Self = Self { least_ns: u64::MAX, now_ns: u64::MAX };
 
     pub(crate) fn new(interval: Duration) -> Self {
-        let least_ns = to_ns(interval.saturating_mul(LEAST_INTERVALS).max(LEAST));
+        let least_ns = Self::least_ns(interval);
         Self { least_ns, now_ns: least_ns }
+    }
+
+    /// The value at which the limit starts, and below which it never falls.
+    pub(crate) fn least_ns(interval: Duration) -> u64 {
+        to_ns(interval.saturating_mul(LEAST_INTERVALS).max(LEAST))
     }
 
     const fn is_none(&self) -> bool {

@@ -11,6 +11,7 @@
 
 mod chitchat;
 mod memory;
+mod peer_set;
 mod sequences;
 mod subject;
 mod watch;
@@ -62,6 +63,7 @@ fn main() {
     clock(&mut criterion);
     start_and_restore(&mut criterion, &sequences[2]);
     monitor(&mut criterion);
+    peer_set::compare(&mut criterion);
     criterion.final_summary();
 }
 

@@ -1,9 +1,10 @@
-//! Once it is made, a detector of ours allocates nothing, and neither does a monitor.
+//! Once it is made, a detector of ours allocates nothing, and neither does a monitor or a peer set
+//! for the heartbeats of known peers.
 
 use allocation_counter::measure;
 use phi_detector::{
-    AccrualDetector, Config, Exponential, ExponentialConfig, Monitor, Normal, NormalConfig,
-    PhiDetector,
+    AccrualDetector, Config, Exponential, ExponentialConfig, Heartbeat, Monitor, Normal,
+    NormalConfig, PeerEvent, PeerSet, PhiDetector,
 };
 use std::hint::black_box;
 use std::time::Duration;
@@ -95,4 +96,55 @@ fn a_monitor_allocates_only_for_peers_that_come() {
     });
     assert_eq!(running.count_total, 0);
     assert!(suspected > 100, "peers were suspected and came back: {suspected}");
+}
+
+/// The keys allocate when they are cloned, and the heartbeats include restarts and recoveries.
+#[test]
+fn a_peer_set_allocates_nothing_for_heartbeats_of_known_peers() {
+    let names: Vec<String> = (0..100).map(|peer| format!("client {peer}")).collect();
+    let mut peers = PeerSet::<String>::new(Config::recommended(INTERVAL), 4.0).unwrap();
+    for name in &names {
+        peers.register(name, Duration::ZERO).unwrap();
+    }
+    let (mut polled, mut recovered) = (Duration::ZERO, 0);
+    for (seq, now) in arrivals(6_000) {
+        while polled < now {
+            polled = now.min(polled + INTERVAL);
+            while let Some(event) = peers.poll(polled) {
+                recovered += usize::from(matches!(event, PeerEvent::Recovered { .. }));
+            }
+        }
+        let heartbeat = Heartbeat::numbered(seq % 1_000).incarnation(seq / 1_000);
+        let round = measure(|| {
+            for name in &names {
+                peers.heartbeat(name.as_str(), heartbeat, now).unwrap();
+            }
+        });
+        assert_eq!(round.count_total, 0, "in round {seq}");
+    }
+    assert!(recovered >= 100, "peers were suspected and came back: {recovered}");
+}
+
+#[test]
+fn a_peer_set_does_not_grow_while_peers_come_and_go() {
+    let config = Config::recommended(INTERVAL).timeout_max(5 * INTERVAL);
+    let mut peers = PeerSet::<u32>::new(config, 4.0).unwrap().remove_after(10 * INTERVAL);
+    // Each peer is suspected twice. Then a third of them is removed by hand, and the rest by polls.
+    let mut run = |rounds: std::ops::Range<u32>| {
+        let held = measure(|| {
+            for round in rounds {
+                let now = INTERVAL * round;
+                for peer in [round, round - 8] {
+                    peers.heartbeat(&peer, Heartbeat::unnumbered(), now).unwrap();
+                }
+                if round % 3 == 0 {
+                    peers.remove(&(round - 16));
+                }
+                while peers.poll(now).is_some() {}
+            }
+        });
+        held.bytes_current
+    };
+    let (first, later) = (run(100..1_000), run(1_000..50_000));
+    assert!(later < first / 10, "{first} bytes at first, and then {later} more");
 }

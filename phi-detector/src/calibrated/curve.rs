@@ -21,6 +21,10 @@ use core::f64::consts::LOG10_2;
 /// The weight of the shape as the prior of the slow table, in heartbeats.
 const SHAPE_STRENGTH: f32 = 5.0;
 
+/// The weight of a group as the prior of the slow table, in heartbeats. It is as low as that of the
+/// shape, so that a few late heartbeats of its own give a peer a longer timeout.
+const GROUP_STRENGTH: f32 = SHAPE_STRENGTH;
+
 /// The weight of the slow table as the prior of the fast table, in heartbeats.
 const SLOW_STRENGTH: f32 = 15.0;
 
@@ -59,7 +63,7 @@ fn climb(bin: usize, growth: f64) -> f64 {
 /// The slow table's estimate: for each bin, the share of the heartbeats at risk in it that survive
 /// it.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct SlowShares {
+pub(crate) struct SlowShares {
     shares: [f32; BINS],
 }
 
@@ -88,6 +92,18 @@ impl SlowShares {
             shape = share.clamp(lightest, heaviest);
         }
         shares[LAST_BIN] = shape_weight * shape + (1.0 - shape_weight) * cold_share;
+        Self { shares }
+    }
+
+    /// Computes the shares from the slow table, with the shares of the peer's
+    /// [group](super::group) as the prior in place of the shape.
+    pub(super) fn with_prior(table: &LifeTable, group: &Self) -> Self {
+        let at_risk = table.at_risk();
+        let mut shares = group.shares;
+        for bin in 0..LAST_BIN {
+            shares[bin] = (at_risk[bin + 1] + GROUP_STRENGTH * group.shares[bin])
+                / (at_risk[bin] + GROUP_STRENGTH);
+        }
         Self { shares }
     }
 }

@@ -12,10 +12,14 @@
 //! 4. [`correction`] adjusts the curve until each level is exceeded as often as it predicts;
 //! 5. [`estimator`] connects these stages, and decides when to update each.
 //!
+//! The peers of a `PeerSet` also share one life table, in `group`.
+//!
 //! Clocks, sequence numbers and arrival times are handled by the detector, not here.
 
 pub(crate) mod correction;
-mod curve;
+pub(crate) mod curve;
 pub(crate) mod estimator;
+#[cfg(feature = "alloc")]
+pub(crate) mod group;
 pub(crate) mod lateness;
 pub(crate) mod life_table;

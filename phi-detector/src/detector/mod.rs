@@ -1,10 +1,13 @@
 //! The main detector, which turns arrival times of heartbeats into a calibrated suspicion level.
 
+#[cfg(feature = "alloc")]
+mod in_group;
 mod learning;
 
 use crate::arrivals::{Arrivals, Step};
 use crate::bounds::Bounds;
 use crate::calibrated::correction::Correction;
+use crate::calibrated::curve::SlowShares;
 use crate::calibrated::estimator::Estimator;
 use crate::calibrated::lateness::Scale;
 use crate::calibrated::life_table::LifeTable;
@@ -20,10 +23,12 @@ use core::time::Duration;
 
 /// A phi accrual failure detector with a calibrated suspicion level.
 ///
-/// The level is φ = -log10 P(a live peer is silent this long). With a threshold Φ, one heartbeat in
-/// 10^Φ therefore arrives after the peer was already suspected: at one heartbeat a second, a
+/// The level is φ = -log10 P(a live peer is silent this long). With a threshold Φ, the detector
+/// aims at no more than one false suspicion in 10^Φ heartbeats: at one heartbeat a second, a
 /// threshold of 4.94 means one false suspicion a day. The detector measures the actual rate
-/// ([`calibration`](Self::calibration)), and corrects itself until the two agree.
+/// ([`calibration`](Self::calibration)), and corrects itself towards that aim. A new detector is
+/// cautious, so it makes far fewer mistakes and waits longer. To watch many similar peers, use a
+/// [`PeerSet`](crate::PeerSet), in which they share what they learn.
 ///
 /// The detector estimates the distribution of a heartbeat's *lateness*, the silence beyond one
 /// interval, without assuming its shape. It uses two logarithmic histograms (life tables), one with
@@ -55,7 +60,7 @@ use core::time::Duration;
 /// assert!(detector.phi(last + interval) < 0.1, "the next heartbeat is not due yet");
 /// assert!(detector.phi(last + interval * 3) > 3.0, "two heartbeats are missing");
 ///
-/// // No need to poll: this is when the peer becomes suspect, at one false suspicion in 10,000 heartbeats.
+/// // No need to poll: this is when the peer becomes suspect, at a threshold of 4.
 /// let deadline = detector.deadline(4.0);
 /// assert!(deadline > last + interval && deadline < last + interval * 20);
 /// # Ok::<(), phi_detector::ConfigError>(())
@@ -272,8 +277,24 @@ impl PhiDetector {
     // As a call of its own, this makes a heartbeat several per cent more expensive.
     #[inline(always)]
     fn arrive(&mut self, step: Step, sent_ns: Option<u64>) -> Arrival {
+        if step == Step::Stale {
+            return Arrival::Stale;
+        }
+        self.learn(step, sent_ns, None);
+        Arrival::Fresh
+    }
+
+    /// Learns from a fresh heartbeat. Returns the silence before it, and its bin, if the estimator
+    /// has recorded that. `group` is the prior from the peer's group, if it has one.
+    #[inline(always)]
+    fn learn(
+        &mut self,
+        step: Step,
+        sent_ns: Option<u64>,
+        group: Option<&SlowShares>,
+    ) -> Option<(u64, usize)> {
         let (elapsed_ns, steps) = match step {
-            Step::Stale => return Arrival::Stale,
+            Step::Stale => return None,
             Step::First => (None, 1),
             Step::After { elapsed_ns, steps } => (Some(elapsed_ns), steps),
         };
@@ -284,13 +305,13 @@ impl PhiDetector {
         let observed_ns = elapsed_ns.filter(|_| self.stalled_ns == 0);
         self.stalled_ns = 0;
         if self.learner.is_some() && !self.learn_interval(sent_ns, observed_ns, steps) {
-            return Arrival::Fresh;
+            return None;
         }
-        if let Some(elapsed_ns) = observed_ns {
-            let phi = self.estimator.learn(self.scale.position(elapsed_ns));
-            self.calibration.record(phi);
-        }
-        Arrival::Fresh
+        let silence_ns = observed_ns?;
+        let position = self.scale.position(silence_ns);
+        let phi = self.estimator.learn(position, group);
+        self.calibration.record(phi);
+        Some((silence_ns, position.bin))
     }
 
     /// The suspicion level at `now`: -log10 of the probability that a live peer is silent this

@@ -16,7 +16,15 @@ use peers::Peers;
 /// Watches many peers, each with its own detector. It reports which peer has become suspect, and
 /// when to poll next.
 ///
-#[doc = include_str!("server.md")]
+/// A server with many similar clients should use a [`PeerSet`](crate::PeerSet), which detects
+/// crashes sooner and needs less code. Use a monitor if the peers need different settings or kinds
+/// of detectors. Your program then has three things to do besides passing on heartbeats:
+///
+/// - When a peer has restarted, [replace its detector](Self::watch). Its sequence numbers begin
+///   again, so its heartbeats would be ignored as stale.
+/// - After a pause of your own process, call [`PhiDetector::stalled`] for
+///   [all peers](Self::adjust_all). Otherwise they are all suspected.
+/// - [Remove](Self::unwatch) the peers that you have given up, or the monitor grows for ever.
 ///
 /// # Suspicions
 ///
@@ -195,12 +203,23 @@ impl<K: Ord + Clone, D: AccrualDetector> Monitor<K, D> {
     /// Peers are returned in the order in which they became suspect, and in the order of their keys
     /// for equal times.
     pub fn poll(&mut self, now: Duration) -> Option<Suspicion<K>> {
+        self.poll_unless(now, |_| false)
+    }
+
+    /// Like [`poll`](Self::poll), but first calls `postpone` with the detector of a peer whose
+    /// deadline has passed. If that returns `true`, the deadline is computed again.
+    pub(crate) fn poll_unless(
+        &mut self,
+        now: Duration,
+        mut postpone: impl FnMut(&mut D) -> bool,
+    ) -> Option<Suspicion<K>> {
         // A stale deadline is only ever too early. So if the earliest one is not due, none is.
         while let Some((slot, first)) = self.peers.first() {
             if first.due > now || first.due == Duration::MAX {
                 break;
             }
-            if first.exact {
+            let first = self.peers.get_mut(slot)?;
+            if first.exact && !postpone(&mut first.detector) {
                 let suspicion = Suspicion { peer: first.key.clone(), since: first.due };
                 self.peers.suspect(slot, suspicion.since);
                 return Some(suspicion);

@@ -11,6 +11,7 @@ mod golden;
 mod limit;
 mod monitor;
 mod numbers;
+mod peer_set;
 mod probing;
 mod settings;
 mod watching;
