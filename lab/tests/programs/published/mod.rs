@@ -7,6 +7,7 @@ mod compare;
 mod failover;
 mod faults;
 mod manual;
+mod many_peers;
 mod raw;
 mod readme;
 mod replay;

@@ -1,5 +1,5 @@
 //! The checkers of what the pools of all nodes do during a network fault and a second event.
-//! `docs/reference/pools.md` states the rules, under the names that the violations have here.
+//! `docs/design/pools.md` states the rules, under the names that the violations have here.
 
 use std::collections::{BTreeMap, BTreeSet};
 
