@@ -122,6 +122,9 @@ pub struct Host {
     pub starts: u64,
     /// The last record of the previous incarnation, if the same process rejoined.
     pub last_record: Option<Arc<Record>>,
+    /// The records that its nodes have written while they read datagrams. A later datagram of the
+    /// same batch can replace one after it was sent, and before a checker sees the node.
+    pub records_in_batches: Vec<Arc<Record>>,
     /// Whether writes fail.
     pub disk_fails: bool,
     /// Whether they fail for the time being.
@@ -210,6 +213,7 @@ impl Host {
             writing: None,
             starts: 0,
             last_record: None,
+            records_in_batches: Vec::new(),
             disk_fails: false,
             disk_full: false,
             write_failed: false,

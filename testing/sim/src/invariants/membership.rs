@@ -52,7 +52,8 @@ impl Check for OwnerWrites {
             return Ok(());
         }
         seen.revision = node.revision();
-        for own in last.into_iter().chain([node.record()]) {
+        let earlier = world.hosts[host].records_in_batches.iter().chain(last);
+        for own in earlier.chain([node.record()]) {
             if let Some(before) = self.written.insert(key(own), own.clone())
                 && before != *own
             {

@@ -62,7 +62,11 @@ impl World {
             let ago = now.wall.zip(packet.stamp).map(|(wall, stamp)| wall.saturating_sub(stamp));
             let arrived = now.boot.saturating_sub(ago.unwrap_or_default()).max(last_read);
             if let Some(node) = &mut host.node {
+                let version = node.record().version;
                 node.handle_arrived(now, arrived, packet.from, &packet.bytes[..len]);
+                if node.record().version != version {
+                    host.records_in_batches.push(node.record().clone());
+                }
                 let excused =
                     packet.damaged || packet.is_for_another(node.identity().instance_id());
                 host.excused += u64::from(excused);

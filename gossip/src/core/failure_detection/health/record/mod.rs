@@ -47,6 +47,8 @@ pub(crate) struct HealthRecord {
     newly_unreachable: Vec<Key>,
     /// Those that have gone missing in the present batch of inputs, which all have the same time.
     newly_missing: Vec<Key>,
+    /// When the last batch of datagrams ended. A program may have read the levels then.
+    batch_ended_at: Option<Duration>,
     /// The view that `dead` follows.
     view: Option<Arc<View>>,
     /// Until when this process waits for the member list. Zero once it has that.
@@ -242,6 +244,11 @@ impl HealthRecord {
     pub(crate) fn note_change(&mut self) {
         self.updated_at = None;
         self.ticked_at = None;
+    }
+
+    /// Notes that the datagrams of this moment have all been read, because timers come after them.
+    pub(crate) fn end_batch(&mut self, now: Duration) {
+        self.batch_ended_at = Some(now);
     }
 
     /// Notes that this process has not run for so long. One interval counts all the same, or the

@@ -80,7 +80,8 @@ impl HealthRecord {
             .is_some_and(|peer| peer.is_trusted() && peer.silence.last_contact() > since)
             || self.answers.get(&key) >= Some(&since);
         // After a local pause, an old accusation and its withdrawal are read together.
-        let is_void = !assessment.is_missing && (is_back || since == cx.now.boot);
+        let is_same_batch = since == cx.now.boot && self.batch_ended_at != Some(since);
+        let is_void = !assessment.is_missing && (is_back || is_same_batch);
         let lacks_only_check = entry.has_failed_check() && assessment.health == Health::Unconfirmed;
         if is_void || (is_back && lacks_only_check) {
             self.end_missing(key);
