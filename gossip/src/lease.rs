@@ -40,10 +40,11 @@
 //!
 //! # Platforms
 //!
-//! On Linux a lease expires by the earlier of two clocks: one keeps running while the host sleeps,
-//! and the other is never slewed. Other systems use [`std::time::Instant`] for both. Where that
-//! stops during sleep, as on macOS, **a holder that wakes up still considers its leases valid**,
-//! and only the resource's token check protects the resource.
+//! On Linux and on Apple's systems, a lease expires by the earlier of two clocks: one keeps running
+//! while the host sleeps, and the other is never slewed. (The code for Apple's systems has not been
+//! run.) Other systems use [`std::time::Instant`] for both. If that clock stops during sleep, **a
+//! holder that wakes up still considers its leases valid**, and only the resource's token check
+//! protects the resource.
 
 pub use crate::core::node::holder::{Holder, LeaseWait};
 pub use crate::core::types::quorum_status::{Denial, LeaseState};

@@ -23,7 +23,10 @@
 //!
 //! let mut events = node.events();
 //! while let Some(event) = events.next().await {
-//!     if let Event::Verdict { id, verdict, .. } = event {
+//!     // Skip old verdicts on members that have restarted since.
+//!     if let Event::Verdict { id, incarnation, verdict } = event
+//!         && !node.is_replaced(&id, incarnation).await?
+//!     {
 //!         match node.suspicion_level(&id).await? {
 //!             Some(level) => println!("{id} is {verdict}, at level {:.1}", level.value),
 //!             None => println!("{id} is {verdict}"),

@@ -29,8 +29,9 @@
 //!
 //! let mut events = node.events();
 //! while let Some(event) = events.next().await {
-//!     if let Event::Verdict { id, verdict, .. } = event
+//!     if let Event::Verdict { id, incarnation, verdict } = event
 //!         && let Verdict::Left { epoch } | Verdict::Dead { epoch } = verdict
+//!         && !node.is_replaced(&id, incarnation).await?
 //!     {
 //!         println!("{id} is gone since view {epoch}");
 //!         break;

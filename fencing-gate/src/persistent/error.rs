@@ -92,6 +92,14 @@ impl GateError {
     }
 }
 
+fn is_unsupported_sync(action: &str, source: &io::Error) -> bool {
+    // ENOTSUP has no `ErrorKind` on Apple's systems.
+    let is_enotsup = cfg!(target_vendor = "apple") && source.raw_os_error() == Some(45);
+    let is_refused =
+        matches!(source.kind(), io::ErrorKind::Unsupported | io::ErrorKind::InvalidInput);
+    action.starts_with("sync") && (is_enotsup || is_refused)
+}
+
 /// Advice for a file that can no longer be read.
 const LOST_FILE_ADVICE: &str = "If it cannot be recovered, make sure that no former holder of the \
                                 lease is still running, then remove it and create the gate again";
@@ -112,6 +120,12 @@ impl fmt::Display for GateError {
         match self {
             Self::Refused(refused) => refused.fmt(f),
             Self::Name(error) => error.fmt(f),
+            Self::Io { action, path, source } if is_unsupported_sync(action, source) => write!(
+                f,
+                "cannot {action} {}: this file system cannot flush data to the disk, as is the case \
+                 for some network shares. Keep the gate's file on a local disk",
+                path.display()
+            ),
             Self::Io { action, path, .. } => write!(f, "cannot {action} {}", path.display()),
             Self::Missing { path } => {
                 let path = path.display();

@@ -26,8 +26,17 @@ fn refused(path: &Path, bytes: &[u8]) -> GateError {
     fs::write(path, bytes).expect("written");
     let error = open(path).expect_err("refused");
     assert_eq!(fs::read(path).expect("still there"), bytes);
-    assert!(error.to_string().contains(&path.display().to_string()), "names the file: {error}");
+    // The gate reports the canonical path, which differs from a temporary one on Windows and macOS.
+    let canonical = fs::canonicalize(path).expect("the file").display().to_string();
+    assert!(error.to_string().contains(&canonical), "names the file: {error}");
     error
+}
+
+#[test]
+fn a_file_system_without_fsync_is_named_as_the_cause() {
+    let source = std::io::ErrorKind::Unsupported.into();
+    let error = GateError::Io { action: "sync", path: "gate".into(), source };
+    assert!(error.to_string().ends_with("on a local disk"), "{error}");
 }
 
 #[test]

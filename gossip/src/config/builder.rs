@@ -82,6 +82,11 @@ impl ConfigBuilder {
         self
     }
 
+    #[cfg(feature = "tokio")]
+    pub(crate) fn named_voters(&self) -> &[String] {
+        &self.voters
+    }
+
     /// Discards the state of the cluster with this id, which can never decide again because most of
     /// its voters have lost their data directories
     /// ([`VoterHealth::is_lost`](crate::voters::VoterHealth::is_lost)). The initial voters then
@@ -112,17 +117,21 @@ impl ConfigBuilder {
     }
 }
 
-/// Reads the settings from a file or any other serde source. The keys are the names of the methods;
-/// times have their unit, as `"100ms"`, `"1.5s"`, `"5min"` or `"24h"`. An unknown key is an error.
+/// Reads the settings from a serde format with field names, such as JSON or TOML, but not bincode
+/// or postcard. The keys are the names of the methods. Times have their unit, as in `"100ms"`,
+/// `"1.5s"`, `"5min"` or `"24h"`. An unknown key is an error.
 /// [`build`](ConfigBuilder::build) checks the values.
 ///
 /// ```
 /// use gossip::ConfigBuilder;
 ///
-/// let file = r#"{ "cluster": "orders", "interval": "200ms", "threshold": 4, "voters": ["n1", "n2", "n3"] }"#;
+/// let file = r#"{ "cluster": "orders", "interval": "200ms", "threshold": 4 }"#;
 /// let settings: ConfigBuilder = serde_json::from_str(file)?;
-/// // The file replaces all earlier settings, including the cluster's name.
-/// let node = gossip::Node::builder("orders", "n1").configure(|_| settings);
+/// // The file replaces the cluster's name, the voters and the lease length too, so apply it first.
+/// let node = gossip::Node::builder("orders", "n1")
+///     .configure(|_| settings)
+///     .voters(["n1", "n2", "n3"])
+///     .data_dir("n1.data");
 /// # drop(node);
 /// # Ok::<(), serde_json::Error>(())
 /// ```
@@ -140,7 +149,8 @@ impl<'de> Deserialize<'de> for ConfigBuilder {
     }
 }
 
-/// Writes every setting with its value, in the form that [`ConfigBuilder`] reads.
+/// Writes every setting with its value, in the form that [`ConfigBuilder`] reads. Only a format
+/// with field names can be read back.
 impl Serialize for Config {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         Settings::of(self).serialize(to)

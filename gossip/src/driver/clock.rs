@@ -205,16 +205,25 @@ mod system {
     }
 }
 
-/// Other systems use [`std::time::Instant`] for both clocks. It may stop while the host sleeps, as
-/// on macOS, and leases then do not expire during the sleep.
+/// Other systems use [`std::time::Instant`] for `raw`, and all but Apple's for `boot` too. It may
+/// stop while the host sleeps, and leases then do not expire during the sleep.
 #[cfg(not(target_os = "linux"))]
 mod system {
     use std::sync::OnceLock;
     use std::time::{Duration, Instant};
 
-    pub(super) use self::boot as raw;
+    #[cfg(not(target_vendor = "apple"))]
+    pub(super) use self::raw as boot;
 
+    /// Apple's `CLOCK_MONOTONIC` keeps running while the host sleeps.
+    #[cfg(target_vendor = "apple")]
     pub(super) fn boot() -> Duration {
+        use rustix::time::{ClockId, clock_gettime};
+        clock_gettime(ClockId::Monotonic).try_into().unwrap_or_default()
+    }
+
+    /// On Apple's systems this is `CLOCK_UPTIME_RAW`, which is never slewed.
+    pub(super) fn raw() -> Duration {
         static FIRST: OnceLock<Instant> = OnceLock::new();
         FIRST.get_or_init(Instant::now).elapsed()
     }

@@ -8,6 +8,7 @@ use tokio::sync::{mpsc, oneshot};
 use super::error::{KeyFileError, StartError};
 use super::feeds;
 use super::handover::Handover;
+use super::joining;
 use super::level_waits;
 use super::seed_parsing::Seed;
 use super::shared_status::LeaseCell;
@@ -48,6 +49,8 @@ pub(crate) enum Command {
     Feeds(feeds::Request),
     /// Reply once a suspicion level has reached a threshold.
     WaitForLevel(level_waits::Request),
+    /// Reply whether an incarnation has been replaced, once that is known.
+    IsReplaced(joining::Question),
     /// Announce a pause of this length, and stop so that another process can continue.
     HandOver(Duration, oneshot::Sender<Option<Handover>>),
     /// Return the leases inherited from the previous process.

@@ -221,11 +221,7 @@ const START_OVER: &str = "Remove it to start without its state. A voter has no v
 #[non_exhaustive]
 pub enum StorageError {
     /// A file operation failed.
-    #[error(
-        "cannot {action} {}: a node has to be able to read and write its data directory, and needs \
-            half a megabyte there",
-        path.display()
-    )]
+    #[error("cannot {action} {}: {}", path.display(), io_advice(action, source))]
     Io {
         /// The operation that failed.
         action: &'static str,
@@ -292,9 +288,8 @@ pub enum StorageError {
     },
     /// The file belongs to another node or another cluster.
     #[error(
-        "{} belongs to {what} \"{found}\", not \"{wanted}\": every node needs a data directory of \
-            its own",
-        path.display()
+        "{} belongs to {what} \"{found}\", not \"{wanted}\": {}",
+        path.display(), foreign_advice(what)
     )]
     Foreign {
         /// The path of the file.
@@ -326,6 +321,34 @@ pub enum StorageError {
         /// The incarnation that would have come next.
         incarnation: u64,
     },
+}
+
+fn io_advice(action: &str, source: &io::Error) -> &'static str {
+    // ENOTSUP has no `ErrorKind` on Apple's systems.
+    let is_unsupported =
+        matches!(source.kind(), io::ErrorKind::Unsupported | io::ErrorKind::InvalidInput)
+            || (cfg!(target_vendor = "apple") && source.raw_os_error() == Some(45));
+    if action.starts_with("sync") && is_unsupported {
+        "this file system cannot flush data to the disk, as is the case for some network shares, so \
+         a vote could be lost. Move the data directory to a local disk"
+    } else if source.kind() == io::ErrorKind::PermissionDenied {
+        "a node has to be able to read and write its data directory. If another user has run the \
+         node before, change the owner of the directory and its files (chown -R). Do not delete \
+         them, because they hold a voter's vote"
+    } else {
+        "a node has to be able to read and write its data directory, and needs half a megabyte there"
+    }
+}
+
+/// A new directory would cost a voter its vote, so that advice comes last.
+fn foreign_advice(what: &str) -> &'static str {
+    if what == "node" {
+        "if this node or its host was renamed, start it with the old name (--name), so that it \
+         keeps its vote. Only if it is a different node, give it a data directory of its own"
+    } else {
+        "correct the cluster's name (--cluster). Only if this node is to join a different cluster, \
+         give it a new data directory"
+    }
 }
 
 impl StorageError {
@@ -428,8 +451,19 @@ mod tests {
         let error = StartError::from(StorageError::io("open", Path::new("/data/n1"), denied));
         let text = format!("{:?}", Box::<dyn std::error::Error>::from(error));
         assert!(text.starts_with("cannot open /data/n1: a node has to be able to"), "{text}");
-        assert!(text.ends_with("half a megabyte there: permission denied"), "{text}");
+        assert!(text.ends_with("a voter's vote: permission denied"), "{text}");
         let stopped = Stopped(StopReason::Shutdown);
         assert_eq!(format!("{stopped:?}"), stopped.to_string(), "nothing is said twice");
+    }
+
+    #[test]
+    fn the_advice_fits_the_cause() {
+        let text = |action, kind: io::ErrorKind| {
+            StorageError::io(action, Path::new("/data"), kind.into()).to_string()
+        };
+        assert!(text("sync", io::ErrorKind::Unsupported).ends_with("to a local disk"));
+        assert!(text("sync the directory", io::ErrorKind::InvalidInput).ends_with("local disk"));
+        assert!(text("open", io::ErrorKind::PermissionDenied).contains("chown -R"));
+        assert!(text("sync", io::ErrorKind::StorageFull).ends_with("half a megabyte there"));
     }
 }

@@ -32,12 +32,27 @@ impl ExclusionLog {
                 let until =
                     exclusion.until().and_then(|until| until.duration_since(UNIX_EPOCH).ok());
                 let until = until.map(|until| until.as_secs());
-                tracing::warn!(member = ?member.as_str(), reason, until, "gossip.member_excluded");
+                let ends = until.map_or_else(|| "when the fault ends".to_owned(), time_of_day);
+                let member = member.as_str();
+                tracing::warn!(?member, reason, until, ends, "gossip.member_excluded");
             }
         }
         for member in self.logged.keys().filter(|member| !exclusions.contains_key(*member)) {
             tracing::info!(member = ?member.as_str(), "gossip.exclusion_ended");
         }
         self.logged = exclusions;
+    }
+}
+
+/// A Unix time for people. An exclusion lasts less than a day, so the date is left out.
+fn time_of_day(seconds: u64) -> String {
+    format!("at {:02}:{:02}:{:02} UTC", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_end_of_an_exclusion_is_readable() {
+        assert_eq!(super::time_of_day(1_799_035_994), "at 04:13:14 UTC");
     }
 }

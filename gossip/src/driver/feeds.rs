@@ -83,11 +83,16 @@ impl Feeds {
                 _ = answer.send(receiver);
             }
             Request::Flush(done) => {
-                self.pause_until = now;
+                self.end_pause();
                 self.refresh(core, || now);
                 _ = done.send(());
             }
         }
+    }
+
+    /// Makes the next [`refresh`](Self::refresh) publish what has changed at once.
+    pub(super) fn end_pause(&mut self) {
+        self.pause_until = Duration::ZERO;
     }
 
     /// When [`refresh`](Self::refresh) has something to do.

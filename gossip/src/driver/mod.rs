@@ -6,6 +6,7 @@
 //!
 //! A node on a test network gets all of these from its [`platform`] instead of the operating system.
 
+mod address_log;
 mod blocked_runtime;
 pub(crate) mod clock;
 pub(crate) mod command;
@@ -18,6 +19,7 @@ pub(crate) mod exit;
 pub(crate) mod feeds;
 pub(crate) mod handover;
 mod join_log;
+pub(crate) mod joining;
 pub(crate) mod key_file;
 pub(crate) mod leases;
 pub(crate) mod level_waits;

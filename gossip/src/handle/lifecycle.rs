@@ -18,6 +18,10 @@ impl Node {
     /// Waits until the node has synchronised its member list with another node, or knows that it is
     /// the first.
     ///
+    /// The call then waits up to ten heartbeat intervals for a first heartbeat from each neighbour.
+    /// On a healthy network, a [`pool`](Self::pool) is therefore complete when it returns.
+    /// [`Event::Ready`](crate::Event::Ready) does not wait for these heartbeats.
+    ///
     /// If no seed replies, the call waits forever, so use a timeout. It covers only the first
     /// incarnation: after a rejoin ([`rejoined`](Self::rejoined)) it returns at once, whereas
     /// [`Event::Ready`](crate::Event::Ready) is emitted in every incarnation.

@@ -1,16 +1,18 @@
 //! Reading and following the member list.
 
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use tokio::sync::watch;
 
 use super::{Node, NodeError, PoolBuilder};
-use crate::driver::Status;
+use crate::driver::joining::Question;
+use crate::driver::{Command, Status};
 use crate::error::Stopped;
 use crate::member::Health;
 use crate::pool::Exclusion;
-use crate::{Member, NodeId};
+use crate::{Incarnation, Member, NodeId};
 
 /// # Members and pools
 impl Node {
@@ -24,6 +26,51 @@ impl Node {
     pub async fn member(&self, id: &NodeId) -> Result<Option<Member>, Stopped> {
         let id = id.clone();
         self.ask(move |core, _| core.member(&id)).await
+    }
+
+    /// Whether the node `id` has restarted or rejoined since it had this `incarnation`.
+    ///
+    /// Call this before you act on an [`Event::Verdict`](crate::Event::Verdict). A node that joins
+    /// also reports old verdicts, such as the death of a member that has long been running again.
+    ///
+    /// The call normally returns at once. If this node has only just started or rejoined, and does
+    /// not list the member, it first waits for the member list, for up to
+    /// [`seed_retry_max`](crate::ConfigBuilder::seed_retry_max) from that start.
+    ///
+    /// ```
+    /// use gossip::{Event, Node, Verdict};
+    ///
+    /// async fn clean_up(node: &Node) -> Result<(), gossip::error::Stopped> {
+    ///     let mut events = node.events();
+    ///     while let Some(event) = events.next().await {
+    ///         if let Event::Verdict { id, incarnation, verdict: Verdict::Dead { .. } } = event
+    ///             && !node.is_replaced(&id, incarnation).await?
+    ///         {
+    ///             println!("{id} is dead, and has not come back");
+    ///         }
+    ///     }
+    ///     Ok(())
+    /// }
+    /// ```
+    pub async fn is_replaced(
+        &self,
+        id: &NodeId,
+        incarnation: Incarnation,
+    ) -> Result<bool, Stopped> {
+        let member = id.clone();
+        self.request(|answer| Command::IsReplaced(Question { member, incarnation, answer })).await
+    }
+
+    /// The neighbours that did not reply at their advertised address, each with the address at which
+    /// this node reaches it instead.
+    ///
+    /// Such a member is healthy, but pools still hand out the address that it advertises. Either it
+    /// has a wrong [`advertise`](crate::Builder::advertise) setting, or it is behind a NAT.
+    pub async fn fallback_addrs(&self) -> Result<BTreeMap<NodeId, SocketAddr>, Stopped> {
+        self.ask(|core, _| {
+            core.fallback_addrs().map(|(record, addr)| (record.identity.id.clone(), addr)).collect()
+        })
+        .await
     }
 
     /// Yields the member list now and after each change of a member or an opinion. A slow

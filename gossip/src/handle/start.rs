@@ -176,6 +176,7 @@ impl Builder {
         let runtime = usable_runtime(!self.platform.is_virtual()).ok_or(StartError::Runtime)?;
         let config = self.config.clone().sealed(self.key_file.is_some()).build()?;
         let id = NodeId::new(&self.name)?;
+        self.warn_of_discarded_voters();
         if self.store.is_some() {
             let has_addr = !self.socket.bind.ip().is_unspecified()
                 || self.advertise.is_some()
@@ -193,9 +194,10 @@ impl Builder {
 
         let Listener { link, bound, capacity, keys } = self.listen(&config).await?;
         let addr = advertised(self.advertise, bound)?;
+        let has_udp_socket = self.has_udp_socket();
         // An exit notice is a UDP datagram.
         let exit_dirs =
-            if self.has_udp_socket() { self.exit.dirs(self.data_dir.as_ref()) } else { Vec::new() };
+            if has_udp_socket { self.exit.dirs(self.data_dir.as_ref()) } else { Vec::new() };
         let platform = self.platform;
         let seeds = Seeds::new(platform.resolve(seeds), bound, addr)?;
 
@@ -256,6 +258,7 @@ impl Builder {
             resolved,
             metadata,
             link,
+            has_udp_socket,
             capacity,
             keys,
             storage,

@@ -7,6 +7,7 @@ mod allocation;
 mod clocks;
 mod common;
 mod flood;
+mod joining;
 mod keys;
 mod leases;
 mod levels;

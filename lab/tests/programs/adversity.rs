@@ -1,6 +1,6 @@
 //! The program as a user runs it, as far as that needs no cluster.
 
-#![cfg(unix)]
+#![cfg(target_os = "linux")]
 
 use std::process::{Command, Output};
 

@@ -204,6 +204,11 @@ pub enum Event {
     /// [lost](Self::Lagged) or this node has stopped. So a member that is unreachable, or has gone
     /// without a decision, becomes [`Undecided`](Verdict::Undecided). So does a dead one when the
     /// voters drop its tombstone.
+    ///
+    /// **A verdict is about one incarnation, and the member may have restarted since.** In
+    /// particular, a node that joins reports the deaths that the voters still remember, including
+    /// those of members that are running again. To ignore such events, skip those for which
+    /// [`Node::is_replaced`](crate::Node::is_replaced) returns true.
     Verdict {
         /// The member.
         id: NodeId,

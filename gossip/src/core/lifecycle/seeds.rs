@@ -129,6 +129,12 @@ impl Seeds {
         self.ready
     }
 
+    /// Whether this incarnation is not ready yet, and has not waited long for that.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn is_catching_up(&self, cx: &Context, now: Duration) -> bool {
+        !self.ready && now < self.started + cx.config.seed_retry_max
+    }
+
     pub(crate) fn mark_ready(&mut self) {
         self.ready = true;
     }

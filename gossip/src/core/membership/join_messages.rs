@@ -20,11 +20,19 @@ impl Membership {
     /// Sends a join request, padded to the size of the largest reply so that a forged source
     /// address amplifies nothing.
     pub(crate) fn request_join(&self, cx: &mut Context, to: SocketAddr) {
-        cx.write(to, Tag::default(), Minor::FIRST, &Head::Hello { reply: true }, |encoder| {
-            encoder.push(&self.own_item());
-            encoder
-                .push(&Item::Padding(Padding::of(encoder.room().saturating_sub(PADDING_OVERHEAD))));
-        });
+        let mut buf = [0; DATAGRAM_MAX];
+        let len = self.write_join_request(cx, &mut buf);
+        cx.send_encoded(to, &buf[..len]);
+    }
+
+    /// Writes that request into `buf`, and returns its length.
+    pub(crate) fn write_join_request(&self, cx: &Context, buf: &mut [u8; DATAGRAM_MAX]) -> usize {
+        let head = Head::Hello { reply: true };
+        let mut encoder = Encoder::new(&cx.config, buf, cx.instance, Tag::default(), &head)
+            .to_reader(Minor::FIRST);
+        encoder.push(&self.own_item());
+        encoder.push(&Item::Padding(Padding::of(encoder.room().saturating_sub(PADDING_OVERHEAD))));
+        encoder.finish()
     }
 
     /// Sends this node's record to an incarnation that asked for it, in the minor version that the

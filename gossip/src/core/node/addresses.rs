@@ -11,6 +11,18 @@ use crate::core::types::identity::{InstanceId, Key};
 use crate::wire::Frame;
 
 impl Node {
+    /// The trusted neighbours that did not reply at the address in their record, each with the
+    /// address at which this node reaches it instead.
+    #[cfg(feature = "tokio")]
+    pub(crate) fn fallback_addrs(&self) -> impl Iterator<Item = (&crate::Record, SocketAddr)> {
+        self.detection.trusted().filter_map(|peer| {
+            let record = self.membership.members.record(peer.key)?;
+            let is_listed_there = crate::core::context::is_same_addr(record.addr, peer.addr);
+            (!is_listed_there && !record.addr.ip().is_unspecified())
+                .then_some((&**record, peer.addr))
+        })
+    }
+
     /// Adopts a changed observed address, and tells the sender at once, because no other node may
     /// know it yet.
     pub(super) fn handle_observed_addr(

@@ -15,6 +15,8 @@ mod heartbeats;
 pub(crate) mod holder;
 mod incoming;
 mod join_and_leave;
+#[cfg(feature = "tokio")]
+mod joining;
 mod levels;
 mod mass_failure;
 pub(crate) mod member;
@@ -246,6 +248,7 @@ impl Node {
     pub fn handle_timeout(&mut self, now: Now) {
         self.advance(now);
         let now = self.cx.now.boot;
+        self.health.end_batch(now);
         if let Some(replicator) = &mut self.state.replicator {
             replicator.handle_timeout(now);
         }

@@ -69,7 +69,7 @@ pub(crate) fn open(options: &SocketOptions) -> Result<UdpSocket, StartError> {
     Ok(socket.into())
 }
 
-/// Requests a buffer size. Linux caps it, but FreeBSD and macOS reject one that is too large, so
+/// Requests a buffer size. Linux and macOS cap it, but FreeBSD rejects one that is too large, so
 /// halve it until accepted.
 fn set_buffer_size(bytes: usize, set: impl Fn(usize) -> io::Result<()>) -> io::Result<()> {
     let mut asked = bytes;

@@ -14,6 +14,7 @@ mod incarnation;
 mod network;
 mod output;
 pub(super) mod publisher;
+mod seed_probe;
 mod seed_refresh;
 pub(super) mod start;
 mod wait;
@@ -27,8 +28,10 @@ use tokio::task::yield_now;
 
 use self::network::Network;
 use self::publisher::Publisher;
+use self::seed_probe::SeedProbe;
 use self::seed_refresh::SeedRefresh;
 use self::wake_timer::WakeTimer;
+use super::address_log::AddressLog;
 use super::clock::Clocks;
 use super::command::{Call, Command};
 use super::error::StopReason;
@@ -36,6 +39,7 @@ use super::exclusion_log::ExclusionLog;
 use super::exit::writer::ExitUpdates;
 use super::feeds::Feeds;
 use super::join_log::JoinLog;
+use super::joining::Joining;
 use super::leases::Leases;
 use super::level_waits::LevelWaits;
 use super::no_voters::NoVotersWarning;
@@ -72,6 +76,8 @@ struct Task {
     exit_files: Option<ExitUpdates>,
     core: Core,
     seeds: SeedRefresh,
+    /// Only a node with a UDP socket has one.
+    seed_probe: Option<SeedProbe>,
     writer: StorageWriter,
     store: Option<StoreThread>,
     wrong_clock: WrongClock,
@@ -79,10 +85,12 @@ struct Task {
     leases: Leases,
     feeds: Feeds,
     level_waits: LevelWaits,
+    joining: Joining,
     readiness: TimedReadiness,
     writes: WriteQueue<Call>,
     no_voters: NoVotersWarning,
     exclusions: ExclusionLog,
+    addresses: AddressLog,
     joins: JoinLog,
     overload: OverloadLog,
     handles: Handles,
@@ -180,9 +188,13 @@ impl Task {
             self.core.handle_timeout(now);
         }
         self.seeds.handle_timeout(now.boot, &mut self.core, &self.clocks);
+        if let Some(probe) = &mut self.seed_probe {
+            probe.tick(&mut self.core, self.network.encryption(), now);
+        }
         self.readiness.handle_timeout(&mut self.core, now);
         self.writer.handle_timeout(&mut self.core, now);
         self.exclusions.update(&self.core, now.boot);
+        self.addresses.update(&self.core, now.boot);
         self.overload.update(self.core.is_overloaded(), now.boot);
     }
 }

@@ -105,6 +105,11 @@ impl Network {
         }
     }
 
+    /// The keys, for datagrams on another socket.
+    pub(super) fn encryption(&mut self) -> Option<&mut Encryption> {
+        self.encryption.as_mut()
+    }
+
     /// Sends all datagrams that the core has queued.
     pub(super) fn send(&mut self, core: &mut Core) {
         while let Some(transmit) = core.poll_transmit(&mut self.outgoing) {

@@ -30,6 +30,10 @@ impl Task {
             store.begin(request);
         }
         self.network.send(&mut self.core);
+        let has_become_ready = self.joining.refresh(&self.core, || self.clocks.boot());
+        if has_become_ready {
+            self.feeds.end_pause();
+        }
         self.feeds.refresh(&self.core, || self.clocks.boot());
         self.level_waits.refresh(&self.core, || self.clocks.boot());
         // Key/value state precedes the events, so that a subscriber that reacts to one does not
@@ -51,7 +55,7 @@ impl Task {
             self.on_event(&event);
             self.publisher.publish_event(event);
         }
-        self.publisher.publish_status(&self.core);
+        self.publisher.publish_status(&self.core, self.joining.is_ready());
         self.reason_to_stop()
     }
 

@@ -16,7 +16,7 @@ use crate::{Event, Incarnation};
 pub(crate) struct Status {
     /// Increases whenever members or opinions change, also across incarnations.
     pub(crate) revision: u64,
-    /// Whether the core has been ready.
+    /// Whether the core has been ready, and the wait for its neighbours' first heartbeats is over.
     pub(crate) ready: bool,
     /// The cluster id, once known.
     pub(crate) genesis: Option<ClusterId>,
@@ -59,13 +59,12 @@ impl Publisher {
 
     /// Publishes what has changed in the status. It is read from the core's state, because events
     /// may be dropped.
-    pub(super) fn publish_status(&mut self, core: &Core) {
-        let ready = core.is_ready();
+    pub(super) fn publish_status(&mut self, core: &Core, ready: bool) {
         let cluster_id = core.quorum().view().map(|view| view.genesis);
         self.status.send_if_modified(|s| {
             let before = (s.ready, s.genesis);
-            // A new incarnation starts without these, but handles keep what they have learnt.
-            s.ready |= ready;
+            s.ready = ready;
+            // A new incarnation starts without this, but handles keep what they have learnt.
             s.genesis = cluster_id.or(s.genesis);
             before != (s.ready, s.genesis)
         });

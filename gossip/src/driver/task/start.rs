@@ -8,11 +8,13 @@ use tracing::Instrument;
 
 use super::network::Network;
 use super::publisher::{Publisher, Status};
+use super::seed_probe::SeedProbe;
 use super::seed_refresh::SeedRefresh;
 use super::wake_timer::WakeTimer;
 use super::{Handles, Task};
 use crate::core::crypto::Keys;
 use crate::core::{Node as Core, Setup};
+use crate::driver::address_log::AddressLog;
 use crate::driver::encryption::{Encryption, KeySource};
 use crate::driver::error::StartError;
 use crate::driver::exclusion_log::ExclusionLog;
@@ -20,6 +22,7 @@ use crate::driver::exit::writer::{ExitFiles, ExitUpdates};
 use crate::driver::feeds::Feeds;
 use crate::driver::handover::Handover;
 use crate::driver::join_log::JoinLog;
+use crate::driver::joining::Joining;
 use crate::driver::key_file::{KeyFile, Reader};
 use crate::driver::leases::Leases;
 use crate::driver::level_waits::LevelWaits;
@@ -52,6 +55,8 @@ pub(crate) struct Launch {
     pub(crate) resolved: Vec<SocketAddr>,
     pub(crate) metadata: Metadata,
     pub(crate) link: Box<dyn Link>,
+    /// Whether the link is a UDP socket, and not a transport.
+    pub(crate) has_udp_socket: bool,
     /// The capacity of a socket's receive buffer.
     pub(crate) capacity: Capacity,
     /// The cluster's keys, and the file that they come from.
@@ -130,7 +135,10 @@ pub(crate) fn start(
     let leases = Leases::new(launch.shared_status.clone(), handles.sender.clone()).inherit(&core);
     let publisher =
         Publisher::new(status, events, launch.shared_status, core.identity().incarnation);
+    let seed_probe =
+        launch.has_udp_socket.then(|| SeedProbe::new(launch.seeds.bound, clocks.boot()));
     let task = Task {
+        seed_probe,
         core,
         clocks,
         timer: WakeTimer::new(alarm, interval, !launch.own_thread && !platform.is_virtual()),
@@ -146,6 +154,8 @@ pub(crate) fn start(
         wrong_clock: WrongClock::new(launch.on_wrong_clock),
         no_voters: NoVotersWarning::default(),
         exclusions: ExclusionLog::default(),
+        addresses: AddressLog::default(),
+        joining: Joining::default(),
         joins: JoinLog::default(),
         overload: OverloadLog::default(),
         feeds: Feeds::default(),

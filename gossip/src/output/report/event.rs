@@ -229,12 +229,13 @@ impl Report {
     /// The node has stopped.
     #[cfg(feature = "tokio")]
     pub fn stopped(own: &NodeId, reason: &StopReason) -> Self {
+        let unconfirmed = matches!(reason, StopReason::Left { acknowledged: 0, .. });
         let reason = match reason {
             StopReason::Left { .. } => "left".to_owned(),
             StopReason::Shutdown => "quit".to_owned(),
             other => other.to_string(),
         };
-        Self::Stopped { node: own.clone(), reason }
+        Self::Stopped { node: own.clone(), reason, unconfirmed }
     }
 }
 

@@ -579,6 +579,9 @@ pub enum Report {
         node: NodeId,
         /// `left`, `quit`, or what went wrong.
         reason: String,
+        /// Whether the node has left, and no other member has confirmed that. Written only if true.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        unconfirmed: bool,
     },
     /// An event that this version does not know. It cannot be written.
     #[serde(other, skip_serializing)]

@@ -1,6 +1,7 @@
 //! Tests whose subject is the operating system: real sockets on loopback, files, threads and clocks.
 //! They wait for events, never for a fixed time.
 
+mod balanced_seed;
 mod clocks;
 mod disks;
 #[cfg(feature = "faults")]

@@ -1,0 +1,81 @@
+//! What the driver asks and does while this node finds its cluster.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use super::Node;
+use crate::core::context::is_same_addr;
+use crate::core::types::health::Health;
+use crate::core::types::identity::{Incarnation, NodeId};
+use crate::core::types::time::Now;
+use crate::wire::{self, DATAGRAM_MAX, Head, Item};
+
+impl Node {
+    /// Whether a later incarnation of `id` is known. `None` while this node may still learn of one,
+    /// because it is fetching the member list.
+    pub(crate) fn is_replaced(
+        &self,
+        id: &NodeId,
+        incarnation: Incarnation,
+        now: Duration,
+    ) -> Option<bool> {
+        let members = &self.membership.members;
+        let listed = members.listed(id.key()).map(|slot| &slot.record);
+        let records = listed.into_iter().chain(members.leave_record(id.key()));
+        let known = records.filter(|it| it.identity.id == *id).map(|it| it.identity.incarnation);
+        let gone = self.view().and_then(|view| view.gone.get(id)).map(|gone| gone.incarnation);
+        if known.chain(gone).max() > Some(incarnation) {
+            return Some(true);
+        }
+        let is_joining = self.health.is_joining(now) || self.seeds.is_catching_up(&self.cx, now);
+        (listed.is_some() || !is_joining).then_some(false)
+    }
+
+    /// Whether a neighbour is missing from the pools only because it has not been heard yet.
+    pub(crate) fn awaits_first_heartbeats(&self) -> bool {
+        let sources = self.sources();
+        self.detection.peers().neighbours().filter(|peer| !peer.is_heard()).any(|peer| {
+            self.membership.members.listed(peer.key).is_some_and(|slot| {
+                self.health.assess(&sources, peer.key, slot).health == Health::Unconfirmed
+            })
+        })
+    }
+
+    /// The configured seeds at which no member is listed. The call scans all members.
+    pub(crate) fn unlisted_seeds(&self) -> Vec<SocketAddr> {
+        let mut seeds = self.seeds.configured().to_vec();
+        for (_, slot) in self.membership.members.iter_listed() {
+            seeds.retain(|&seed| !is_same_addr(seed, slot.record.addr));
+        }
+        seeds
+    }
+
+    /// Writes a first join request for the driver to send, and returns its length. The receiver
+    /// replies with its record, and stores nothing until a second request names it.
+    pub(crate) fn write_join_request(&mut self, buf: &mut [u8; DATAGRAM_MAX]) -> usize {
+        let len = self.membership.write_join_request(&self.cx, buf);
+        self.cx.counters.sent += 1;
+        self.cx.counters.sent_bytes += len as u64;
+        len
+    }
+
+    /// Reads the reply to such a request. If it is from a node that is not a member, this node
+    /// joins it at the address in its record.
+    pub(crate) fn join_sender_of(&mut self, now: Now, reply: &[u8]) {
+        self.cx.counters.received += 1;
+        self.cx.counters.received_bytes += reply.len() as u64;
+        let mut items = Vec::new();
+        let Ok(frame) = wire::decode(&self.cx.config, reply, &mut items) else { return };
+        let (Head::Welcome { .. }, Some(Item::Record(sender))) = (&frame.head, items.first())
+        else {
+            return;
+        };
+        if self.is_addressee(&frame)
+            && self.is_stranger(frame.from)
+            && self.begin_command(now).is_ok()
+        {
+            let member = (sender.addr, sender.identity.id.key());
+            self.seeds.contact_member(&mut self.cx, &self.membership, member);
+        }
+    }
+}
