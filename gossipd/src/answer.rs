@@ -13,6 +13,7 @@ mod store;
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::net::SocketAddr;
 use std::str::FromStr;
 
 use axum::Json;
@@ -202,6 +203,9 @@ pub(crate) struct Member {
     /// After how many seconds of silence the agent would doubt it. Null if `phi` is.
     #[serde(default)]
     pub(crate) timeout: Option<f64>,
+    /// Where the agent reaches it, if it did not reply at its advertised address.
+    #[serde(default)]
+    pub(crate) reached_at: Option<SocketAddr>,
 }
 
 impl Member {
@@ -210,6 +214,7 @@ impl Member {
         exclusions: &BTreeMap<NodeId, gossip::pool::Exclusion>,
         reading: Option<&DetectorReading>,
         (health, level): (Option<Health>, Level),
+        reached_at: Option<SocketAddr>,
     ) -> Self {
         let unreachable = matches!(health, Some(Health::Unreachable | Health::Partitioned));
         let health = health.map(report::Health::from);
@@ -217,7 +222,17 @@ impl Member {
         let usable = Filter::default().admits(member) && exclusion.is_none();
         let phi = reading.map(|reading| finite_phi(reading.phi));
         let timeout = reading.map(|reading| reading.timeout.as_secs_f64());
-        Self { member: member.into(), usable, health, unreachable, exclusion, level, phi, timeout }
+        Self {
+            member: member.into(),
+            usable,
+            health,
+            unreachable,
+            exclusion,
+            level,
+            phi,
+            timeout,
+            reached_at,
+        }
     }
 }
 

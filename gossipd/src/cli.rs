@@ -95,7 +95,8 @@ pub(crate) enum Command {
     State(command::state::StateCommand),
     /// Say whether this member's application is ready for work. Pools leave it out while it is not
     SetReady(own::SetReady),
-    /// Take this member out of all pools. It stays a member, and keeps its vote and its leases
+    /// Take this member out of all pools. It stays a member, and keeps its vote and its leases.
+    /// Without --data, a restart of the agent ends the drain
     Drain,
     /// End draining
     Undrain,
@@ -192,12 +193,12 @@ pub(crate) fn dispatch(args: Args, settings: Settings) -> Result<ExitCode, Failu
             Command::Meta(meta) => meta.run(&shell).await?,
             Command::State(state) => state.run(&shell).await?,
             Command::SetReady(ready) => ready.run(&shell).await?,
-            Command::Drain => own::switch(&shell, "/v1/drain", true).await?,
-            Command::Undrain => own::switch(&shell, "/v1/drain", false).await?,
+            Command::Drain => own::drain(&shell).await?,
+            Command::Undrain => own::undrain(&shell).await?,
             Command::Seeds(seeds) => seeds.run(&shell).await?,
             Command::Pause(pause) => pause.run(&shell).await?,
             Command::Resume => own::resume(&shell).await?,
-            Command::Leave => own::leave(&shell).await?,
+            Command::Leave => command::leave::run(&shell).await?,
             Command::Handover => command::handover::run(&shell).await?,
             Command::NotifyExit(notify) => return notify.run(&shell),
             Command::Wrap(wrap) => return wrap.run(),

@@ -90,6 +90,16 @@ impl ClientLeases {
         slot.held().clone()
     }
 
+    /// The leases that a client waits for, and that none holds here.
+    pub(crate) fn awaited(&self) -> Vec<LeaseName> {
+        let is_awaited = |slot: &Weak<Slot>| slot.upgrade().is_some_and(|it| it.held().is_none());
+        self.slots()
+            .iter()
+            .filter(|(_, slot)| is_awaited(slot))
+            .map(|(name, _)| name.clone())
+            .collect()
+    }
+
     fn all(&self) -> Vec<Arc<ClientLease>> {
         let slots: Vec<_> = self.slots().values().filter_map(Weak::upgrade).collect();
         slots.iter().filter_map(|slot| slot.held().clone()).collect()

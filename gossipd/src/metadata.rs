@@ -195,10 +195,14 @@ impl ChangesFile {
             }
             Err(error) => Err(error),
         };
-        let doing = format!(
-            "cannot read {} (without it, the member starts with the metadata of its options)",
-            path.display()
-        );
+        let advice = match &stored {
+            Err(error) if error.kind() == ErrorKind::PermissionDenied => {
+                "if another user has run the agent before, change the owner of the data directory \
+                 and its files with chown -R"
+            }
+            _ => "without it, the member starts with the metadata of its options",
+        };
+        let doing = format!("cannot read {} ({advice})", path.display());
         Ok(Self { dir: dir.to_owned(), stored: stored.map_err(Failure::system(doing))? })
     }
 

@@ -77,6 +77,8 @@ impl Socket {
             Ok(_) => return Err(ErrorKind::AddrInUse.into()),
             // A process that was killed has left it.
             Err(error) if error.kind() == ErrorKind::ConnectionRefused => fs::remove_file(path)?,
+            // It is another user's, so there is no telling whether an agent listens.
+            Err(error) if error.kind() == ErrorKind::PermissionDenied => return Err(error),
             Err(_) => {}
         }
         // Other users must not be able to connect before the mode is set.
@@ -103,8 +105,13 @@ impl Drop for Socket {
 }
 
 fn explain(path: &Path, error: io::Error) -> Failure {
+    let owner = fs::symlink_metadata(path).map(|found| found.uid());
     let path = path.display();
     let doing = match error.kind() {
+        ErrorKind::PermissionDenied if let Ok(owner) = owner => format!(
+            "{path} belongs to the user with id {owner}: if no agent of that user is running, \
+             remove the socket as that user or as root. Otherwise give this agent another --socket"
+        ),
         ErrorKind::AddrInUse => {
             format!("another gossipd runs at {path}: stop it, or give this one another --socket")
         }
@@ -142,6 +149,15 @@ mod tests {
     fn a_read_only_directory_names_the_option() {
         let failure = explain(Path::new(SYSTEM_SOCKET), ErrorKind::ReadOnlyFilesystem.into());
         assert!(failure.to_string().contains("--socket"), "{failure}");
+    }
+
+    #[test]
+    fn a_socket_that_another_user_has_left_is_not_taken_for_a_running_agent() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let path = dir.path().join("api.sock");
+        drop(UnixListener::bind(&path).expect("free"));
+        let failure = explain(&path, ErrorKind::PermissionDenied.into());
+        assert!(failure.to_string().contains("belongs to the user with id"), "{failure}");
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The sentence for each event in the event log.
 
 use gossip::NodeId;
-use gossip::report::{LeaseState, QuorumStatus, Report, Verdict};
+use gossip::report::{LeaseState, QuorumStatus, RefusalReason, Report, Verdict};
 
 use crate::phrase::Phrase;
 
@@ -56,12 +56,20 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
             about(node, " is the name of two processes: rename or stop one")
         }
         Report::Outdated { node, .. } => about(node, " runs too old a release: upgrade it"),
-        Report::Refused { by, reason, .. } => note(&format!(
-            "{by} refuses to let this node join: {}",
-            reason.to_string().replace('_', " ")
-        )),
-        Report::ClockOff { node, ahead: [least, most], .. } => {
-            about(node, &format!(" has a wrong clock, {least:.3} to {most:.3} s ahead"))
+        Report::Refused { by, reason, .. } => {
+            let why = match reason {
+                // This is how a node learns that it was declared dead. Its rejoin has an entry.
+                RefusalReason::Incarnation | RefusalReason::BelowFloor => return None,
+                RefusalReason::NameConflict => "another running process has its name",
+                RefusalReason::Rewound => "its data directory is a copy or a restored backup",
+                RefusalReason::Full => "the member list is full",
+                RefusalReason::OtherCluster => "the two belong to different clusters",
+                _ => "it gives a reason that this release does not know",
+            };
+            note(&format!("{by} refuses to let this node join, because {why}"))
+        }
+        Report::ClockOff { node, ahead, .. } => {
+            about(node, &format!(" has a wrong clock, {}", clock_offset(*ahead)))
         }
         Report::ClockGood { node, .. } => about(node, " has a correct clock again"),
         Report::ClockStepped { node, by, .. } => {
@@ -105,6 +113,15 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
     }
 }
 
+/// Describes the bounds on how many seconds a clock is ahead, such as `1.000 s ahead` or `0.250 to
+/// 0.300 s behind`.
+pub fn clock_offset([least, most]: [f64; 2]) -> String {
+    let (from, to, side) =
+        if most < 0.0 { (-most, -least, "behind") } else { (least, most, "ahead") };
+    let (from, to) = (format!("{from:.3}"), format!("{to:.3}"));
+    if from == to { format!("{from} s {side}") } else { format!("{from} to {to} s {side}") }
+}
+
 /// Describes any other event by its `message`, or else by its name and its `node`.
 fn describe_generically(report: &Report) -> Option<Phrase> {
     let line = serde_json::to_value(report).ok()?;
@@ -119,6 +136,23 @@ fn describe_generically(report: &Report) -> Option<Phrase> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_refusal_that_needs_an_operator_is_shown() {
+        let text = |reason| {
+            let line = format!(r#"{{"event":"refused","by":"10.0.0.1:7001","reason":"{reason}"}}"#);
+            describe(&NodeId::new("n1").unwrap(), &serde_json::from_str(&line).unwrap())
+        };
+        assert_eq!((text("incarnation"), text("below_floor")), (None, None));
+        assert!(text("name_conflict").unwrap().to_string().ends_with("process has its name"));
+    }
+
+    #[test]
+    fn equal_bounds_of_a_clock_are_shown_once() {
+        assert_eq!(clock_offset([0.9999, 1.0001]), "1.000 s ahead");
+        assert_eq!(clock_offset([0.25, 0.3]), "0.250 to 0.300 s ahead");
+        assert_eq!(clock_offset([-0.3, -0.25]), "0.250 to 0.300 s behind");
+    }
 
     #[test]
     fn an_event_without_its_own_sentence_shows_its_message_or_its_name() {

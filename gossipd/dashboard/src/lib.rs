@@ -27,6 +27,7 @@ mod tests;
 mod timeline;
 
 pub use collector::Collector;
+pub use describe::clock_offset;
 pub use overview::{
     ClockRow, DataSize, Matrix, MemberRow, Mood, News, Overview, Own, Sentence, State, Summary,
     Views,

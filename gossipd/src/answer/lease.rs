@@ -14,6 +14,9 @@ pub(crate) struct Leases {
     pub(crate) leases: Vec<Lease>,
     /// How long a lease lasts without renewal by the voters, in seconds. Null before there are any.
     pub(crate) length: Option<f64>,
+    /// The leases that a client of this agent waits for, and that none holds here.
+    #[serde(default)]
+    pub(crate) awaited_here: Vec<LeaseName>,
 }
 
 impl Leases {

@@ -6,7 +6,7 @@ use axum::http::Method;
 use tokio::time::sleep;
 
 use super::Shell;
-use crate::answer::Own;
+use crate::answer::{Leases, Own};
 use crate::failure::Failure;
 
 /// The leases are running out while this command waits.
@@ -18,6 +18,7 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
         Ok::<_, Failure>(shell.agent().await?.get("/v1/self").await?.parse::<Own>()?.uptime)
     };
     let before = uptime().await?;
+    let Leases { leases, .. } = shell.agent().await?.get("/v1/leases").await?.parse()?;
     let answer = shell.agent().await?.call(Method::POST, "/v1/handover", None::<&()>).await?;
     loop {
         match uptime().await {
@@ -31,5 +32,10 @@ pub(crate) async fn run(shell: &Shell) -> Result<(), Failure> {
             Err(failure) => return Err(failure),
         }
     }
+    shell.explain(if leases.iter().any(|lease| lease.held_here) {
+        "The agent has stopped. Start the next one now, before the leases of this host expire."
+    } else {
+        "The agent held no leases to hand over, so it has left the cluster and stopped."
+    });
     shell.done(&answer)
 }

@@ -48,7 +48,12 @@ pub(crate) struct Forget {
 impl Forget {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let path = format!("/v1/members/{}", in_path(&self.name));
-        shell.done(&shell.agent().await?.call(Method::DELETE, &path, None::<&()>).await?)
+        shell.done(&shell.agent().await?.call(Method::DELETE, &path, None::<&()>).await?)?;
+        shell.explain(&format!(
+            "All members forget {}. If it is still running, it rejoins by itself.",
+            self.name
+        ));
+        Ok(())
     }
 }
 

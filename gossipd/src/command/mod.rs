@@ -6,6 +6,7 @@ pub(crate) mod handover;
 pub(crate) mod help_files;
 pub(crate) mod keys;
 pub(crate) mod lease;
+pub(crate) mod leave;
 pub(crate) mod members;
 pub(crate) mod own;
 pub(crate) mod pool;
@@ -54,6 +55,14 @@ impl Shell {
         as_text: impl FnOnce(T) -> String,
     ) -> Result<(), Failure> {
         if self.json { print::line(&answer.0) } else { print::line(as_text(answer.parse()?)) }
+    }
+
+    /// Explains what a command has done, unless JSON is wanted. It goes to standard error, because
+    /// scripts compare the standard output.
+    pub(crate) fn explain(&self, text: &str) {
+        if !self.json {
+            eprintln!("{}", print::plain(text));
+        }
     }
 
     /// Prints an answer that has no text form, if JSON is wanted.

@@ -1,19 +1,17 @@
 //! Commands that change the agent's own member: `meta`, `set-ready`, `drain`, `seeds`, `pause`,
-//! `resume`, `leave`.
+//! `resume`. Each says how long its change lasts.
 
 use std::time::Duration;
 
 use axum::http::Method;
 use clap::Subcommand;
-use gossip::report::Report;
-use serde_json::{Map, Value};
 
 use super::{Shell, period};
 use crate::answer::{Changed, Leases, Length, Seeds};
 use crate::args::value::{duration, names, part};
 use crate::client::{Answer, in_path, in_query};
 use crate::failure::Failure;
-use crate::print::{self, plain};
+use crate::settings::Settings;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Meta {
@@ -32,7 +30,11 @@ impl Meta {
             Self::Set { value, .. } => agent.put_text(&path, value).await?,
             Self::Remove { .. } => agent.call(Method::DELETE, &path, None::<&()>).await?,
         };
-        print_changed(shell, &answer)
+        let has_changed = print_changed(shell, &answer)?;
+        if has_changed {
+            shell.explain(&format!("The change {}.", restart_clause(shell).await?));
+        }
+        Ok(())
     }
 }
 
@@ -48,7 +50,7 @@ pub(crate) struct SetReady {
 
 impl SetReady {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
-        let Some(ttl) = self.ttl else { return switch(shell, "/v1/ready", self.ready).await };
+        let Some(ttl) = self.ttl else { return self.without_limit(shell).await };
         if !self.ready {
             return Err(Failure::Arguments(format!(
                 "--ttl {ttl:?} is for `set-ready true` only, since a member never becomes ready by \
@@ -56,25 +58,91 @@ impl SetReady {
             )));
         }
         let path = format!("/v1/ready?ttl={}", in_query(ttl));
-        match shell.agent().await?.call(Method::POST, &path, None::<&()>).await {
+        let has_changed = match shell.agent().await?.call(Method::POST, &path, None::<&()>).await {
             Err(Failure::Refused(problem)) if problem.error == "method" => Err(Failure::Failed(
                 "the agent is of an earlier release, which has no --ttl: upgrade it".to_owned(),
             )),
             answer => print_changed(shell, &answer?),
+        }?;
+        if has_changed {
+            shell.explain(&format!(
+                "This member is ready for {ttl:?}, unless you repeat the call. The limit does not \
+                 survive a restart of the agent."
+            ));
         }
+        Ok(())
+    }
+
+    async fn without_limit(&self, shell: &Shell) -> Result<(), Failure> {
+        let has_changed = switch(shell, "/v1/ready", self.ready).await?;
+        if has_changed && self.ready {
+            shell.explain(
+                "This member is ready. If the agent restarts with --not-ready, it waits for this \
+                 call again.",
+            );
+        } else if has_changed {
+            let clause = restart_clause(shell).await?;
+            shell
+                .explain(&format!("Pools leave this member out until it is ready. That {clause}."));
+        }
+        Ok(())
     }
 }
 
-/// Switches readiness or draining on or off.
-pub(crate) async fn switch(shell: &Shell, path: &str, on: bool) -> Result<(), Failure> {
+/// Takes the member out of all pools. Says what that does not cover even if it was draining
+/// already, because maintenance is about to begin.
+pub(crate) async fn drain(shell: &Shell) -> Result<(), Failure> {
+    switch(shell, "/v1/drain", true).await?;
+    let clause = restart_clause(shell).await?;
+    shell.explain(&format!("Pools leave this member out until `gossipd undrain`. That {clause}."));
+    let Leases { leases, awaited_here, .. } =
+        shell.agent().await?.get("/v1/leases").await?.parse()?;
+    for held in leases.iter().filter(|lease| lease.held_here) {
+        shell.explain(&format!(
+            "This host still holds the lease {:?}, which a drain does not affect. To move it, stop \
+             the program that holds it.",
+            held.lease.as_str()
+        ));
+    }
+    for lease in awaited_here {
+        shell.explain(&format!(
+            "A program on this host waits for the lease {:?}, and can get it despite the drain. To \
+             prevent that, stop the program.",
+            lease.as_str()
+        ));
+    }
+    Ok(())
+}
+
+pub(crate) async fn undrain(shell: &Shell) -> Result<(), Failure> {
+    let has_changed = switch(shell, "/v1/drain", false).await?;
+    if has_changed {
+        shell.explain("The drain has ended. Pools include this member again if it is ready.");
+    }
+    Ok(())
+}
+
+/// Says whether a change of the metadata outlasts a restart.
+async fn restart_clause(shell: &Shell) -> Result<&'static str, Failure> {
+    let settings: Settings = shell.agent().await?.get("/v1/settings").await?.parse()?;
+    Ok(match settings.value("data") {
+        Some(_) => "is stored, so it survives a restart of the agent",
+        None => "ends when the agent restarts, because the agent runs without --data",
+    })
+}
+
+/// Switches readiness or draining on or off. Returns whether that has changed anything.
+async fn switch(shell: &Shell, path: &str, on: bool) -> Result<bool, Failure> {
     let method = if on { Method::PUT } else { Method::DELETE };
     print_changed(shell, &shell.agent().await?.call(method, path, None::<&()>).await?)
 }
 
-fn print_changed(shell: &Shell, answer: &Answer) -> Result<(), Failure> {
+/// Prints whether a request has changed anything, and returns that.
+fn print_changed(shell: &Shell, answer: &Answer) -> Result<bool, Failure> {
     shell.print(answer, |Changed { changed }| {
         (if changed { "changed" } else { "it is so already" }).to_owned()
-    })
+    })?;
+    Ok(answer.parse::<Changed>()?.changed)
 }
 
 #[derive(Debug, clap::Args)]
@@ -87,13 +155,19 @@ pub(crate) struct SetSeeds {
 impl SetSeeds {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let seeds = Seeds { seeds: names(&self.seeds) };
-        match shell.agent().await?.call(Method::PUT, "/v1/seeds", Some(&seeds)).await {
+        let answer = shell.agent().await?.call(Method::PUT, "/v1/seeds", Some(&seeds)).await;
+        let has_changed = match answer {
             Err(Failure::Refused(problem)) if problem.is_not_found() => Err(Failure::Failed(
                 "the agent is of an earlier release, which cannot change its seeds: upgrade it"
                     .to_owned(),
             )),
             answer => print_changed(shell, &answer?),
+        }?;
+        if has_changed {
+            shell
+                .explain("These seeds apply until the agent restarts, when it uses --seeds again.");
         }
+        Ok(())
     }
 }
 
@@ -107,48 +181,19 @@ pub(crate) struct Pause {
 impl Pause {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let length = Length { length: format!("{}ms", self.length.as_millis()) };
-        shell.done(&shell.agent().await?.call(Method::POST, "/v1/pause", Some(&length)).await?)
+        shell.done(&shell.agent().await?.call(Method::POST, "/v1/pause", Some(&length)).await?)?;
+        shell.explain(&format!(
+            "Pools leave this member out for {:?}, or until `gossipd resume`. The other members \
+             tolerate its silence meanwhile, but for at most 5 minutes by default. Its leases still \
+             expire while it is silent.",
+            self.length
+        ));
+        Ok(())
     }
 }
 
 pub(crate) async fn resume(shell: &Shell) -> Result<(), Failure> {
-    shell.done(&shell.agent().await?.call(Method::DELETE, "/v1/pause", None::<&()>).await?)
-}
-
-/// Asks the agent to leave, and waits until it has.
-pub(crate) async fn leave(shell: &Shell) -> Result<(), Failure> {
-    let mut events = shell.agent().await?.outcomes().await?;
-    let Leases { leases, .. } = shell.agent().await?.get("/v1/leases").await?.parse()?;
-    for held in leases.iter().filter(|lease| lease.held_here) {
-        eprintln!("waiting until the holder of lease {} has finished", plain(held.lease.as_str()));
-    }
-    shell.agent().await?.call(Method::POST, "/v1/leave", None::<&()>).await?;
-    let mut vote_not_handed_over = false;
-    while let Some(line) = events.next().await? {
-        let answer = Answer(line.into());
-        let (node, reason) = match answer.parse::<crate::answer::EventRecord>()?.line.report {
-            Report::Stopped { node, reason, .. } => (node, reason),
-            Report::VoteNotHandedOver { message, .. } => {
-                eprintln!("{}", plain(&message));
-                vote_not_handed_over = true;
-                continue;
-            }
-            Report::StateNotHandedOver { message, .. } => {
-                eprintln!("{}", plain(&message));
-                continue;
-            }
-            _ => continue,
-        };
-        if reason != "left" {
-            return Err(Failure::Failed(format!("{} has stopped: {reason}", plain(node.as_str()))));
-        }
-        return if shell.json {
-            let mut stopped: Map<String, Value> = answer.parse()?;
-            stopped.insert("vote_not_handed_over".to_owned(), vote_not_handed_over.into());
-            print::line(Value::Object(stopped).to_string())
-        } else {
-            print::line(format!("{} has left", plain(node.as_str())))
-        };
-    }
-    Err(Failure::Failed("the agent has ended, and has not said that it has left".to_owned()))
+    shell.done(&shell.agent().await?.call(Method::DELETE, "/v1/pause", None::<&()>).await?)?;
+    shell.explain("No pause is announced any more, so the other members expect heartbeats.");
+    Ok(())
 }

@@ -99,6 +99,10 @@ impl StateCommand {
                 if answer.parse::<Written>()?.copied == Some(false) {
                     eprintln!("warning: the key has no copy, because this is the only member");
                 }
+                // Scripts write keys all the time, and would fill their logs.
+                if io::stderr().is_terminal() {
+                    shell.explain("The key is kept in memory, so set it again after a restart.");
+                }
                 shell.done(&answer)
             }
             Self::Remove { key } => {

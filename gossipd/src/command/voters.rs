@@ -139,7 +139,12 @@ pub(crate) enum Level {
 pub(crate) async fn level(raise: Option<Level>, shell: &Shell) -> Result<(), Failure> {
     let mut agent = shell.agent().await?;
     if let Some(Level::Raise) = raise {
-        return shell.done(&agent.call(Method::PUT, "/v1/level", None::<&()>).await?);
+        shell.done(&agent.call(Method::PUT, "/v1/level", None::<&()>).await?)?;
+        shell.explain(
+            "The voters raise the cluster version for good, unless it is the highest already. Run \
+             `gossipd level` to see the result.",
+        );
+        return Ok(());
     }
     let answer = agent.get("/v1/level").await?;
     shell.print(&answer, |level: Report| match level {

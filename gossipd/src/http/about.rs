@@ -41,9 +41,10 @@ pub(super) async fn about(
     let reading = node.detector(&id).await?;
     let health = node.member_health().await?.remove(&id);
     let level = node.suspicion_level(&id).await?.into();
-    let described_member = member
-        .as_ref()
-        .map(|member| Member::new(member, &exclusions, reading.as_ref(), (health, level)));
+    let reached_at = node.fallback_addrs().await?.remove(&id);
+    let described_member = member.as_ref().map(|member| {
+        Member::new(member, &exclusions, reading.as_ref(), (health, level), reached_at)
+    });
     let (usable, unreachable, phi, timeout) = described_member
         .as_ref()
         .map(|member| (member.usable, member.unreachable, member.phi, member.timeout))

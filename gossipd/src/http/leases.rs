@@ -25,12 +25,13 @@ const ID_MAX: usize = 64;
 const LINES: &str = "application/x-ndjson";
 
 pub(super) async fn leases(ToRead(agent): ToRead) -> Result<Json<Leases>, Problem> {
+    let awaited_here = agent.client_leases().awaited();
     let Some(view) = agent.node().view().await? else {
-        return Ok(Json(Leases { leases: Vec::new(), length: None }));
+        return Ok(Json(Leases { leases: Vec::new(), length: None, awaited_here }));
     };
     let leases = view.leases.keys().filter_map(|name| describe(&agent, &view, name)).collect();
     agent.client_leases().refuse_if_handing_over()?;
-    Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()) }))
+    Ok(Json(Leases { leases, length: Some(view.vouch_for.get().as_secs_f64()), awaited_here }))
 }
 
 /// The parameters for reading a lease.

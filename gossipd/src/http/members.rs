@@ -23,6 +23,7 @@ pub(super) async fn members(
     let readings = agent.node().detectors().await?;
     let health = agent.node().member_health().await?;
     let mut levels = agent.node().suspicion_levels().await?;
+    let fallback_addrs = agent.node().fallback_addrs().await?;
     let mut members = Vec::new();
     for member in &listed {
         let id = &member.record.identity.id;
@@ -36,6 +37,7 @@ pub(super) async fn members(
             &exclusions,
             readings.get(id),
             (health.get(id).copied(), level.into()),
+            fallback_addrs.get(id).copied(),
         ));
     }
     for (name, value) in &params {

@@ -16,6 +16,7 @@ mod leases;
 mod levels;
 mod limits;
 mod links;
+mod maintenance;
 mod metadata;
 mod openapi;
 mod openapi_schemas;

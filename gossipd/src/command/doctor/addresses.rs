@@ -8,7 +8,35 @@ use gossip::report::Report;
 use super::finding::Finding;
 use super::input::AgentState;
 
-pub(super) fn check(state: &AgentState) -> Option<Finding> {
+/// What to do about an advertised address that does not lead to its member. It is only a note,
+/// because a member behind a NAT looks the same.
+pub(super) const ADVERTISE_ADVICE: &str = "Pools hand out that address, so correct the member's \
+    --advertise or --bind, unless it is behind a NAT and serves no requests";
+
+pub(super) fn check(state: &AgentState) -> Vec<Finding> {
+    let mut findings = Vec::from_iter(unusable(state));
+    let own = state.addrs.iter().find(|(node, _)| *node == state.own.node);
+    if let Some((own, advertised)) = own.filter(|_| state.setting("advertise").is_some()) {
+        for (other, _) in state.addrs.iter().filter(|it| it.0 != *own && it.1 == *advertised) {
+            let message = format!(
+                "this member advertises {advertised}, which is also the address of {other}. \
+                 {ADVERTISE_ADVICE}"
+            );
+            findings.push(Finding::note("addresses", message));
+        }
+    }
+    for (node, advertised, reached_at) in &state.fallbacks {
+        let message = format!(
+            "{node} advertises {advertised}, but did not reply there, and is reached at \
+             {reached_at}. {ADVERTISE_ADVICE}"
+        );
+        findings.push(Finding::note("addresses", message));
+    }
+    findings
+}
+
+/// Finds an address that the host has lost, or that only its own host can use.
+fn unusable(state: &AgentState) -> Option<Finding> {
     if state.own.addr_lost {
         let message = format!(
             "this host no longer has the address {}, to which the agent is bound: restart the \

@@ -17,6 +17,9 @@ pub(super) struct AgentState {
     pub(super) settings: Settings,
     /// The name and address of each member, including this one.
     pub(super) addrs: Vec<(NodeId, SocketAddr)>,
+    /// The members that did not reply at their advertised address: that address, and the one at
+    /// which the agent reaches them.
+    pub(super) fallbacks: Vec<(NodeId, SocketAddr, SocketAddr)>,
     /// The members that the default pool keeps out.
     pub(super) exclusions: Vec<(NodeId, Exclusion)>,
     /// All events that the agent still has, the oldest first.
@@ -42,6 +45,10 @@ impl AgentState {
             exclusions: members
                 .iter()
                 .filter_map(|it| Some((it.member.node.clone(), it.exclusion.clone()?)))
+                .collect(),
+            fallbacks: members
+                .iter()
+                .filter_map(|it| Some((it.member.node.clone(), it.member.addr, it.reached_at?)))
                 .collect(),
             addrs: members.into_iter().map(|it| (it.member.node, it.member.addr)).collect(),
             events: events.filter_map(|line| serde_json::from_slice(line).ok()).collect(),

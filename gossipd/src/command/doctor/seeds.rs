@@ -1,5 +1,5 @@
-//! Probes each seed with a heartbeat from an unknown incarnation. A member answers with its
-//! shortest datagram, and stores nothing.
+//! Probes each seed, and the address that this member advertises, with a heartbeat from an unknown
+//! incarnation. A member answers with its shortest datagram, and stores nothing.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -19,6 +19,7 @@ use tokio::net::{UdpSocket, lookup_host};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
+use super::addresses::ADVERTISE_ADVICE;
 use super::finding::Finding;
 use super::input::AgentState;
 use crate::args::value;
@@ -31,22 +32,28 @@ const ANSWER_TIMEOUT: Duration = Duration::from_millis(700);
 pub(crate) async fn check(state: &AgentState) -> Vec<Finding> {
     let seeds: Vec<&str> = state.settings.seeds().collect();
     // The record in a store has the voters' addresses.
+    let mut findings = Vec::new();
     if seeds.is_empty() && state.store.is_none() {
-        return vec![Finding::note(
+        findings.push(Finding::note(
             CHECK,
             "none, so this member finds nobody by itself: give all members the same --seeds",
-        )];
+        ));
     }
     let prober = match Prober::new(state) {
         Ok(prober) => Arc::new(prober),
-        Err(why) => return vec![Finding::note(CHECK, why)],
+        Err(why) if findings.is_empty() => return vec![Finding::note(CHECK, why)],
+        Err(_) => return findings,
     };
     let mut probes = JoinSet::new();
     for seed in seeds {
         let (prober, seed) = (prober.clone(), seed.to_owned());
         probes.spawn(async move { prober.probe(&seed).await });
     }
-    probes.join_all().await.into_iter().flatten().collect()
+    if state.setting("advertise").is_some() {
+        probes.spawn(async move { prober.probe_advertised().await });
+    }
+    findings.extend(probes.join_all().await.into_iter().flatten());
+    findings
 }
 
 /// Sends probes as an unknown node of the cluster.
@@ -154,6 +161,18 @@ impl Prober {
             }
         };
         Some(Finding::wrong(CHECK, message))
+    }
+
+    async fn probe_advertised(&self) -> Option<Finding> {
+        let advertised = self.advertised;
+        if advertised == self.own || self.ask(advertised, false).await == Ok(Answer::Member) {
+            return None;
+        }
+        let message = format!(
+            "this member advertises {advertised}, but does not reply there, at least not to its own \
+             host. {ADVERTISE_ADVICE}"
+        );
+        Some(Finding::note("addresses", message))
     }
 
     async fn try_large(&self, addr: SocketAddr, seed: &str) -> Finding {

@@ -26,7 +26,12 @@ impl Length {
         let deadline = Deadline::after(self.wait);
         let answer = ask_leases(shell, deadline).await?;
         if let Some(length) = self.length {
-            return change(shell, length, deadline).await;
+            change(shell, length, deadline).await?;
+            shell.explain(&format!(
+                "Leases now last {length:?} on all members. This survives restarts, whatever \
+                 --lease-length says."
+            ));
+            return Ok(());
         }
         shell.print(&answer, |leases: Leases| match leases.length() {
             Some(length) => format!("{length:?}"),

@@ -1,0 +1,92 @@
+//! Commands and start-up errors say what has happened, and for how long it lasts.
+
+use std::net::UdpSocket;
+use std::process::Stdio;
+
+use crate::agents::{Agent, cluster_name, eventually, gossipd_at};
+use crate::doctor::Findings;
+use crate::process::Process;
+
+/// The explanation of a command that has to succeed.
+fn explanation(agent: &Agent, args: &[&str]) -> String {
+    let output = agent.run(args);
+    assert!(output.status.success(), "{args:?}: {output:?}");
+    String::from_utf8(output.stderr).unwrap()
+}
+
+#[test]
+fn a_change_says_whether_it_survives_a_restart() {
+    let agent = Agent::start("n1", None, &[]);
+    for args in [&["drain"][..], &["set-ready", "false"], &["meta", "set", "role", "db"]] {
+        assert!(explanation(&agent, args).contains("survives a restart"), "{args:?}");
+    }
+    assert!(explanation(&agent, &["seeds", &agent.addr()]).contains("until the agent restarts"));
+    assert!(explanation(&agent, &["pause", "30s"]).contains("for 30s"));
+    assert_eq!(agent.ask(&["drain"]), "it is so already\n");
+    assert_eq!(explanation(&agent, &["drain", "--json"]), "");
+
+    let socket = agent.dir().join("other.sock");
+    let mut run = gossipd_at(&socket);
+    run.args(["run", "--cluster", &cluster_name(), "--bind", "127.0.0.1:0", "--name", "n2"]);
+    let _without_data = Process::spawn(run.stderr(Stdio::null()));
+    let ask = |args: &[&str]| gossipd_at(&socket).args(args).output().unwrap();
+    assert!(ask(&["wait", "ready", "--timeout", "60s"]).status.success());
+    let drained = ask(&["drain"]);
+    assert_eq!(drained.stdout, b"changed\n");
+    assert!(String::from_utf8_lossy(&drained.stderr).contains("without --data"), "{drained:?}");
+}
+
+#[test]
+fn a_drain_names_the_leases_that_the_host_holds_or_waits_for() {
+    let [n1, n2, n3] = Agent::three();
+    let hold = |agent: &Agent| {
+        let mut connection = agent.connect();
+        let request = b"POST /v1/leases/db HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        std::io::Write::write_all(&mut connection, request).unwrap();
+        connection
+    };
+    let _holder = hold(&n1);
+    eventually("n1 holds it", || n1.get("/v1/leases")["leases"][0]["held_here"] == true);
+    let _waiter = hold(&n2);
+    eventually("n2 waits", || n2.get("/v1/leases")["awaited_here"][0] == "db");
+    let [holds, waits, neither] = [&n1, &n2, &n3].map(|agent| explanation(agent, &["drain"]));
+    assert!(holds.contains("still holds the lease") && !holds.contains("waits"), "{holds}");
+    assert!(waits.contains("waits for the lease") && !waits.contains("holds"), "{waits}");
+    assert!(!neither.contains("lease"), "{neither}");
+}
+
+#[test]
+fn a_leave_that_nobody_confirms_says_so() {
+    let mut n1 = Agent::start("n1", None, &[]);
+    let [n2, n3] = ["n2", "n3"].map(|name| Agent::start(name, Some(&n1), &[]));
+    assert_eq!(n2.ask(&["leave"]), "n2 has left\n");
+    n1.kill();
+    let said = n3.ask(&["leave"]);
+    assert!(said.contains("were not told") && said.contains("unreachable"), "{said}");
+    assert_eq!(Agent::start("alone", None, &[]).ask(&["leave"]), "alone has left\n");
+}
+
+#[test]
+fn a_renamed_agent_is_told_to_use_its_old_name() {
+    let mut agent = Agent::start("old", None, &[]);
+    agent.kill();
+    let mut renamed = Agent::command_to_run(agent.dir(), "new", None, &[]);
+    let said = String::from_utf8(renamed.stderr(Stdio::piped()).output().unwrap().stderr).unwrap();
+    assert!(said.contains(r#""old", not "new""#) && said.contains("old name (--name)"), "{said}");
+}
+
+#[test]
+fn the_doctor_names_a_wrong_advertised_address_without_failing() {
+    let n1 = Agent::start("n1", None, &[]);
+    let nobody = UdpSocket::bind("127.0.0.1:0").unwrap();
+    let wrong = nobody.local_addr().unwrap().to_string();
+    let n2 = Agent::start("n2", Some(&n1), &["--advertise", &wrong]);
+    eventually("the fallback", || n1.get("/v1/members")["members"][1]["reached_at"] == n2.addr());
+    for agent in [&n1, &n2] {
+        let found = Findings::of(agent).about("addresses");
+        assert!(
+            matches!(&found[..], [one] if one.starts_with("note") && one.contains(&wrong)),
+            "{found:?}"
+        );
+    }
+}
