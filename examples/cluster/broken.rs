@@ -103,10 +103,11 @@ impl Broken {
         nodes.command(index, if wrong { "fault clock 1s" } else { "fault clock 0s" });
     }
 
-    /// Removes all faults.
-    pub(crate) fn heal(&mut self, nodes: &mut Nodes) {
+    /// Removes all faults of links and clocks, and resumes the paused nodes.
+    pub(crate) fn heal(&mut self, nodes: &mut Nodes) -> anyhow::Result<()> {
         *self = Self::default();
         (0..nodes.len()).for_each(|index| nodes.command(index, "fault heal"));
+        nodes.in_state(fleet::State::Paused).into_iter().try_for_each(|index| nodes.resume(index))
     }
 
     /// Applies the active faults to a node that has just restarted.

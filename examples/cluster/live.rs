@@ -181,8 +181,8 @@ impl Live<'_> {
             KeyCode::Char('l') => self.next_loss(),
             KeyCode::Char('h') => {
                 self.loss = 0;
-                self.shown.broken.heal(self.nodes);
-                "all links work again, and all clocks are right".to_owned()
+                self.shown.broken.heal(self.nodes)?;
+                "all links work, all clocks are right, and no node is paused".to_owned()
             }
             _ => String::new(),
         })

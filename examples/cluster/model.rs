@@ -5,8 +5,11 @@ use std::time::{Duration, Instant};
 
 use fleet::{Heard, Printed};
 use gossip::lease::{ClusterId, Epoch, LeaseName};
-use gossip::report::{LeaseState, Line, Opinion, QuorumStatus, Report, Suspicion, Verdict, View};
+use gossip::report::{
+    LeaseState, Line, Opinion, QuorumStatus, RefusalReason, Report, Suspicion, Verdict, View,
+};
 use gossip::{Incarnation, NodeId};
+use gossip_page::clock_offset;
 
 use crate::levels::{self, Readings};
 use crate::nodes::Nodes;
@@ -75,6 +78,8 @@ pub(crate) struct Model {
     /// Each node's suspicion levels and timeouts.
     readings: Vec<Readings>,
     pub(crate) ready: Vec<bool>,
+    /// Whether each node's last process has left gracefully.
+    pub(crate) left: Vec<bool>,
     /// The nodes' incarnations, once they have reported one.
     pub(crate) incarnations: Vec<Option<Incarnation>>,
     pub(crate) quorum: Vec<Quorum>,
@@ -94,6 +99,7 @@ impl Model {
             held: vec![vec![None; count]; count],
             readings: vec![Readings::default(); count],
             ready: vec![false; count],
+            left: vec![false; count],
             incarnations: vec![None; count],
             quorum: vec![Quorum::default(); count],
             clocks: vec![None; count],
@@ -192,7 +198,12 @@ impl Model {
                 // yet.
                 self.forget(by);
                 self.incarnations[by] = Some(*incarnation);
+                self.left[by] = false;
                 return self.index(node);
+            }
+            Report::Stopped { reason, .. } => {
+                self.left[by] = reason == "left";
+                return None;
             }
             Report::Ready { node, .. } => {
                 self.ready[by] = true;
@@ -331,8 +342,8 @@ fn describe(report: &Report, line: &str) -> Option<String> {
             format!("lease {name}: {state}, token {token}")
         }
         Report::Lease { name, state, .. } => format!("lease {name}: {state}"),
-        Report::ClockOff { node, ahead: [least, most], .. } => {
-            format!("finds the clock of {node} wrong: it is {least:.3} to {most:.3} s ahead")
+        Report::ClockOff { node, ahead, .. } => {
+            format!("finds the clock of {node} wrong: it is {}", clock_offset(*ahead))
         }
         Report::ClockGood { node, .. } => format!("finds the clock of {node} good again"),
         Report::ClockStepped { node, by, .. } => {
@@ -351,6 +362,12 @@ fn describe(report: &Report, line: &str) -> Option<String> {
         | Report::Fault { .. }
         | Report::Help { .. }
         | Report::SeedsSilent { .. } => return None,
+        // This is how a node learns that it was declared dead. Its next start is reported.
+        Report::Refused {
+            reason: RefusalReason::Incarnation | RefusalReason::BelowFloor, ..
+        } => {
+            return None;
+        }
         _ => line.to_owned(),
     })
 }

@@ -166,11 +166,14 @@ function drawCloseUp() {
   const longest = Math.max(highest(shown, 'silence'), first?.timeout ?? 0.25)
   const closeUp = plot('closeup', { ticks: ticks(longest, 4), label: value => value ? `${value} s` : 'heartbeat' }, levelAxis(shown))
   let [title, story] = ['Close-up of φ in the longest silence', 'no samples']
+  // The forecast assumes that the observer has no other evidence than the silence.
+  const isEarly = end && end.silence < first.timeout
   if (end) {
     title = `Close-up of φ, ${ago(now - end.at)}`
     story = `${DOUBTS[end.opinion]} after ${duration(end.silence)}`
     // A closed port, or `silence_max`, does not wait for the level.
-    if (end.phi < end.threshold) story += ', without waiting for φ'
+    if (isEarly) story += `, before the timeout of ${duration(first.timeout)}, because another node suspected it first or its port was closed`
+    else if (end.phi < end.threshold) story += ', without waiting for φ'
     else if (end.opinion === 'suspect') story += ', with probes unanswered'
   } else if (first) {
     story = `${duration(highest(shown, 'silence'))} without a heartbeat`
@@ -179,9 +182,9 @@ function drawCloseUp() {
   find('#closeup span').textContent = story
   closeUp.show(`${title}: ${story}`, first && [
     closeUp.threshold((end ?? first).threshold),
-    closeUp.upright('timeout', first.timeout),
+    !isEarly && closeUp.upright('timeout', first.timeout),
     end && [closeUp.upright('doubt', end.silence), closeUp.labelAbove('doubt', end.silence, DOUBTS[end.opinion])],
-    closeUp.labelAtFoot('timeout', first.timeout, 'timeout'),
+    !isEarly && closeUp.labelAtFoot('timeout', first.timeout, 'timeout'),
     closeUp.line('phi', shown, ({ silence, phi }) => [silence, phi]),
     closeUp.dots('phi', shown.map(({ silence, phi }) => [silence, phi])),
   ])

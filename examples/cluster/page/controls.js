@@ -66,7 +66,7 @@ export function bar({ controls, node }) {
     slider('loss', 'packet loss', Math.round(controls.loss * 100), 60, 5, '%'),
     silence(target, `silence ${target}`, null, controls),
     button({ do: 'split' }, 'partition', null, { title: 'Cut one half of the nodes off from the other, or connect both again.' }),
-    button({ do: 'heal' }, 'repair', null, { title: 'End all loss, jitter, silence and cuts, and correct all clocks.' }),
+    button({ do: 'heal' }, 'repair', null, { title: 'End all loss, jitter, silence and cuts, correct all clocks, and resume paused nodes.' }),
     el('label', {}, 'view from ', el('select', { id: 'see' }, names.map(name => el('option', { selected: name === node }, name)))),
     el('output', {}, controls.message),
   ]

@@ -40,7 +40,7 @@ pub(crate) enum Order {
     Silence { node: String, silent: bool },
     /// Draw the detector with which one node observes another.
     Chart { observer: String, target: String },
-    /// Remove all link and clock faults.
+    /// Remove all link and clock faults, and resume the paused nodes.
     Heal,
     /// Show the cluster as this node sees it.
     See { node: String },

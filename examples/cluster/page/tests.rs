@@ -85,8 +85,12 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     browser.wait_until(&format!("{READING}.startsWith('n5 trusts n1')"));
     set(&browser, "jitter", "100");
     browser.wait_until("document.querySelector('#jitter + .amount').textContent === '100 ms'");
+    let pause = "document.querySelector('[aria-label=\"pause n3\"]')";
+    _ = browser.run(&format!("{pause}.click()"));
+    browser.wait_until(&format!("{pause}.ariaPressed === 'true'"));
     push(&browser, "repair");
     browser.wait_until("document.getElementById('jitter').value === '0'");
+    browser.wait_until(&format!("{pause}.ariaPressed === 'false'"));
 
     the_close_up_keeps_the_silence_in_which_trust_ended(&browser);
     the_level_reaches_the_threshold_if_no_verdict_comes_first(&browser);
@@ -109,7 +113,7 @@ fn the_level_reaches_the_threshold_if_no_verdict_comes_first(browser: &Browser) 
 fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
     let sample = |at: f64, silence: f64, phi: f64, opinion: &str| {
         json!({
-            "at": at, "silence": silence, "phi": phi, "opinion": opinion,
+            "at": at, "level": phi, "silence": silence, "phi": phi, "opinion": opinion,
             "threshold": 5.0, "timeout": 0.25,
         })
     };
@@ -126,15 +130,23 @@ fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
     // A minute later, the samples have left the charts over time.
     let message = json!({ "link": ["n2", "n3"], "now": 61.3, "samples": samples });
     _ = browser.run(&format!(
-        "let stream
-         window.EventSource = class {{ constructor() {{ stream = this }} close() {{}} }}
+        "window.EventSource = class {{ constructor() {{ window.testStream = this }} close() {{}} }}
          document.dispatchEvent(new Event('visibilitychange'))
-         stream.onmessage({{ data: JSON.stringify({message}) }})"
+         window.testStream.onmessage({{ data: JSON.stringify({message}) }})"
     ));
     browser.wait_until(&format!("{READING}.startsWith('n2 does not observe n3')"));
     let story = browser.run("return document.querySelector('#closeup span').textContent");
     assert_eq!(story, "suspected after 250 ms, with probes unanswered");
     assert_eq!(close_up_heights(browser), [0.0, 0.2, 0.8, 1.2]);
+
+    // A suspicion that comes before the forecast timeout is explained, and the forecast is not drawn.
+    let samples = [sample(62.0, 0.0, 0.0, "trust"), sample(62.1, 0.1, 1.0, "suspect")];
+    let message = json!({ "link": ["n3", "n4"], "now": 62.2, "samples": samples });
+    _ = browser.run(&format!("window.testStream.onmessage({{ data: JSON.stringify({message}) }})"));
+    browser.wait_until(
+        "document.querySelector('#closeup span').textContent.includes('before the timeout of 250 ms')",
+    );
+    assert_eq!(browser.run("return document.querySelectorAll('#closeup .timeout').length"), 0);
 }
 
 #[tokio::test]

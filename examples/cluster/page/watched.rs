@@ -288,8 +288,8 @@ impl Watched {
                 format!("The charts show how {observer} observes {target}.")
             }
             Order::Heal => {
-                self.broken.heal(nodes);
-                "All links work, and all clocks are right.".to_owned()
+                self.broken.heal(nodes)?;
+                "All links work, all clocks are right, and no node is paused.".to_owned()
             }
             Order::See { node } => {
                 let index = place(nodes, &node)?;

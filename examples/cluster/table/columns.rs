@@ -33,6 +33,7 @@ const EMPTY: (Color, String) = (Color::Reset, String::new());
 fn fault(table: &Table<'_>, index: usize) -> (Color, String) {
     let broken = &table.shown.broken;
     let word = match table.states[index] {
+        State::Down if table.model.left[index] => "left",
         State::Down => "down",
         State::Paused => "paused",
         State::Running if broken.is_silent(index) => "silent",
@@ -50,6 +51,9 @@ fn verdict(table: &Table<'_>, index: usize) -> (Color, String) {
     let best =
         reported.max_by_key(|&(by, _)| (table.model.quorum[by].epoch(), by == table.shown.seen_by));
     let Some((_, verdict)) = best else { return EMPTY };
+    // A voter that leaves stays a voter, so no decision records its leave.
+    let has_left = verdict == Verdict::Undecided && table.model.left[index];
+    let verdict = if has_left { Verdict::Left } else { verdict };
     let color = match verdict {
         Verdict::Alive => Color::Green,
         Verdict::Suspended => Color::Yellow,

@@ -320,6 +320,28 @@ mod tests {
     }
 
     #[test]
+    fn a_voter_that_has_left_is_not_shown_as_down() {
+        let plan = Plan {
+            count: 2,
+            interval: Duration::from_millis(100),
+            threshold: 5.0,
+            opinions: false,
+        };
+        let mut model = Model::new(2);
+        for (by, event) in [
+            (1, r#""stopped","reason":"left""#),
+            (0, r#""verdict","incarnation":1,"verdict":"undecided""#),
+        ] {
+            let line = format!(r#"{{"t":1.0,"node":"n2","event":{event}}}"#);
+            model.hear(Heard { at: Duration::ZERO, by, what: Printed::Line(line) });
+        }
+        let states = vec![State::Running, State::Down];
+        let table = Table { plan: &plan, states, model: &model, shown: &Shown::default() };
+        let [fault, verdict] = [0, 1].map(|column| (COLUMNS[column].text)(&table, 1).1);
+        assert_eq!([fault, verdict], ["left", "left"]);
+    }
+
+    #[test]
     fn more_nodes_scroll_with_the_selection() {
         for chosen in 0..25 {
             let lines = draw(25, chosen, (80, 24));
