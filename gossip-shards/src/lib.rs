@@ -1,4 +1,9 @@
-//! Gives each of up to 4,096 shards one owner, with a fencing token that rises with each new owner.
+//! Divides your keys into shards, and gives each shard one owner in a `gossip` cluster.
+//!
+//! A named *group* has a fixed number of shards, up to 4,096. The nodes that offer to own its
+//! shards are its *participants*. Each participant runs your [`Handler`] for the shards that it
+//! owns, and any node can look up the owner of a key. Each new owner of a shard gets a higher
+//! *fencing token*, a number with which your database can reject the writes of earlier owners.
 //!
 //! ```
 //! use gossip_shards::{Handler, Shard, ShardId, Shards};
@@ -37,25 +42,31 @@
 //! # }
 //! ```
 //!
-//! # What holds
+//! # Guarantees and limits
 //!
-//! - At any time, [`Shard::check`] passes for at most one owner of a shard, as far as
-//!   [leases](gossip::lease) are exclusive. Each call of [`Handler::serve`] has a higher token.
-//! - A join or a drain pauses only the shards that move, after their next owner has prepared them.
-//! - A stuck owner or a stalled task delays a shard only until one of the [`Deadlines`]. So does
-//!   a participant whose handler fails for most of its shards.
+//! - At any time, [`Shard::check`] succeeds for at most one owner of a shard. This depends on
+//!   [leases](gossip::lease), so their limits apply here too.
+//! - Each call of [`Handler::serve`] for a shard has a higher fencing token than the previous call
+//!   for that shard.
+//! - When a participant joins or drains (hands over its shards before it shuts down), only the
+//!   shards that move are interrupted. The old owner keeps serving each of them while the next
+//!   owner prepares it.
+//! - If an owner is stuck, its task stalls, or its handler fails for most of its shards, that
+//!   delays a shard only until one of the [`Deadlines`] has passed.
 //!
-//! A process may be paused between a check and an action. So **the resource must keep the highest
-//! token of each shard**, and refuse lower ones. It must also refuse another shard count: see
-//! [`Shard::group`].
+//! An owner can be paused between its check and its write. So **your database or other resource
+//! must keep the highest token that it has seen for each shard**, and reject lower ones. It must
+//! also reject requests from a participant that is configured with a different number of shards, as
+//! [`Shard::group`] explains.
 //!
-//! The cluster needs voters or a store. Each participant holds one of its 128 leases. There are no
-//! weights, zones or balancing by load, and no data is moved.
+//! The cluster needs voters or an external store. Each participant holds one of the cluster's 128
+//! leases. Shards are not assigned by weight, zone or load, and the crate does not move your data.
 //!
 //! # Keys and shards
 //!
-//! A key's shard is the same on every platform and in every release. So is the ranking that gives
-//! each shard its owner.
+//! The mapping from keys to shards is the same on every platform and in every release. So is the
+//! order of preference in which a shard is assigned to participants. To compute a key's shard in
+//! another language, follow this code:
 //!
 //! ```python
 //! def shard_of(key: bytes, count: int) -> int:
@@ -67,7 +78,8 @@
 //!     return (x ^ x >> 31) * count >> 64
 //! ```
 //!
-//! The hash is not keyed: a client that chooses its keys can make them all land on one shard.
+//! The hash uses no secret, so a client that can choose its keys can make them all map to one
+//! shard.
 
 mod error;
 mod group;

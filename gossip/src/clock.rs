@@ -1,9 +1,13 @@
-//! Offsets between wall clocks, and cluster time.
+//! How far the nodes' wall clocks differ, and a common time for the cluster.
 //!
-//! Heartbeats carry timestamps, from which a node computes how far each neighbour's wall clock is
-//! ahead of its own, as a lower and an upper bound ([`ClockOffset`]). *Cluster time* is the median
-//! of the [voters'](crate::voters) wall clocks, and each node knows [`Bounds`] on it. No verdict or
-//! lease depends on it. [`Node::clock`](crate::Node::clock) reads both.
+//! Heartbeats carry timestamps. From these, a node computes how far each neighbour's wall clock is
+//! ahead of its own. The result is a [`ClockOffset`], which has a lower and an upper bound.
+//!
+//! *Cluster time* is the median of the [voters'](crate::voters) wall clocks. A node does not know
+//! it exactly, but it knows the earliest and the latest value that it can have ([`Bounds`]).
+//! Verdicts and leases do not depend on cluster time.
+//!
+//! Use [`Node::clock`](crate::Node::clock) to read both the offsets and cluster time:
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -35,8 +39,8 @@
 //! # fn main() {}
 //! ```
 //!
-//! [`OnWrongClock`] sets what a node does with its leases while its own wall clock is known to be
-//! wrong.
+//! By default, a node keeps its leases even if its own wall clock is known to be wrong. You can
+//! change that with [`OnWrongClock`].
 
 pub use crate::core::clocks::{Bounds, ClockOffset, MemberClock, Order};
 #[cfg(feature = "tokio")]

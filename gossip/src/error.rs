@@ -1,8 +1,14 @@
-//! The errors of starting a node, and of requests to it.
+//! The errors that can occur when you start a node or call its methods.
 //!
-//! A start fails with a [`StartError`]. A query fails only with [`Stopped`], which carries the
-//! [`StopReason`]. A request that the node may reject fails with a [`NodeError`]. Most other types
-//! here are the causes that these wrap, or are returned by [`core::Node`](crate::core::Node).
+//! Most programs need to handle three error types:
+//!
+//! - [`StartError`] means that the node could not start.
+//! - [`Stopped`] means that the node is no longer running, and contains the [`StopReason`]. It is
+//!   the only error that a query can return.
+//! - [`NodeError`] is returned by requests that the node can reject, such as a change of metadata.
+//!
+//! Most other types in this module are either causes that these three wrap, or errors of
+//! [`core::Node`](crate::core::Node).
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]

@@ -1,14 +1,17 @@
-//! The end of a node's process: reporting it, or handing the node to the next process. Linux only.
+//! Reporting that a node's process has exited, or handing the node over to a new process. Linux
+//! only.
 //!
 //! # Exit notices
 //!
-//! An exit notice reports that a node's process has ended, so that the cluster need not wait for
-//! its silence.
+//! An *exit notice* is a message from a node's host which tells the cluster that the node's process
+//! has exited. The other nodes then do not have to wait until they notice the missing heartbeats.
 //!
-//! A node with an [exit directory](crate::Builder::exit_dir), or one that has [opted
-//! in](crate::Builder::release_on_exit) and has a data directory, keeps a locked file there. Once
-//! its process has ended, any process of the same user on that host can take the lock and send the
-//! notice. `gossipd notify-exit` and `gossipd wrap` do that, and so can a supervisor of your own:
+//! To make this possible, a node keeps a locked file in its [exit
+//! directory](crate::Builder::exit_dir). It also keeps such a file in its data directory, if it has
+//! one and you have set [`release_on_exit`](crate::Builder::release_on_exit). Once the node's
+//! process has exited, any process of the same user on that host can take the lock and send the
+//! notice. `gossipd notify-exit` and `gossipd wrap` do that, and you can do the same in your own
+//! supervisor:
 //!
 //! ```no_run
 //! # fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -24,10 +27,11 @@
 //!
 //! # Handover
 //!
-//! A process that is being replaced can keep its node's incarnation and leases alive instead.
-//! [`Node::hand_over`](crate::Node::hand_over), which has an example, stops the node and returns a
-//! [`Handover`]. The next process passes that to
-//! [`Builder::start_from`](crate::Builder::start_from).
+//! When you replace a process, for example to upgrade it, the new process can continue as the same
+//! incarnation of the node, and keep its leases. In the old process, call
+//! [`Node::hand_over`](crate::Node::hand_over), which stops the node and returns a [`Handover`]. In
+//! the new process, pass that value to [`Builder::start_from`](crate::Builder::start_from). The
+//! documentation of `hand_over` has an example.
 
 pub use crate::driver::exit::notify::{NotifyError, Outcome, files, notify};
 pub use crate::driver::exit::options::DIR_VARIABLE;

@@ -1,7 +1,8 @@
-//! Loss, delay, duplication and reordering on a link. **For tests and demonstrations only.**
+//! Emulates a network link that loses, delays, duplicates and reorders datagrams. **For tests and
+//! demonstrations only.**
 //!
-//! A [`FaultyLink`] applies a [`Fault`] to datagrams. It has no socket and reads no clock: the
-//! caller supplies the time.
+//! A [`Fault`] describes how the link misbehaves, and a [`FaultyLink`] applies it to the datagrams
+//! that you pass in. The link has no socket and reads no clock, so you also pass in the time.
 
 use std::fmt;
 use std::time::{Duration, Instant};

@@ -1,9 +1,12 @@
 //! Leases with fencing tokens, to elect a leader or to let only one node act.
 //!
-//! A *lease* is a named, exclusive right that the [voters](crate::voters) grant to one node, which
-//! need not be a voter itself. Request one with [`Node::acquire`](crate::Node::acquire), and
-//! [check](Lease::check) it before each action. With etcd or Kubernetes as a [store](crate::store),
-//! leases need neither disks nor named voters.
+//! A *lease* is a named lock that the [voters](crate::voters) grant to one node at a time, the
+//! *holder*. Any member can hold a lease, whether or not it is a voter. Request one with
+//! [`Node::acquire`](crate::Node::acquire), and [check](Lease::check) it before each action,
+//! because it expires if the holder is paused or cut off from the voters.
+//!
+//! If you use etcd or Kubernetes as an [external store](crate::store), you need neither disks nor
+//! named voters for leases.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -31,20 +34,27 @@
 //!
 //! # Validity and fencing
 //!
-//! Leases are granted in [views](crate::voters::View), and the view's number ([`Epoch`]) is the
-//! *fencing token*. A lease is valid while its holder has
-//! [vouchers](crate::voters#vouchers-and-verdicts) from a majority of the voters, by the holder's
-//! own clock, which [`Lease::check`] reads at the moment of use. A process may be paused between a
-//! check and an action, so have the resource check the token too, for example with the crate
-//! `fencing-gate`.
+//! Heartbeats renew leases automatically. A lease is valid while its holder has unexpired
+//! [renewals](crate::voters#lease-renewals-and-verdicts) from a majority of the voters. The holder
+//! measures this on its own clock, which [`Lease::check`] reads each time that you call it.
+//!
+//! A process can still be paused between a check and the action that follows it, and the lease can
+//! go to another node in the meantime. To make that safe, each grant comes with a *fencing token*,
+//! which is higher than the tokens of all earlier holders. It is the number ([`Epoch`]) of the
+//! [view](crate::voters::View) in which the voters granted the lease. Send the token with each
+//! write, and have your database or other resource reject any token that is lower than the highest
+//! one it has seen. The crate `fencing-gate` implements that check.
 //!
 //! # Platforms
 //!
-//! On Linux and on Apple's systems, a lease expires by the earlier of two clocks: one keeps running
-//! while the host sleeps, and the other is never slewed. (The code for Apple's systems has not been
-//! run.) Other systems use [`std::time::Instant`] for both. If that clock stops during sleep, **a
-//! holder that wakes up still considers its leases valid**, and only the resource's token check
-//! protects the resource.
+//! On Linux and on Apple's systems, the holder reads two clocks, and its lease expires as soon as
+//! either of them says so. One clock keeps running while the host sleeps, and the other is never
+//! slewed (sped up or slowed down to correct the time). The code for Apple's systems has not been
+//! run.
+//!
+//! Other systems use [`std::time::Instant`] for both clocks. If that clock stops while the host
+//! sleeps, **a holder that wakes up still considers its leases valid**. Only the check of the
+//! fencing token then protects the resource.
 
 pub use crate::core::node::holder::{Holder, LeaseWait};
 pub use crate::core::types::quorum_status::{Denial, LeaseState};

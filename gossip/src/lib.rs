@@ -1,12 +1,23 @@
 //! Cluster membership and failure detection over UDP.
 //!
-//! Each node has two answers to whether another member still runs:
+//! This crate tells each process in a cluster which of the other processes are running. Each
+//! process starts a [`Node`], which joins the cluster through a few known addresses, its *seeds*,
+//! and then exchanges heartbeats with other members.
 //!
-//! - A **suspicion level** ([`Node::suspicion_level`]) is its own. It comes from a φ accrual failure
-//!   detector, stays near 0 while the member answers, and keeps rising after a crash. That rise
-//!   measures time, and is no probability.
-//! - A **verdict** ([`Node::verdict`]) rests on a majority of the [`voters`]. Only they can declare
-//!   a member dead, and all nodes learn their decisions in the same order.
+//! A node can tell you about failures in three ways. Most programs need only the first:
+//!
+//! - A **pool** ([`Node::pool`]) is this node's list of the members that can receive requests. It
+//!   drops a member that fails, and adds the member again when it recovers.
+//! - A **suspicion level** ([`Node::suspicion_level`]) is a number that says how strongly this node
+//!   suspects that a member has failed. It comes from a phi accrual failure detector, stays near 0
+//!   while the member responds, and keeps rising after a crash. Use it for cheap, reversible
+//!   actions, each with a threshold of your choice. [`SuspicionLevel`] explains how to read it.
+//! - A **verdict** ([`Node::verdict`]) says whether the cluster has declared a member dead. For
+//!   verdicts, you make a few nodes [`voters`], which decide by majority. All nodes learn those
+//!   decisions in the same order, so use them to clean up after a member or to reassign its jobs.
+//!
+//! This program starts one of three voters. It prints each verdict, together with the member's
+//! suspicion level:
 //!
 //! ```no_run
 //! # #[cfg(feature = "tokio")]
@@ -37,17 +48,19 @@
 //! # }
 //! ```
 //!
-//! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, to
-//! see its warnings: a node with a wrong seed starts without an error, and runs alone.
+//! The library logs through `tracing`. Install a subscriber, such as `tracing_subscriber::fmt`, so
+//! that you see its warnings. For example, a node with a wrong seed address starts without an error
+//! and runs alone, and a warning in the log tells you why.
 //!
 //! # Members and pools
 //!
-//! Membership follows SWIM: nodes probe each other directly and indirectly, and piggyback updates
-//! on heartbeats. Members, levels and pools need no voters and no disk.
+//! The membership protocol is based on SWIM: nodes probe each other both directly and through other
+//! members, and they piggyback updates on heartbeats. You can use the member list, suspicion levels
+//! and pools without any voters, and without a disk.
 //!
-//! A [`Builder`] starts a [`Node`], which lists each [`Member`] of the cluster and reports each
-//! change as an [`Event`]. A [`Pool`] holds the members that can take work, and places keys on
-//! them.
+//! You configure and start a [`Node`] with a [`Builder`]. The node lists each [`Member`] of the
+//! cluster, and reports each change as an [`Event`]. A [`Pool`] contains the members that can
+//! receive requests, and assigns keys to them. This program runs two nodes in one process:
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -88,73 +101,83 @@
 //!
 //! # Where to go next
 //!
-//! | to | see |
+//! | To | See |
 //! | --- | --- |
-//! | route work to members, or place keys on them | [`pool`] |
-//! | share more than a few hundred bytes for each member | [`state`] |
+//! | route requests to live members, or spread keys over them | [`pool`] |
+//! | publish more than a few hundred bytes per member | [`state`] |
 //! | elect a leader, or let only one node act | [`lease`] |
 //! | have all nodes agree on which members are dead | [`voters`] |
 //! | use etcd or Kubernetes instead of disks and named voters | [`store`] |
-//! | report at once that a process has ended | [`exit`] |
+//! | tell the cluster at once that a process has exited | [`exit`] |
 //! | compare the hosts' clocks | [`clock`] |
 //! | encrypt and authenticate datagrams | [`Builder::key_file`], [`crypto`] |
 //! | export metrics or JSON | [`metrics`], [`report`] |
-//! | drive the sans-I/O protocol without tokio, or in a simulator | [`core`] |
+//! | run the protocol without tokio, or in a simulator | [`core`] |
+//!
+//! The manual is in the repository. Start with `docs/concepts.md`, which explains the terms, and
+//! describes what happens when a node crashes, pauses, is cut off or shuts down.
 //!
 //! # How it works
 //!
-//! - **Heartbeats** go to a node's neighbours: all members in a small cluster, and about ten on
-//!   five hash rings in a large one, so a node's load does not grow with the cluster. Each
-//!   heartbeat acknowledges the latest one from its recipient.
-//! - **Records** hold a node's identity, address and metadata. Only the node writes its record, and
-//!   a version counter orders them.
-//! - **Updates** are piggybacked on a limited number of heartbeats, but the first suspicions of a
-//!   member are sent at once. Anti-entropy repairs missed updates. It costs four bytes while two
-//!   nodes agree, and its datagrams never exceed 1,200 bytes.
-//! - **Suspicion** is a level φ = −log₁₀ P(a live node is silent this long), computed from
-//!   heartbeats and replies to probes. As it rises, the observer probes the node directly and
-//!   indirectly, and failed probes raise it further. At the threshold, the observer publishes a
-//!   versioned *opinion*: [`Opinion::Suspect`], or [`Opinion::Unsure`] if others have just reached
-//!   the node. [`Node::suspicion_level`] gives one level for each member, which keeps rising after
-//!   a crash.
-//! - **Local pauses** are subtracted from every peer's silence. A node with three or more
-//!   neighbours is unsure instead of suspicious if they all fall silent together.
-//! - **Unreachable members** are retried, so a partition of any length heals. In a cluster without
-//!   [`voters`], they are forgotten after [`ConfigBuilder::forget_after`], and their tombstones are
-//!   retried.
+//! - **Heartbeats.** A node sends heartbeats to its *neighbours*. In a small cluster, all members
+//!   are neighbours of each other. In a large cluster, each node has about ten, which are chosen on
+//!   five hash rings, so its load does not grow with the cluster. Each heartbeat also acknowledges
+//!   the latest heartbeat from its recipient.
+//! - **Records.** Each node has a record with its identity, address and metadata. Only the node
+//!   itself changes its record, and a version counter tells the others which copy is the newest.
+//! - **Updates.** Each update is piggybacked on a limited number of heartbeats, except that the
+//!   first suspicions of a member are sent at once. Nodes also compare what they know, to repair
+//!   any updates that they have missed (*anti-entropy*). That costs four bytes while two nodes
+//!   agree, and its datagrams never exceed 1,200 bytes.
+//! - **Suspicion.** A node *observes* each neighbour: from its heartbeats and its replies to
+//!   probes, the node computes the level φ = −log₁₀ P(a live node is silent this long). As the
+//!   level rises, the observer probes the neighbour directly and through other members, and failed
+//!   probes raise the level further. When it reaches the threshold, the observer publishes a
+//!   versioned *opinion*. That is [`Opinion::Suspect`], or [`Opinion::Unsure`] if other members
+//!   have just reached the neighbour. Through these opinions, [`Node::suspicion_level`] has a level
+//!   for every member, and not only for neighbours.
+//! - **Local pauses.** If a node is paused itself, it does not count that time as silence of its
+//!   peers. If it has three or more neighbours and they all fall silent together, the node may be
+//!   the one that is cut off, so it publishes *unsure* instead of *suspect*.
+//! - **Unreachable members.** Nodes keep trying to contact the members that they cannot reach, so
+//!   the cluster recovers from a partition of any length. In a cluster without [`voters`], such
+//!   members are removed from the member list after [`ConfigBuilder::forget_after`]. Nodes keep a
+//!   tombstone for each of them, and still retry its address.
 //!
 //! [`Node`] is a handle to a tokio task that owns the socket and the state file. The task runs on a
-//! dedicated thread ([`Builder::start_on_thread`]), or on your runtime ([`Builder::start`]), where
-//! it stalls while anything blocks that runtime. Disk writes and DNS lookups have their own
-//! threads. All protocol logic is in the state machine [`core::Node`].
+//! dedicated thread ([`Builder::start_on_thread`]) or on your runtime ([`Builder::start`]). On your
+//! runtime, it cannot send heartbeats while anything blocks that runtime. Disk writes and DNS
+//! lookups have their own threads. All protocol logic is in the state machine [`core::Node`].
 //!
 //! # Features
 //!
-//! - `tokio` (default): [`Node`] and its driver. Without it there are only the state machines
-//!   [`core`] and [`pool`].
-//! - `seal` (part of `tokio`): authenticated encryption of datagrams ([`crypto`]), also for other
-//!   runtimes.
-//! - `stream`: [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for the
-//!   combinators of `futures`.
-//! - `tower`: [`Pool::discover`], which feeds a tower load balancer.
-//! - `fencing`: converts a lease's token to that of the crate `fencing-gate`.
-//! - `testing`: runs nodes and your own tasks on a [network in memory](testing), with faults.
-//! - `turmoil`: runs nodes [under turmoil](testing::turmoil).
-//! - `faults`: injects loss, delay and partitions between a node and its socket, for tests.
-//! - `faulty-links`: only the link emulator of `faults`, without I/O, for programs that relay
-//!   datagrams.
+//! - `tokio` (default) provides [`Node`] and the task that runs it. Without this feature, the crate
+//!   has only the state machines in [`core`] and [`pool`].
+//! - `seal` (included in `tokio`) provides authenticated encryption of datagrams ([`crypto`]),
+//!   which you can also use with other runtimes.
+//! - `stream` adds [`Events::stream`], [`Watch::stream`] and [`pool::Changes::stream`], for use
+//!   with the combinators of `futures`.
+//! - `tower` adds [`Pool::discover`], which connects a pool to a tower load balancer.
+//! - `fencing` converts a lease's fencing token to the token type of the crate `fencing-gate`.
+//! - `testing` runs nodes and your own tasks on an [in-memory network](testing), where you can
+//!   inject faults.
+//! - `turmoil` runs nodes [in a turmoil simulation](testing::turmoil).
+//! - `faults` injects loss, delay and partitions between a node and its socket, for tests.
+//! - `faulty-links` provides only the link emulator of `faults`, which does no I/O. It is meant for
+//!   programs that relay datagrams.
 //!
 //! # Limits
 //!
-//! Nodes are assumed to be honest. A corrupt datagram, or one from another cluster, is counted and
-//! ignored. A forged one is accepted unless the cluster has keys ([`crypto`]). Constants or
-//! [`Config`] bound all names, metadata, members and queues.
+//! The protocol assumes that no member is malicious. A node counts and ignores a datagram that is
+//! corrupt or comes from another cluster, but it accepts a forged datagram unless the cluster has
+//! keys ([`crypto`]). The sizes of names, metadata, the member list and all queues are limited,
+//! either by constants or by the [`Config`].
 //!
-//! The library has run on Linux, and its Windows build under Wine. The code for systems other than
-//! Linux follows their documentation: on Windows a node sets `SO_EXCLUSIVEADDRUSE` and tolerates
-//! errors about oversized or undelivered datagrams, and on FreeBSD and macOS it falls back to
-//! smaller socket buffers. Leases have [a weaker guarantee](lease#platforms) on some of these
-//! systems.
+//! The library has been run on Linux, and its Windows build has been run under Wine. The code for
+//! systems other than Linux is based on their documentation. On Windows, a node sets
+//! `SO_EXCLUSIVEADDRUSE` and tolerates errors about oversized or undelivered datagrams. On FreeBSD
+//! and macOS, it falls back to smaller socket buffers. Leases have [a weaker
+//! guarantee](lease#platforms) on some of these systems.
 
 pub mod clock;
 mod codec;

@@ -1,13 +1,19 @@
-//! Details of a [`Member`](crate::Member), and of events about one.
+//! Types that describe a [`Member`](crate::Member), or appear in events about a member.
 //!
-//! Most programs need only the types at the root of the crate, and meet these as their fields.
-//! [`StorageId`] and [`BootId`] are parts of an [`Identity`](crate::Identity). [`Version`] and
-//! [`Pause`] belong to a member's [`Record`](crate::Record), and [`Link`] is the quality of the
-//! link to a neighbour. Events carry a [`MetadataChange`], a [`SuspicionReason`] or a [`Refusal`].
-//! [`Node::matrix`](crate::Node::matrix) returns a [`HeldOpinion`] for each observer and target,
-//! and [`Node::detector`](crate::Node::detector) a [`DetectorReading`]. A
-//! [`SuspicionLevel`](crate::SuspicionLevel) has a [`LevelSource`], and a wait for one ends with a
-//! [`WaitOutcome`]. A member's [`Health`] says why it takes no work.
+//! Most programs import only the types at the root of the crate, and see the types in this module
+//! as fields or return values:
+//!
+//! - [`Health`] says whether a member can receive requests, and if not, why.
+//! - [`LevelSource`] says how a [`SuspicionLevel`](crate::SuspicionLevel) was computed, and
+//!   [`WaitOutcome`] is the result of waiting for a level.
+//! - [`StorageId`] and [`BootId`] are parts of an [`Identity`](crate::Identity).
+//! - [`Version`] and [`Pause`] are parts of a member's [`Record`](crate::Record).
+//! - [`Link`] describes the quality of the link to a neighbour.
+//! - [`MetadataChange`], [`SuspicionReason`] and [`Refusal`] appear in events.
+//! - [`HeldOpinion`] is one observer's opinion of one member, as
+//!   [`Node::matrix`](crate::Node::matrix) returns it.
+//! - [`DetectorReading`] is the state of the failure detector for one neighbour, as
+//!   [`Node::detector`](crate::Node::detector) returns it.
 
 pub use crate::core::DetectorReading;
 pub use crate::core::events::event::Refusal;

@@ -1,9 +1,13 @@
-//! The members that can take work, and which of them owns a key.
+//! Lists of the members that can receive requests, and the assignment of keys to those members.
 //!
-//! A *pool* holds the members that [take work](crate::Member::takes_work), are
-//! [ready](crate::Metadata::is_ready), are not [draining](crate::Metadata::is_draining), and pass a
-//! [`Filter`] on their metadata. It includes the local node. It needs no voters and no disk.
-//! `Node::pool` makes one; this module has what a `Pool` returns, and does no I/O.
+//! A *pool* is a node's list of the members that are [running and not
+//! suspected](crate::Member::takes_work), are [ready](crate::Metadata::is_ready), are not
+//! [draining](crate::Metadata::is_draining), and have metadata that matches a [`Filter`]. It
+//! includes the local node. A pool needs no voters and no disk.
+//!
+//! Create a pool with `Node::pool`. This module contains the types that a `Pool` returns, and does
+//! no I/O itself. The times on this page are for the default heartbeat interval of 100 ms, and grow
+//! with a longer interval.
 //!
 //! ```
 //! # #[cfg(not(feature = "tokio"))] fn main() {}
@@ -36,73 +40,90 @@
 //! # }
 //! ```
 //!
-//! # A pool excludes nobody
+//! # A pool does not provide mutual exclusion
 //!
-//! Each node computes its pool from what it hears. Two nodes with the same members agree on every
-//! owner and rank, but they learn of a change at different moments, and **each side of a partition
-//! places keys on its own members**. Two nodes can then both own a key, or both have rank 0. That
-//! suits caches, load balancing and work that may be done twice. Only a lease (`Node::acquire`)
-//! excludes a second owner.
+//! Each node computes its own pool. Two nodes whose pools have the same members agree on the owner
+//! of every key, and on each member's *rank*, which is its position by name. But nodes learn of a
+//! change at slightly different times, and **in a network partition, each side places all keys on
+//! its own members**. Two nodes can then both own a key, or both have rank 0. So use pools for
+//! caches, load balancing and work that may safely run twice. If there must never be a second
+//! owner, use a lease (`Node::acquire`).
 //!
 //! # When a member is removed
 //!
-//! | the member | is removed |
-//! | --- | --- |
-//! | is suspected or suspended | after the hold time, unless it recovers first |
-//! | says that it is flapping or partially connected | at once, unless the pool cannot spare it |
-//! | has ended, by an exit notice or the ICMP errors of two observers | at once, unless you have set a hold time |
-//! | leaves, is declared dead, or is forgotten | at once |
-//! | drains, is no longer ready, announces a pause, or no longer passes the filter | at once |
+//! A member that is merely suspected stays in the pool for the *hold time*, which is 500 ms by
+//! default ([`HOLD_DEFAULT`]). This is a debounce delay, which keeps a brief false suspicion from
+//! moving requests and keys to other members.
 //!
-//! The hold time ([`HOLD_DEFAULT`]) keeps a brief suspicion from moving work. It never delays an
-//! addition.
+//! | What happens to the member | When the pool removes it |
+//! | --- | --- |
+//! | It is suspected, or the voters suspend it. | After the hold time, unless it recovers first. |
+//! | Its process is known to have exited, from an exit notice or because two nodes have received ICMP errors for its port. | At once. If you have set a hold time yourself, after that time. |
+//! | It leaves, is declared dead, or is forgotten. | At once. |
+//! | It starts draining, is no longer ready, announces a pause, or no longer matches the filter. | At once. |
+//! | It announces that it is flapping or partially connected, as described below. | At once, unless that would remove more than half of the pool's weight. |
+//!
+//! The hold time applies only to removals, and never delays the addition of a member.
 //!
 //! # Members that flap
 //!
-//! A node that is paused or cut off from most members for 1.5 s, twice in two minutes, sets
-//! [`Metadata::FLAPPING`](crate::Metadata::FLAPPING). All pools then keep it out until 30 s after
-//! its last outage began, except those whose hold time is longer than its outages. A process that
-//! has crashed remembers nothing, and returns at once. Shorter outages may count too, but none of
-//! under 0.8 s.
+//! A node is *flapping* if it has had two outages within two minutes. An outage is a time in which
+//! the node was paused, or cut off from most members. The node detects this itself, and announces
+//! it with the metadata entry [`Metadata::FLAPPING`](crate::Metadata::FLAPPING). All pools then
+//! keep it out until 30 s after its last outage began, except pools whose hold time is longer than
+//! its outages.
+//!
+//! An outage of 1.5 s or more always counts, and a shorter one may count. An outage of less than
+//! 0.8 s counts only if the node is declared dead during it. Crashes do not count, because a
+//! restarted process does not remember them, so such a process returns to the pools at once.
 //!
 //! # Members that only some can reach
 //!
-//! A node is *partially connected* if it has no round trip with most members that take work, and
-//! with at least two, although every member that it reaches has a path to them. It then sets
-//! [`Metadata::CONNECTED`](crate::Metadata::CONNECTED), and all pools keep it out, its own
-//! included. One bad link removes no node.
+//! A node is *partially connected* if it cannot directly reach most of the routable members (and at
+//! least two of them), although every member that it does reach can. The node announces this with
+//! the metadata entry [`Metadata::CONNECTED`](crate::Metadata::CONNECTED), and all pools, including
+//! its own, then keep it out. A single broken link between two members does not remove either of
+//! them.
 //!
 //! # At most half is kept out
 //!
-//! If flapping and partially connected members have more than half of a pool's weight, the flapping
-//! ones stay. If the others alone have more than half, they stay too, and
-//! keys go to members that some nodes cannot reach. Each pool counts after its filter.
-//! `Node::exclusions` says which members the default pool keeps out, and [why](Exclusion).
+//! If too many members were kept out, the rest could not carry the load. So if the flapping and the
+//! partially connected members together have more than half of a pool's weight, the flapping ones
+//! stay in the pool. If the partially connected members alone have more than half, they stay too,
+//! and some keys then go to members that some nodes cannot reach. Each pool counts only the members
+//! that match its filter.
+//!
+//! To see which members a pool with the default settings keeps out, and [why](Exclusion), call
+//! `Node::exclusions`.
 //!
 //! # Partial partitions
 //!
-//! If two groups of members lose each other while some member reaches both, each node probes all
-//! members, and its pools hold those that it reaches. That takes a cluster of at most 128 members.
+//! In a *partial partition*, two groups of members cannot reach each other, but some member can
+//! still reach both. Each node then probes all members, and its pools contain those that it reaches
+//! directly. This works only in clusters of up to 128 members.
 //!
-//! All these times are for the default interval, and grow with a longer one.
+//! `docs/reference/pools.md` in the repository has the remaining details of these rules.
 //!
 //! # Placement
 //!
-//! [`Snapshot::owner`] and [`Snapshot::replicas`] use weighted rendezvous hashing (Thaler and
-//! Ravishankar, 1998; the logarithmic weights are Schindelhauer and Schomaker's, 2005). When a
-//! member is added or removed, only its own keys move. The result depends on the key and on the
-//! members' names and weights, and is the same on every platform and in every release. A client in
-//! another language gets the same order from this:
+//! [`Snapshot::owner`] and [`Snapshot::replicas`] assign keys to members by weighted rendezvous
+//! hashing (Thaler and Ravishankar, 1998, with the logarithmic weights of Schindelhauer and
+//! Schomaker, 2005). When a member is added or removed, only the keys that it gains or loses move.
+//! The result depends only on the key and on the members' names and weights, and is the same on
+//! every platform and in every release. To compute the same placement in a client in another
+//! language, follow this code:
 //!
 //! ```python
 #![doc = include_str!("core/pool/placement.py")]
 //! ```
 //!
-//! The hash is not keyed: a client that chooses its keys can make them all land on one member.
+//! The hash uses no secret, so a client that can choose its keys can make them all map to one
+//! member.
 //!
 //! # Without tokio
 //!
-//! A [`Tracker`] is the pool as a state machine, for programs that drive a [`core::Node`](crate::core::Node) themselves.
+//! If your program drives a [`core::Node`](crate::core::Node) itself, use a [`Tracker`], which
+//! implements a pool as a state machine.
 
 pub use crate::core::pool::{Change, Filter, HOLD_DEFAULT, Peer, Snapshot, Tracker};
 pub use crate::core::types::exclusion::Exclusion;

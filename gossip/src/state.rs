@@ -1,9 +1,12 @@
-//! Key/value state for each member: every node writes its own keys, and holds a copy of everyone's.
+//! Key/value state that each member publishes, and that is replicated to all other members.
 //!
-//! Use it for what outgrows [`Metadata`](crate::Metadata): shard lists, positions, load figures or
-//! token rings. A reader always sees a member's keys exactly as that member had them after one of
-//! its writes. `docs/reference/state.md` in the repository has the guarantees, and leads to the
-//! limits and the protocol.
+//! Each node writes only its own keys, and keeps a copy of the keys of every other member. Use this
+//! for data that is too large for [`Metadata`](crate::Metadata), such as shard lists, positions,
+//! load figures or token rings.
+//!
+//! A copy can be out of date, but it always shows a member's keys exactly as they were after one of
+//! that member's writes, so you never see half of a batch. `docs/reference/state.md` in the
+//! repository describes the guarantees, and links to the limits and the protocol.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]

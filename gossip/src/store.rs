@@ -1,16 +1,22 @@
-//! Verdicts and leases on an external store, such as etcd or the Kubernetes API, without disks or
-//! named voters.
+//! Keeps verdicts and leases in an external store, such as etcd or the Kubernetes API, so that you
+//! need neither disks nor named voters.
 //!
-//! The store holds one record, and each decision is one compare-and-swap on it. Failure detection
-//! and lease renewal stay on UDP. The crate `gossip-store` implements [`Store`] for etcd and
-//! Kubernetes. Pass one to [`Builder::store`](crate::Builder::store).
+//! To use an external store, pass an implementation of [`Store`] to
+//! [`Builder::store`](crate::Builder::store). The crate `gossip-store` has implementations for etcd
+//! and Kubernetes. The store holds a single record, and each decision of the
+//! [voters](crate::voters) is one compare-and-swap on that record. Nodes still detect failures and
+//! renew leases directly over UDP.
 //!
-//! The nodes choose one, three or five of themselves as voters, spread over
-//! [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST), and replace those that leave
-//! or crash. If a majority of them is lost at once, another node takes over after the [grace
-//! period](crate::ConfigBuilder::store_grace). While the store is away nothing is decided, and
-//! leases go on for most of that period. `docs/design/store-protocol.md` in the repository
-//! specifies the rules.
+//! The cluster automatically chooses one, three or five of its nodes as voters, and spreads them
+//! over [zones](crate::Metadata::ZONE) and [hosts](crate::Metadata::HOST). It replaces a voter that
+//! leaves or crashes. If a majority of the voters is lost at once, another node takes over after
+//! the [grace period](crate::ConfigBuilder::store_grace), which is 60 s by default.
+//!
+//! While the store is unavailable, the voters cannot decide anything, so there are no new verdicts
+//! or leases. Existing leases remain valid for most of the grace period.
+//!
+//! In the repository, `docs/reference/stores.md` explains how to choose the grace period, and
+//! `docs/design/store-protocol.md` specifies the protocol.
 
 use std::time::Duration;
 

@@ -1,10 +1,15 @@
 //! Optional voters, which decide by majority which nodes are dead and who holds which lease.
 //!
-//! Membership needs no voters. If you name a few ([`Builder::voters`](crate::Builder::voters)) and
-//! give each a [data directory](crate::Builder::data_dir), they use Paxos to decide numbered
-//! [views](View) that are the same on all nodes. A view lists the voters, the nodes that are
-//! suspended, dead or have left, and the holders of [leases](crate::lease). A [store](crate::store)
-//! can take the place of Paxos and the disks.
+//! Each node suspects other members on its own, so nodes can disagree about which ones have failed.
+//! That is good enough for membership and pools. If all nodes must agree on which ones are dead, or
+//! if you need [leases](crate::lease), make three or five nodes *voters*. Name them with
+//! [`Builder::voters`](crate::Builder::voters), and give each a [data
+//! directory](crate::Builder::data_dir).
+//!
+//! The voters decide by majority, using Paxos. Each decision produces a new numbered [view](View),
+//! which is the same on all nodes. A view lists the voters, the nodes that are suspended, are dead
+//! or have left, and the holders of leases. You can use an [external store](crate::store) instead
+//! of Paxos and the disks.
 //!
 //! ```
 //! # #[cfg(feature = "tokio")]
@@ -43,16 +48,26 @@
 //! # fn main() {}
 //! ```
 //!
-//! # Vouchers and verdicts
+//! # Lease renewals and verdicts
 //!
-//! The voters give each node *vouchers*, which are short liveness leases. A node is *in quorum*
-//! ([`QuorumStatus`]) while it has vouchers from a majority, and may use its leases only then.
+//! When a voter acknowledges a node's heartbeat, it promises not to declare that node dead for one
+//! [lease length](crate::ConfigBuilder::lease), which is 1 s by default. This promise is a *lease
+//! renewal*, which the API and the design documents also call a *voucher*. A node is *in quorum*
+//! ([`QuorumStatus`]) while it has unexpired renewals from a majority of the voters, and it may use
+//! its leases only during that time.
 //!
-//! A [`Verdict`](crate::Verdict) against a silent node takes two views. The first suspends the
-//! node, which stops the voters from giving it vouchers. Once a majority certifies that its
-//! vouchers have expired, the second declares that incarnation dead, which is final.
-//! [`Event::Verdict`](crate::Event::Verdict) reports each step. With voters, an unreachable member
-//! stays listed until it is declared dead.
+//! When a node stops responding, the voters reach their [`Verdict`](crate::Verdict) in two steps,
+//! each of which is a view and is reported as an [`Event::Verdict`](crate::Event::Verdict):
+//!
+//! 1. They *suspend* the node, and stop sending it renewals. If the node is heard again, they can
+//!    still restore it.
+//! 2. Once a majority has confirmed that the node's renewals have expired, they declare it *dead*.
+//!    This is final for that incarnation (that run of the node). If the process is still running,
+//!    it rejoins as a new incarnation by default.
+//!
+//! The voters follow these steps whether or not the node holds a lease, so the lease length is also
+//! the timeout for the verdict `Dead`. In a cluster with voters, an unreachable member stays in the
+//! member list until it is declared dead.
 //!
 //! `docs/design/protocol.md` in the repository specifies the rules.
 

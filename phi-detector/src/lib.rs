@@ -7,8 +7,9 @@
 //!
 //! # A server with many clients
 //!
-//! Use a [`PeerSet`]. Its peers share what they learn, and it handles clients that restart, pauses
-//! of the server itself, and the removal of clients that are gone.
+//! Use a [`PeerSet`], which tracks all clients and pools what it learns about their heartbeats. It
+//! also handles clients that restart, pauses of the server itself, and the removal of clients that
+//! are gone.
 //!
 //! ```
 //! use core::time::Duration;
@@ -54,35 +55,38 @@
 //!
 //! # What the threshold means
 //!
-//! A threshold of 4 aims at no more than one false suspicion in 10,000 heartbeats, and 5 at one in
-//! 100,000. The detector counts its mistakes and corrects itself, so a long-lived peer stays at or
-//! below that rate (`docs/design/detector.md` in the repository has the bound). Until then, the
-//! rate can differ in both directions:
+//! With a threshold of 4, the detector aims for at most one false suspicion in 10,000 heartbeats,
+//! and with 5 for at most one in 100,000. It counts its mistakes and corrects itself, so over a
+//! long time the rate for a peer stays at or below that target. (`docs/design/detector.md` in the
+//! repository gives the exact bound.) Over a shorter time, the rate can differ in both directions:
 //!
-//! - A new detector on a steady link makes far fewer mistakes, and waits longer. A [`PeerSet`] is
-//!   faster because it learns sooner, and then uses the mistakes that the threshold allows.
-//! - Short-lived peers on links with outages cause more mistakes, because the first outage of each
-//!   comes without warning.
+//! - A new detector on a steady link makes far fewer mistakes than the target, but is slower to
+//!   detect a crash. A [`PeerSet`] learns sooner, so it detects crashes faster, and its rate of
+//!   mistakes comes closer to the target.
+//! - Short-lived peers on links with outages cause more mistakes than the target, because the
+//!   detector cannot foresee the first outage of each peer.
 //!
 //! # Other parts
 //!
-//! - [`Config::recommended`] tolerates one lost heartbeat, and learns a limit on the time to a
-//!   suspicion. [`Config::timeout_min`] and [`Config::timeout_max`] are fixed bounds.
-//! - [`SeqExtender`] is for sequence numbers that wrap around, and
-//!   [`PhiDetector::heartbeat_unnumbered`] for heartbeats that have none.
+//! - [`Config::recommended`] tolerates one lost heartbeat, and learns an upper limit on how long to
+//!   wait before suspecting a peer. To set fixed limits, use [`Config::timeout_min`] and
+//!   [`Config::timeout_max`].
+//! - Use [`SeqExtender`] if your sequence numbers wrap around, and
+//!   [`PhiDetector::heartbeat_unnumbered`] if your heartbeats have no sequence numbers.
 //! - [`Monitor`] watches peers that need different settings, with a single timer.
-//! - [`ProbingDetector`] is for observers that can also probe a peer. It detects a crash sooner,
-//!   with fewer heartbeats.
-//! - [`Learnt`] is a detector's learnt state, which you can save, restore and pool across peers.
-//! - [`Normal`] and [`Exponential`] are the classic estimators, behind the same trait
+//! - Use [`ProbingDetector`] if you can also probe (ping) a peer. It detects a crash sooner, and
+//!   needs fewer heartbeats.
+//! - [`Learnt`] holds what a detector has learnt. You can save it, restore it, and combine it
+//!   across peers.
+//! - [`Normal`] and [`Exponential`] are the classic estimators. They implement the same trait,
 //!   [`AccrualDetector`].
 //!
 //! # Features
 //!
-//! - `std` (default): [`InstantClock`], which turns `Instant`s into the `Duration`s used here.
-//!   Implies `alloc`.
-//! - `alloc`: [`PeerSet`], [`Monitor`], and detectors in a `Box`.
-//! - `serde`: [`Config`], [`Learnt`] and [`LearntAnswers`] can be serialised.
+//! - `std` (default) adds [`InstantClock`], which converts an `Instant` into the `Duration` that
+//!   the detectors take as the time. It implies `alloc`.
+//! - `alloc` adds [`PeerSet`], [`Monitor`], and support for detectors in a `Box`.
+//! - `serde` lets you serialise [`Config`], [`Learnt`] and [`LearntAnswers`].
 //!
 //! Without these features, the crate needs neither an allocator nor an operating system.
 #![no_std]

@@ -1,9 +1,13 @@
 //! The protocol as a state machine without I/O, for other runtimes and for simulators.
 //!
-//! [`Node`] is a complete member: it joins, gossips, detects failures, votes and holds leases. Its
-//! inputs are datagrams, timeouts and commands, each with a reading of the clocks. Its outputs are
-//! datagrams, the next timeout, events and state to store. It has no sockets, tasks, clocks or
-//! unseeded randomness, so equal inputs give equal outputs.
+//! You need this module only if you want to run a node without tokio. You then write a *driver*,
+//! which is a loop that does the I/O for the state machine.
+//!
+//! [`Node`] implements a complete member, which joins a cluster, gossips, detects failures, votes
+//! and holds leases. You pass it datagrams, timeouts and commands, each with the current time. It
+//! returns the datagrams to send, its next timeout, events, and the state to write to disk. It uses
+//! no sockets, tasks or clocks, and takes its random numbers from a seed that you supply, so the
+//! same inputs always give the same outputs.
 //!
 //! This is a minimal driver on a blocking socket, for a node that has no storage. [The full
 //! loop](#the-drivers-loop) is below.
@@ -60,24 +64,26 @@
 //! # The driver's loop
 //!
 //! 1. Wait for a datagram, a command, or the deadline from [`Node::poll_timeout`].
-//! 2. Pass all pending datagrams to [`Node::handle_datagram`], with a clock reading taken after
+//! 2. Pass all pending datagrams to [`Node::handle_datagram`], with a time that you read after
 //!    receiving them.
-//! 3. Run the command, if any.
-//! 4. Call [`Node::handle_timeout`] if the deadline has passed. If [`Node::poll_seed_refresh`] is
-//!    true, resolve the seeds' names again and pass the addresses to [`Node::set_seeds`].
+//! 3. Run the command, if there is one.
+//! 4. Call [`Node::handle_timeout`] if the deadline has passed. If [`Node::poll_seed_refresh`]
+//!    returns true, resolve the seeds' names again and pass the addresses to [`Node::set_seeds`].
 //! 5. Persist what [`Node::poll_write`] returns, and report the result to [`Node::handle_written`].
-//!    Until then the node holds back everything that depends on it. Pass the last state written as
-//!    [`Setup::durable`] at the next start. A while after a failure, call [`Node::retry_write`].
-//!    With a store, use [`Node::poll_store`] instead.
-//! 6. Drain [`Node::poll_transmit`], and send the datagrams.
-//! 7. Drain [`Node::poll_event`].
-//! 8. If [`Node::poll_rejoin`] says so, persist the next incarnation, call [`Node::rejoin`], and go
-//!    back to step 5.
-//! 9. Stop if [`Node::end`] says so. Events report the end too, but may be dropped. If the storage
-//!    [was rolled back](Node::is_rolled_back), give it a new id as in step 8.
+//!    Until you do, the node delays everything that depends on that write. If the write fails, wait
+//!    a while and then call [`Node::retry_write`]. At the next start, pass the last state that you
+//!    wrote as [`Setup::durable`]. With an external store, use [`Node::poll_store`] instead.
+//! 6. Call [`Node::poll_transmit`] until it returns `None`, and send the datagrams.
+//! 7. Call [`Node::poll_event`] until it returns `None`.
+//! 8. If [`Node::poll_rejoin`] reports that the node must rejoin, persist the next incarnation
+//!    number, call [`Node::rejoin`], and go back to step 5.
+//! 9. Stop if [`Node::end`] reports that the node has ended. Do not rely on the events for this,
+//!    because they can be dropped. If the storage [was rolled back](Node::is_rolled_back), give it
+//!    a new id as in step 8.
 //!
-//! This is one round of that loop, for a node with storage. It writes and resolves names in the
-//! loop; do both in the background if they can take as long as a heartbeat interval.
+//! The following code runs one iteration of that loop, for a node with storage. It writes to disk
+//! and resolves names inside the loop. If either can take as long as a heartbeat interval, do it in
+//! the background instead.
 //!
 //! ```
 #![doc = include_str!("example_driver.rs")]

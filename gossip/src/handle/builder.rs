@@ -26,8 +26,8 @@ pub(super) const SOCKET_BUFFER_DEFAULT: usize = 4 << 20;
 /// The DSCP field has six bits.
 const DSCP_MAX: u8 = 63;
 
-/// Configures and starts a node. Created by [`Node::builder`](crate::Node::builder). Options are
-/// validated at the start.
+/// Configures and starts a node. Created by [`Node::builder`](crate::Node::builder). The options
+/// are validated when you start the node.
 ///
 /// | subject | most used |
 /// | --- | --- |
@@ -168,8 +168,9 @@ impl Builder {
         self
     }
 
-    /// Sets whether the node starts ready for work. Default true. A node that has to load data
-    /// first starts with false, and calls [`Node::set_ready`](crate::Node::set_ready) later.
+    /// Sets whether the node is ready to receive requests when it starts. Default: true. If your
+    /// application has to load data first, pass false, and call
+    /// [`Node::set_ready`](crate::Node::set_ready) afterwards.
     pub fn ready(self, ready: bool) -> Self {
         self.reserved(Metadata::READY, ready_value(ready))
     }
@@ -250,23 +251,24 @@ impl Builder {
         self
     }
 
-    /// Sets the directory in which the node stores its incarnation and, if it votes, its hard
-    /// state.
+    /// Sets the directory in which the node stores its incarnation number and, if it is a voter,
+    /// the state that it must keep across restarts.
     ///
     /// The node creates the directory if necessary and locks it while it runs. Give each node its
     /// own, on a local file system.
     ///
-    /// A node without a data directory can vote only if it has a store. Its incarnation is the wall
-    /// clock time in milliseconds. If that clock goes back across a restart, the node learns its
-    /// last incarnation from the members and picks a higher one.
+    /// A node without a data directory can vote only if it has an external store. Such a node uses
+    /// the wall clock time in milliseconds as its incarnation number. If that clock goes back
+    /// across a restart, the node learns its last number from the other members and picks a higher
+    /// one.
     pub fn data_dir(mut self, dir: impl Into<PathBuf>) -> Self {
         self.data_dir = Some(dir.into());
         self
     }
 
-    /// Decides verdicts and leases in an external [store](crate::store), such as etcd or the
-    /// Kubernetes API. The node then needs no seeds, and takes neither [initial
-    /// voters](Self::voters) nor a [data directory](Self::data_dir).
+    /// Keeps verdicts and leases in an external [store](crate::store), such as etcd or the
+    /// Kubernetes API. The node then needs no seeds. You cannot combine this option with [initial
+    /// voters](Self::voters) or a [data directory](Self::data_dir).
     ///
     /// Give all nodes of the cluster the same store. Other nodes find this one at the address that
     /// it writes there, so [`bind`](Self::bind) or [`advertise`](Self::advertise) must name it. The
@@ -280,8 +282,11 @@ impl Builder {
         self
     }
 
-    /// Sets the lease length: how long a voter's voucher for a node lasts. See
-    /// [`ConfigBuilder::lease`].
+    /// Sets the lease length, which is how long a lease renewal from a voter lasts. Default: ten
+    /// heartbeat intervals, which is 1 s with the default interval.
+    ///
+    /// This is also how long a node must be silent before the voters declare it dead, so it matters
+    /// even if you use no leases. See [`ConfigBuilder::lease`].
     pub fn lease(mut self, length: Duration) -> Self {
         self.config = self.config.lease(length);
         self
@@ -318,15 +323,16 @@ impl Builder {
 impl Builder {
     /// Declares that all work under this node's leases ends with this process. Default: false.
     ///
-    /// If its host then [reports the exit](crate::exit), the voters free the leases at once,
-    /// however long they are. The node's next start from the same [`data_dir`](Self::data_dir)
-    /// reports it too. Without this, a report only raises suspicion.
+    /// If the node's host then [reports that the process has exited](crate::exit), the voters free
+    /// its leases at once, whatever the lease length. The node also reports the exit itself when it
+    /// next starts from the same [`data_dir`](Self::data_dir). Without this option, such a report
+    /// only makes the other nodes suspect the node.
     ///
     /// **Child processes and requests in flight outlive a process, and the next holder may start
-    /// milliseconds later.** Opt in only if there are none, or if the resource checks fencing
-    /// tokens. See also [`Node::begin_external_work`](crate::Node::begin_external_work). The
-    /// program must not close file descriptors that it does not own, because a file lock shows that
-    /// it runs.
+    /// milliseconds later.** Set this option only if there are none, or if the resource checks
+    /// fencing tokens. See also [`Node::begin_external_work`](crate::Node::begin_external_work).
+    /// Your program must not close file descriptors that it does not own, because the node uses a
+    /// file lock to show that the process is still running.
     ///
     /// This has no effect on a node that [continues another process](Self::start_from), or on
     /// systems other than Linux.

@@ -52,15 +52,19 @@ impl Node {
 
     /// Leaves the cluster gracefully and stops the node, so that the other nodes do not suspect it.
     ///
-    /// The node first releases its leases, and hands its key/value [state](crate::state) to its
-    /// neighbours. If it cannot, it reports
-    /// [`Event::StateNotHandedOver`](crate::Event::StateNotHandedOver), and still leaves. Next it
-    /// has the voters, if any, record that it left. (A voter remains a voter until it is replaced.)
-    /// It then notifies the other nodes, and waits until at least half of them acknowledge; the
-    /// result has the counts. Each of the three steps is limited to
-    /// [`leave_timeout`](crate::ConfigBuilder::leave_timeout). Finally the call waits for any write
-    /// to the data directory that is in progress, without a limit, so use a timeout if the disk may
-    /// hang.
+    /// The node leaves in three steps, each of which gives up after
+    /// [`leave_timeout`](crate::ConfigBuilder::leave_timeout):
+    ///
+    /// 1. It releases its leases, and hands its key/value [state](crate::state) to its neighbours.
+    ///    If it cannot hand over the state, it reports
+    ///    [`Event::StateNotHandedOver`](crate::Event::StateNotHandedOver), and still leaves.
+    /// 2. It asks the voters, if there are any, to record that it has left. A node that is itself a
+    ///    voter remains one until it is replaced, so its verdict becomes `Undecided`, not `Left`.
+    /// 3. It notifies the other nodes, and waits until at least half of them have acknowledged. The
+    ///    result says how many were notified and how many acknowledged.
+    ///
+    /// Finally, the call waits for any write to the data directory that is in progress. This wait
+    /// has no limit, so use a timeout if the disk may hang.
     ///
     /// With a [store](crate::store) or [`auto_voters`](crate::ConfigBuilder::auto_voters), a voter
     /// first hands its vote to another member, which takes at most eight lease lengths more. If it

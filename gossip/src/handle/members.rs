@@ -83,7 +83,8 @@ impl Node {
         Watch { node: self.clone(), status: self.shared.status.clone(), returned_revision: None }
     }
 
-    /// Describes a [pool](crate::pool): the members that can take work, this node included.
+    /// Returns a builder for a [pool](crate::pool), which lists the members that can receive
+    /// requests, including this node.
     ///
     /// A node that has not joined its cluster yet is alone in its pool, and owns every key. Wait
     /// for [`ready`](Self::ready), or for enough members with
@@ -98,7 +99,8 @@ impl Node {
         self.ask(|core, _| core.exclusions()).await
     }
 
-    /// The same for a pool with another [hold time](PoolBuilder::hold).
+    /// Like [`exclusions`](Self::exclusions), but for a pool with the given [hold
+    /// time](PoolBuilder::hold).
     pub async fn exclusions_with_hold(
         &self,
         hold: Duration,
@@ -106,13 +108,14 @@ impl Node {
         self.ask(move |core, _| core.exclusions_with_hold(hold)).await
     }
 
-    /// The health of each of the [`members`](Self::members), which says why one takes no work.
+    /// The [`Health`] of each of the [`members`](Self::members), which says whether the member can
+    /// receive requests, and if not, why.
     pub async fn member_health(&self) -> Result<BTreeMap<NodeId, Health>, Stopped> {
         self.ask(|core, _| core.member_health()).await
     }
 
-    /// The other members that may be sent work ([`Member::takes_work`]). This does not need a
-    /// majority of the voters.
+    /// The other members that are running and are not suspected ([`Member::takes_work`]). This
+    /// works even while a majority of the voters is down.
     ///
     /// The call scans all members, and ignores readiness and draining. To route requests, use a
     /// [`pool`](Self::pool).

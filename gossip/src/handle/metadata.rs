@@ -58,11 +58,11 @@ impl Node {
         Ok(self.ask(move |core, now| core.remove_metadata(now, &key)).await??)
     }
 
-    /// Says whether this node is ready for work. Pools leave it out while it is not. It stays a
-    /// member and keeps its leases.
+    /// Sets whether this node is ready to receive requests. While it is not ready, pools leave it
+    /// out, but it stays a member and keeps its leases.
     ///
-    /// This is the application's statement, and unrelated to [`ready`](Self::ready), which waits
-    /// until the node has joined.
+    /// This setting is unrelated to the method [`ready`](Self::ready), which waits until the node
+    /// has joined the cluster.
     ///
     /// # Errors
     ///
@@ -72,8 +72,8 @@ impl Node {
         self.set_reserved(Metadata::READY, ready_value(ready)).await
     }
 
-    /// Says that this node is ready for work for the next `ttl`. Unless the call is repeated by
-    /// then, the node becomes not ready, and logs `gossip.readiness_expired`.
+    /// Marks this node as ready to receive requests for the next `ttl`. Unless you repeat the call
+    /// within that time, the node becomes not ready, and logs `gossip.readiness_expired`.
     ///
     /// A node on [its own thread](crate::Builder::start_on_thread) stays in the pools even if the
     /// application hangs. To prevent that, start it [not ready](crate::Builder::ready), and call
@@ -112,12 +112,15 @@ impl Node {
         self.show_in_pools(changed).await
     }
 
-    /// Says whether this node is draining. Pools leave it out while it is. It stays a member and
-    /// keeps its leases.
+    /// Sets whether this node is draining. While it is draining, pools leave it out, but it stays a
+    /// member and keeps its leases.
     ///
     /// Draining is separate from readiness, so a health check that calls
-    /// [`set_ready`](Self::set_ready) does not undo it. To shut down without failing requests:
-    /// drain, serve until requests stop arriving, then [`leave`](Self::leave).
+    /// [`set_ready`](Self::set_ready) does not undo it.
+    ///
+    /// To shut down without failing requests, start draining, and keep serving while that change
+    /// spreads, because the call does not wait for the other nodes. Two seconds leave a wide
+    /// margin. Then finish the requests that are in progress, and call [`leave`](Self::leave).
     ///
     /// # Errors
     ///

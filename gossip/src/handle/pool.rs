@@ -11,7 +11,8 @@ use crate::driver::Command;
 use crate::driver::error::Stopped;
 use crate::driver::feeds::Request;
 
-/// Describes a [`Pool`]. Created by [`Node::pool`]. A member must meet all conditions.
+/// Configures a [`Pool`]. Created by [`Node::pool`]. A member must meet all the conditions that you
+/// set to be in the pool.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct PoolBuilder {
@@ -50,19 +51,23 @@ impl PoolBuilder {
         Self { filter, ..self }
     }
 
-    /// Sets how long a suspected or suspended member stays in the pool. By default that is 500 ms,
-    /// and no time if its process is known to have ended. A time set here applies then too.
+    /// Sets the *hold time*, a debounce delay for which a suspected or suspended member stays in
+    /// the pool.
     ///
-    /// A longer time moves fewer keys after a false suspicion, and sends requests to a crashed
-    /// member for longer. Members that leave, drain or are declared dead are removed at once.
+    /// The default is 500 ms, except that a member whose process is known to have exited is removed
+    /// at once. If you set a hold time, it applies to such a member too.
+    ///
+    /// With a longer hold time, fewer false suspicions move keys, but requests go to a crashed
+    /// member for longer. Members that leave, drain or are declared dead are always removed at
+    /// once.
     pub fn hold(self, hold: Duration) -> Self {
         Self { hold: Some(hold), ..self }
     }
 
-    /// Makes the pool, which starts with the present members.
+    /// Creates the pool, which starts with the current members.
     ///
-    /// The node updates each pool until its last clone is dropped, so make one and clone it, rather
-    /// than one for each request.
+    /// The node keeps updating each pool until its last clone is dropped. So build a pool once and
+    /// clone it, instead of building one for each request.
     ///
     /// # Errors
     ///
@@ -80,16 +85,19 @@ impl PoolBuilder {
     }
 }
 
-/// The members that can take work, kept current by the node. Created by [`Node::pool`]; the module
-/// [`pool`](crate::pool) has an example.
+/// A list of the members that can receive requests, which the node keeps up to date. Created by
+/// [`Node::pool`]. The module [`pool`](crate::pool) has an example, and explains when members are
+/// removed.
 ///
 /// Clones are handles to the same pool. Like a [`Node`], each keeps the node running.
 ///
-/// The pool lasts through new incarnations of its node, and keeps its members for ten heartbeat
-/// intervals while the node rejoins. Once the node has stopped, the pool is empty.
+/// If the local node has to rejoin the cluster, you can keep using the pool. It keeps its members
+/// for at least ten heartbeat intervals while the node learns them again. Once the node has
+/// stopped, the pool is empty.
 ///
-/// After it has updated its pools, the node collects further changes for 25 µs a member (5 ms to
-/// 250 ms), so that a large cluster's churn does not delay heartbeats.
+/// The node updates its pools in batches, so that frequent changes in a large cluster do not delay
+/// heartbeats. After each update, it collects further changes for 25 µs per member, but for at
+/// least 5 ms and at most 250 ms.
 #[derive(Debug, Clone)]
 pub struct Pool {
     node: Node,
@@ -97,12 +105,14 @@ pub struct Pool {
 }
 
 impl Pool {
-    /// The members at this moment. This does not allocate, and does not involve the node's task.
+    /// Returns the current members. The call does not allocate or wait for the node's task, so you
+    /// can make it for each request.
     pub fn snapshot(&self) -> Snapshot {
         self.snapshots.borrow().clone()
     }
 
-    /// Follows the pool: first [`Change::Added`] for each present member, then each change.
+    /// Subscribes to the pool's changes. The subscription first reports each current member as
+    /// [`Change::Added`].
     pub fn changes(&self) -> Changes {
         Changes {
             pool: self.clone(),
@@ -111,7 +121,8 @@ impl Pool {
         }
     }
 
-    /// Waits until the members meet a condition, which they may do already, and returns them.
+    /// Waits until the pool's members meet a condition, and returns them. If they already meet it,
+    /// the call returns at once.
     ///
     /// ```
     /// # #[tokio::main(flavor = "current_thread")]
@@ -156,9 +167,9 @@ impl Pool {
 
 /// The changes of a pool. Created by [`Pool::changes`].
 ///
-/// It never lags and never holds up the node. A slow reader gets the difference between what it was
-/// last told and the present members, and misses only the states in between. Applying the changes
-/// in order to an empty map gives the pool.
+/// The subscription has no queue that could overflow, and never blocks the node. If you read it
+/// slowly, you get the net difference since your last read, and miss only the states in between. If
+/// you apply the changes in order to an empty map, the map has the pool's members.
 #[derive(Debug)]
 pub struct Changes {
     pool: Pool,

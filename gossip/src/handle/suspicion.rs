@@ -11,11 +11,13 @@ use crate::{NodeId, SuspicionLevel};
 
 /// # Suspicion
 impl Node {
-    /// How strongly this node suspects `member`. The level keeps rising after a crash, with and
-    /// without voters.
+    /// Returns how strongly this node suspects that `member` has failed. The level keeps rising
+    /// after a crash, whether or not the cluster has voters. [`SuspicionLevel`] explains how to
+    /// read it.
     ///
-    /// `None` for this node's own name, and for one that is unknown, forgotten or has left. A dead
-    /// member has a level while this node remembers the verdict. The call scans no list of members.
+    /// The result is `None` for this node's own name, and for a member that is unknown, was
+    /// forgotten or has left. A node that was declared dead has a level for as long as this node
+    /// remembers that verdict. The call does not scan the member list.
     pub async fn suspicion_level(
         &self,
         member: &NodeId,
@@ -24,8 +26,9 @@ impl Node {
         self.ask(move |core, now| core.suspicion_level(&member, now.boot)).await
     }
 
-    /// The [`suspicion_level`](Self::suspicion_level) of each of the other
-    /// [`members`](Self::members), all read at the same moment. The dead are no members.
+    /// Returns the [`suspicion_level`](Self::suspicion_level) of each of the other
+    /// [`members`](Self::members), all read at the same moment. Nodes that were declared dead are
+    /// not included, because they are no longer members.
     pub async fn suspicion_levels(&self) -> Result<BTreeMap<NodeId, SuspicionLevel>, Stopped> {
         self.ask(|core, now| core.suspicion_levels(now.boot)).await
     }
@@ -33,9 +36,11 @@ impl Node {
     /// Waits until the [`suspicion_level`](Self::suspicion_level) of the present incarnation of
     /// `member` is at least `threshold`, or the member leaves, restarts or is forgotten.
     ///
-    /// It returns up to an interval late, so it can miss a shorter peak of a live member's level.
-    /// It goes on if this node rejoins. A new process first waits for the member list, for up to
-    /// [`seed_retry_max`](crate::ConfigBuilder::seed_retry_max). Dropping the future ends the wait.
+    /// The call can return up to one heartbeat interval late, so it can miss a briefer peak in the
+    /// level of a live member. It keeps waiting if this node rejoins the cluster. In a process that
+    /// has just started, it first waits for the member list, for up to
+    /// [`seed_retry_max`](crate::ConfigBuilder::seed_retry_max). Drop the future to cancel the
+    /// wait.
     ///
     /// ```
     /// use gossip::error::NodeError;

@@ -14,7 +14,7 @@ use crate::{NodeId, Verdict};
 
 /// # Voters and verdicts
 ///
-/// The module [`voters`](crate::voters) explains views, verdicts and vouchers.
+/// The module [`voters`](crate::voters) explains views, verdicts and lease renewals.
 impl Node {
     /// This node's stored view: the voters, the nodes that are suspended, dead or have left, and
     /// the lease holders. `None` until this node has learned of the bootstrap.
@@ -58,8 +58,9 @@ impl Node {
         self.shared.shared_status.quorum_status()
     }
 
-    /// How long this node stays in quorum, by its own clocks, if no further voucher arrives. `None`
-    /// if it is not in quorum. While vouchers arrive, the value fluctuates below the lease length.
+    /// How long this node stays in quorum, by its own clocks, if no further lease renewal arrives.
+    /// `None` if it is not in quorum. While renewals arrive, the value fluctuates below the lease
+    /// length.
     pub fn quorum_left(&self) -> Option<Duration> {
         self.shared.shared_status.quorum_left()
     }
@@ -70,9 +71,9 @@ impl Node {
         self.ask(|core, _| core.voter_health()).await
     }
 
-    /// Whether this node has stable storage, and whether that has failed. After a failure, which
-    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports once, the node neither votes
-    /// nor vouches until a write succeeds. It tries four times a second.
+    /// Whether this node has stable storage, and whether that storage has failed.
+    /// [`Event::StorageFailed`](crate::Event::StorageFailed) reports a failure once. The node then
+    /// neither votes nor renews leases until a write succeeds. It retries four times a second.
     pub fn storage(&self) -> StorageState {
         self.shared.shared_status.storage()
     }
@@ -165,8 +166,8 @@ impl Node {
     /// [`Event::TakenOver`](crate::Event::TakenOver) follows then, unless the voters have changed
     /// or the store fails for 30 s more.
     ///
-    /// **Call this only if you know that a majority of the voters has ended.** If they are merely
-    /// cut off, they go on vouching for their holders, and a lease can have two.
+    /// **Call this only if you know that a majority of the voters has stopped running.** If they
+    /// are merely cut off, they keep renewing the existing leases, so a lease can have two holders.
     ///
     /// # Errors
     ///

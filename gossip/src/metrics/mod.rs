@@ -1,6 +1,7 @@
-//! A snapshot of a node's metrics, for any exporter.
+//! A snapshot of a node's metrics, which you can export to any monitoring system.
 //!
-//! [`Metrics`] implements `Display` with the Prometheus text format:
+//! For Prometheus, convert the [`Metrics`] to a string. Its `Display` implementation writes the
+//! Prometheus text format:
 //!
 //! ```
 //! # #[tokio::main(flavor = "current_thread")]
@@ -12,12 +13,13 @@
 //! # }
 //! ```
 //!
-//! Push-based exporters retain the last value, so `gossip_lease_token` outlives a lease there. Use
-//! fixed lease names, and look up the current holders in the text above or in the
-//! [view](crate::Node::view). Likewise, a sample with the label `member` outlives that member
-//! there. If members keep getting new names, skip those samples, or let idle series expire.
+//! Push-based exporters keep reporting the last value of each series. With such an exporter,
+//! `gossip_lease_token` remains after its lease has ended. So use a fixed set of lease names, and
+//! look up the current holders in the Prometheus text or in the [view](crate::Node::view). In the
+//! same way, a series with the label `member` remains after that member has gone. If your members
+//! keep getting new names, skip those series, or configure the exporter to expire idle series.
 //!
-//! For the `metrics` facade, call this every few seconds:
+//! If you use the crate `metrics`, call a function like this one every few seconds:
 //!
 //! ```
 //! use gossip::metrics::{Kind, Metrics};
@@ -39,7 +41,7 @@
 //! }
 //! ```
 //!
-//! For OpenTelemetry, either let its collector scrape the text above, or export the metrics as
+//! For OpenTelemetry, either let its collector scrape the Prometheus text, or export the metrics as
 //! gauges:
 //!
 //! ```

@@ -1,5 +1,5 @@
-//! A network in memory, on which you test your application with real nodes, repeatably and far
-//! faster than real time.
+//! An in-memory network for testing your application with real nodes. Tests are repeatable, and run
+//! much faster than real time.
 //!
 //! ```
 //! use gossip::testing::{Network, Outcome};
@@ -18,22 +18,25 @@
 //! # }
 //! ```
 //!
-//! A [`Network`] cuts links, and loses and delays datagrams. Each [`Host`] runs nodes and your own
-//! tasks, and pauses, crashes and restarts them together. Its [streams](TcpStream) and
-//! [datagrams](UdpSocket) suffer the same faults. [`search`](search()) looks for the faults that make
-//! a test fail, and shrinks them to a few.
+//! With a [`Network`], you can cut links, and drop or delay datagrams. Each simulated [`Host`] runs
+//! nodes and your own tasks, which are paused, crashed and restarted together with the host. The
+//! host's [TCP streams](TcpStream) and [UDP sockets](UdpSocket) are affected by the same faults as
+//! its nodes. [`search`](search()) generates faults until a test fails, and then reduces them to a
+//! few that still make it fail.
 //!
-//! A pause or crash takes a task only at an `await` at which simulated time passes, or at the first
-//! one after a [`Moment`]. A crash runs the task's destructors, so these must not save anything that
-//! a real crash would lose.
+//! When you pause or crash a host, each of its tasks stops only at an `await` during which
+//! simulated time passes, or at the first `await` after a [`Moment`]. A simulated crash drops the
+//! task and so runs its destructors. Make sure that these do not save anything that a real crash
+//! would lose.
 //!
-//! A node on a host starts no thread and opens no socket. Its data directory is in memory, and only
-//! a key file is read from the real disk. The host sends no ICMP errors and no exit notices, and a
-//! node cannot [hand over](crate::Node::hand_over).
+//! A node on a simulated host starts no thread and opens no socket. Its data directory is in
+//! memory, and it reads the real disk only for a key file. The host sends no ICMP errors and no
+//! exit notices, and a node cannot be [handed over](crate::Node::hand_over) to another process.
 //!
 //! # Repeating a failure
 //!
-//! A seed repeats a run exactly, with the same version of this crate, if the test:
+//! Each run is determined by its random seed. With the same seed and the same version of this
+//! crate, you get exactly the same run, provided that the test:
 //!
 //! - runs on a current-thread runtime with paused time, which needs tokio's feature `test-util`;
 //! - starts tasks with [`Host::run`] and [`Host::spawn`]. A task from `tokio::spawn` is neither

@@ -1,5 +1,5 @@
-//! Nodes on the hosts of a [turmoil](https://docs.rs/turmoil) 0.7 simulation, for applications that
-//! simulate their own TCP traffic too.
+//! Runs nodes on the hosts of a [turmoil](https://docs.rs/turmoil) 0.7 simulation, for applications
+//! that use turmoil to simulate their own TCP traffic too.
 //!
 //! A node sends through turmoil's UDP socket, so turmoil's partitions, latency and crashes apply to
 //! it. Its data directory is in memory, and survives a `bounce`.
@@ -22,8 +22,9 @@
 //! sim.run().unwrap();
 //! ```
 //!
-//! tokio runs the tasks here. So a run repeats exactly only with turmoil's `rng_seed` and `epoch`
-//! set, and with `--cfg tokio_unstable`, without which tokio's own random choices have no seed.
+//! Under turmoil, tokio schedules the tasks. To repeat a run exactly, set turmoil's `rng_seed` and
+//! `epoch`, and compile with `--cfg tokio_unstable`. Without that flag, tokio's own random choices
+//! cannot be seeded.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};

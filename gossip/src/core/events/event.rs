@@ -462,29 +462,41 @@ pub enum Event {
     },
 }
 
-/// The status of one incarnation of a member according to the voters.
+/// The status of one incarnation of a member according to the [voters](crate::voters).
+///
+/// Use the verdict `Dead` to clean up after a node or to reassign its jobs. Do not route requests
+/// by the verdict, because no node is `Alive` while a majority of the voters is down. Use a
+/// [pool](crate::pool) for that.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// A majority of the voters, each heard from recently, trusts the node. This is a local
-    /// assessment, not a decision.
+    /// This node has recently heard from a majority of the voters that trust the member. This is
+    /// the local node's own estimate, not a decision of the voters.
     Alive,
-    /// The voters have decided to stop vouching for the node: give it no work. They will restore or
-    /// evict it.
+    /// The voters have decided that they suspect the member, and have stopped renewing its leases.
+    /// Do not give it new work. They restore it if it is heard again, and otherwise declare it
+    /// dead.
     Suspended {
         /// The epoch of the view that suspended the node.
         epoch: Epoch,
     },
-    /// The voters have evicted the node. This is final.
+    /// The voters have declared the member dead (*evicted* it). This is final for that incarnation.
+    /// If the process is still running, it rejoins as a new incarnation by default.
     Dead {
         /// The epoch of the view that evicted it.
         epoch: Epoch,
     },
-    /// The voters have recorded the node's graceful leave. This is final.
+    /// The voters have recorded that the member shut down gracefully. This is final for that
+    /// incarnation.
+    ///
+    /// A member that is still a voter when it shuts down becomes `Undecided` instead. To notice
+    /// every graceful shutdown, watch for [`Event::Left`].
     Left {
         /// The epoch of the view that recorded it.
         epoch: Epoch,
     },
-    /// The voters disagree, or too few of them are known to be healthy.
+    /// There is no decision, and the member is not known to be alive, although it may well be
+    /// healthy. For example, the voters disagree, this node hears too few of them, or the cluster
+    /// has no voters.
     Undecided,
 }
 

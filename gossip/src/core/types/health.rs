@@ -9,32 +9,38 @@ use std::time::Duration;
 /// to a crashed member for longer.
 pub const HOLD_DEFAULT: Duration = Duration::from_millis(500);
 
-/// Whether a member can work, as far as this node knows, or else the strongest reason why not.
+/// Whether this node considers a member able to receive requests, and if not, why. If several
+/// reasons apply, the strongest one is reported.
+///
+/// The health is meant for logs and dashboards. To route requests, use a [pool](crate::pool).
 ///
 /// [`Member::takes_work`](crate::Member::takes_work), the pools and the [suspicion
-/// level](crate::SuspicionLevel) follow from it. Pools also heed the member's metadata, which says
-/// whether it is ready, draining or flapping.
+/// level](crate::SuspicionLevel) are all derived from the health. A pool also leaves out a healthy
+/// member whose metadata says that it is not ready, is draining or is flapping.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Health {
-    /// Nothing speaks against it.
+    /// This node knows of no problem with the member.
     Healthy,
-    /// This node hears no neighbour, and may be cut off itself. Only its neighbours still take work.
+    /// This node hears none of its neighbours, so it may be the one that is cut off. A neighbour
+    /// with this health is still routable, and other members are not.
     Unknown,
-    /// It has announced a pause.
+    /// The member has announced a pause.
     Pausing,
-    /// It says that it reaches most members only through others.
+    /// The member has announced that it can reach most members only through others.
     PartiallyConnected,
-    /// It is a new neighbour or was doubted, and has not answered yet.
+    /// The member is a new neighbour or was recently suspected, and this node is waiting for a
+    /// reply from it.
     Unconfirmed,
-    /// Two observers suspect it, and it has answered no probe since.
+    /// Two other nodes that observe the member suspect it, and it has not replied to a probe since.
     Accused,
-    /// This node suspects it.
+    /// This node suspects that the member has failed.
     Suspected,
-    /// The voters have suspended it.
+    /// The voters have suspended the member.
     Suspended,
-    /// It is on the other side of a partial partition.
+    /// The member is on the other side of a [partial partition](crate::pool#partial-partitions).
     Partitioned,
-    /// It has answered no probe, so this node has stopped observing it.
+    /// The member has not replied to several rounds of probes, so this node has stopped exchanging
+    /// heartbeats with it.
     Unreachable,
 }

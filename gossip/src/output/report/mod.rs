@@ -1,9 +1,10 @@
-//! The JSON lines of a node: what the `node` example prints, and what scripts and other programs
+//! A node's events and its replies to commands as lines of JSON, for scripts and other programs to
 //! read.
 //!
-//! A line is one [`Line`]: a time and a [`Report`], which is an event or the answer to a command.
-//! `docs/reference/events.md` in the repository describes them for people. The types implement the
-//! traits of `serde`, so any JSON library works:
+//! The `node` example prints this format. Each line is one [`Line`], which contains a time and a
+//! [`Report`]. A report is either an event or the reply to a command. `docs/reference/events.md` in
+//! the repository describes them. The types implement the traits of `serde`, so you can use any
+//! JSON library that supports it:
 //!
 //! ```
 //! use gossip::report::{Line, Report, Verdict};
@@ -18,10 +19,11 @@
 //!
 //! # What may change
 //!
-//! Later versions add events, fields and words, and change none. So this version can read their
-//! lines: it reads an event that it does not know as [`Report::Unknown`] and an unknown word as
-//! `Other`, and ignores unknown fields. A new field must have a value for lines without it (an
-//! `Option`, or `serde(default)`), so that the lines of earlier versions can be read too.
+//! Later versions may add events, fields and enum values, but do not change existing ones. So this
+//! version can read the lines of later versions. It reads an unknown event as [`Report::Unknown`]
+//! and an unknown enum value as `Other`, and it ignores unknown fields. Each field that is added is
+//! an `Option` or has a `serde(default)`, so that the lines of earlier versions can still be read
+//! too.
 
 mod decided;
 mod direct;

@@ -1,11 +1,12 @@
 //! What a node knows of the voters' decisions: its view, its quorum status and its leases.
 //!
-//! A driver needs three types from this module:
+//! You need this module only if you write your own driver for the state machine. A driver uses
+//! three of its types:
 //!
-//! - [`Quorum`], which [`Node::quorum`](crate::core::Node::quorum) lends out, answers queries.
-//!   [`Quorum::holds`] gives the fencing token of a lease, and [`Quorum::lease_until`] the
-//!   [`Moment`] from which the lease must not be used.
-//! - [`Wanted`] says whether the node requests, holds or is releasing a lease.
+//! - [`Quorum`] is for queries, and you get it from [`Node::quorum`](crate::core::Node::quorum).
+//!   [`Quorum::holds`] returns the fencing token of a lease, and [`Quorum::lease_until`] returns
+//!   the [`Moment`] from which the lease must not be used.
+//! - [`Wanted`] says whether the node is requesting, holding or releasing a lease.
 //! - [`Durable`] is the state that the driver writes to stable storage, and reads back at the next
 //!   start.
 //!
@@ -14,10 +15,11 @@
 //!
 //! # Implementation
 //!
-//! The state machine takes messages, time and the node's local observations. It produces messages,
-//! adopted views and events through one queue that waits for stable storage. It does no I/O, keeps
-//! no member list and forms no opinions from heartbeats. Consensus on the next view is left to a
-//! `Register`, which knows none of the rules here.
+//! The state machine takes messages, the time and the node's local observations as inputs. Its
+//! outputs are messages, adopted views and events. They all pass through one queue, where they wait
+//! until the state that they depend on is on stable storage. The state machine does no I/O, keeps
+//! no member list and forms no opinions from heartbeats. It leaves consensus on the next view to a
+//! `Register`, which is independent of the rules in this module.
 //!
 //! | folder | subject | uses |
 //! | --- | --- | --- |
