@@ -37,8 +37,8 @@ use nodes::{Nodes, Plan, TimeIsOver};
 /// Without a terminal, prints events line by line until interrupted. All node processes exit with
 /// this one, however it exits.
 ///
-/// Exit status: 0, also with the key q; 1 after an error, as when a node does not start, or if a
-/// check of the tour failed; 130 if interrupted, also by Ctrl-C.
+/// Exit status: 0 normally, including after the key q; 1 after an error, such as a node that does
+/// not start or a failed check of the tour; 130 if interrupted, for example by Ctrl-C.
 #[derive(Debug, Parser)]
 #[command(name = "cluster", version, args_conflicts_with_subcommands = true)]
 struct Args {
@@ -55,9 +55,9 @@ struct Args {
         value_parser = clap::value_parser!(u64).range(10..=60_000)
     )]
     interval_ms: u64,
-    /// Suspicion level φ at which a node suspects another. A higher one detects later. A step of 1
-    /// does not make false suspicions ten times rarer, as pauses and outages cause them too. Beyond
-    /// the threshold, a level rises with time and is no probability
+    /// Suspicion level φ at which a node suspects another. A higher threshold detects failures
+    /// later. Raising it by 1 does not make false suspicions ten times rarer, because pauses and
+    /// outages cause them too
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
     /// Run a scripted demonstration that checks itself: crash, restart, pause, partition, leases,
@@ -79,7 +79,7 @@ struct Args {
     #[arg(long)]
     plain: bool,
     /// Stop after this many seconds. By default the cluster runs until you quit; the tour ends by
-    /// itself, and fails if it is stopped before
+    /// itself, and fails if it is stopped early
     #[arg(long, value_name = "SECONDS")]
     seconds: Option<u64>,
     #[command(subcommand)]

@@ -345,9 +345,9 @@ fn describe(report: &Report, line: &str) -> Option<String> {
         Report::ClockOff { node, ahead, .. } => {
             format!("finds the clock of {node} wrong: it is {}", clock_offset(*ahead))
         }
-        Report::ClockGood { node, .. } => format!("finds the clock of {node} good again"),
+        Report::ClockGood { node, .. } => format!("finds the clock of {node} correct again"),
         Report::ClockStepped { node, by, .. } => {
-            format!("notices that the clock of {node} was set by {by:.3} s")
+            format!("notices that the clock of {node} jumped by {by:.3} s")
         }
         Report::ClockDrifts { rate, .. } => {
             format!("notices that its wall clock drifts by {:+.1} ms a second", 1e3 * rate)

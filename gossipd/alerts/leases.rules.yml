@@ -8,5 +8,5 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: Nobody holds the lease leader.
-      description: See that those who want it run, and that `gossipd voters` has no complaint.
+      summary: No member holds the lease `leader`.
+      description: Check that the programs that acquire it are running, and that `gossipd voters` reports no problem.

@@ -14,15 +14,15 @@ use crate::failure::Failure;
 use crate::settings::{Settings, with_variable};
 use crate::{run, socket};
 
-/// A member of a gossip cluster, and the commands that ask it
+/// Runs a member of a gossip cluster (the agent), or sends commands to a running agent
 ///
 /// DURATION is a number with a unit: us, ms, s, m or h.
 #[derive(Debug, Parser)]
 #[command(
     name = "gossipd",
     version,
-    after_help = "Exit status: 0 done, 1 no or failed, 2 wrong arguments, 69 the agent could not \
-                  be asked, 75 out of time."
+    after_help = "Exit status: 0 success, 1 failure or a negative answer, 2 invalid arguments, 69 \
+                  the agent is unavailable, 75 timed out."
 )]
 pub(crate) struct Args {
     #[command(flatten)]
@@ -51,11 +51,11 @@ pub(crate) enum Command {
     Settings(Box<command::settings::Of>),
     /// List the members
     Members(members::Members),
-    /// List the members that take work, this one included. A member stays listed through a brief
-    /// suspicion
+    /// List the members that can receive requests, including this one. A member stays listed during
+    /// a brief suspicion
     Pool(pool::Pool),
-    /// Show which member of the pool owns a key. Each side of a partition answers on its own: only
-    /// a lease excludes
+    /// Show which member of the pool owns a key. During a partition, each side chooses its own
+    /// owner, so use a lease if there must be only one
     Place(pool::Place),
     /// Print the name of the member that holds a lease, to send requests there. Status 1 if the
     /// lease is free
@@ -72,28 +72,29 @@ pub(crate) enum Command {
     Watch(watch::Watch),
     /// Wait for a condition, for scripts
     Wait(wait::Wait),
-    /// Hold a lease, or see who does
+    /// Run a command under a lease, or list, check and release leases
     #[command(subcommand)]
     Lease(lease::Lease),
     /// Show the health of the voters, or change them
     Voters(voters::Voters),
-    /// Show this member's contact with its --store, write the initial record, or take over from
-    /// lost voters
+    /// Show whether this member can use its external store (--store), write the initial record, or
+    /// take over from lost voters
     Store {
         #[command(subcommand)]
         command: Option<store::Store>,
     },
-    /// Make a key for the cluster, or see who uses which
+    /// Generate an encryption key, or show which members use which key
     #[command(subcommand)]
     Keys(keys::Keys),
     /// Change this member's metadata. With --data, changes survive a restart
     #[command(subcommand)]
     Meta(own::Meta),
-    /// Write this member's key/value state, and read that of all members. It does not survive a
-    /// restart
+    /// Write this member's key/value state, or read that of any member. A member's state does not
+    /// survive its restart
     #[command(subcommand)]
     State(command::state::StateCommand),
-    /// Say whether this member's application is ready for work. Pools leave it out while it is not
+    /// Set whether this member's application is ready for requests. Pools exclude the member while
+    /// it is not ready
     SetReady(own::SetReady),
     /// Take this member out of all pools. It stays a member, and keeps its vote and its leases.
     /// Without --data, a restart of the agent ends the drain
@@ -102,27 +103,28 @@ pub(crate) enum Command {
     Undrain,
     /// Replace this member's seeds, until the agent restarts. No member is removed
     Seeds(own::SetSeeds),
-    /// Tell the others that this member will be silent on purpose
+    /// Announce that this member may stop responding for a while, so that it is not declared dead
     Pause(own::Pause),
-    /// End such a pause
+    /// End a pause that was announced with `pause`
     Resume,
-    /// Leave the cluster, and end the agent. Commands that hold leases here are ended first
+    /// Leave the cluster and stop the agent. Commands that hold leases on this host are stopped
+    /// first
     Leave,
-    /// End the agent for an upgrade, like SIGUSR2. Commands keep their leases if `run` follows
-    /// within a third of a lease
+    /// Stop the agent for an upgrade, as SIGUSR2 does. Commands keep their leases if the next agent
+    /// starts within a third of the lease length
     Handover,
     /// Tell the cluster that the process of a node on this host has ended, if its exit file proves
     /// that. For supervisors
     NotifyExit(command::exit::NotifyExit),
-    /// Run a program that links the gossip library, and tell the cluster when it ends. Ends as the
-    /// program does
+    /// Run a program that links the gossip library, and tell the cluster when it ends. Exits with
+    /// the program's status or signal
     Wrap(command::exit::Wrap),
-    /// Show the cluster version, and the members that keep it from rising
+    /// Show the cluster version (not a suspicion level), and the members that prevent raising it
     Level {
         #[command(subcommand)]
         raise: Option<voters::Level>,
     },
-    /// Print the script with which a shell completes these commands
+    /// Print a shell completion script
     Completions(command::help_files::Completions),
     /// Write a manual page for each command
     Man(command::help_files::Man),

@@ -46,7 +46,7 @@ export function member({ node }, { controls, view }) {
 /** A cell of the matrix, which cuts the link. */
 export function link(node, other, level, text, { controls }) {
   const cut = controls.cut.some(([a, b]) => (a === node && b === other) || (a === other && b === node))
-  return button({ do: 'link', node, other, cut: !cut }, level || ' ', `${text}; cut this link`, { pressed: cut, title: `${text}. Push to ${cut ? 'repair' : 'cut'} the link.` })
+  return button({ do: 'link', node, other, cut: !cut }, level || ' ', `${text}; cut this link`, { pressed: cut, title: `${text}. Click to ${cut ? 'repair' : 'cut'} the link.` })
 }
 
 function slider(id, label, value, max, step, unit) {

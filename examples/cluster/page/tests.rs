@@ -68,7 +68,7 @@ fn the_charts_show_the_level_of_a_silent_node_rise() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
     browser.open(&show(5));
-    browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are well')"));
+    browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are healthy')"));
     browser.wait_until(&format!("{READING}?.startsWith('n1 trusts n5. The timeout is')"));
 
     // Picking the other end reverses the link.
@@ -154,7 +154,7 @@ async fn the_page_needs_no_token_and_text_stays_text() {
     let Some(browser) = Browser::start() else { return };
     browser.resize(1400, 900);
     browser.open(&show(5));
-    browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are well')"));
+    browser.wait_until(&format!("{HEADLINE}.startsWith('All 5 members are healthy')"));
 
     let seed = browser
         .run("return document.querySelector('#members .addr + td, #members td.addr').textContent");

@@ -229,7 +229,7 @@ impl Watched {
             }
             Order::Resume { node } => {
                 nodes.resume(place(nodes, &node)?)?;
-                format!("{node} goes on (SIGCONT).")
+                format!("{node} is resumed (SIGCONT).")
             }
             Order::Acquire { node } => {
                 nodes.command(place(nodes, &node)?, &format!("acquire {LEASE}"));
@@ -295,7 +295,7 @@ impl Watched {
                 let index = place(nodes, &node)?;
                 anyhow::ensure!(nodes.state(index) == State::Running, "{node} is not running.");
                 self.chosen = Some(index);
-                format!("You see what {node} sees.")
+                format!("The page now shows the view from {node}.")
             }
         })
     }

@@ -59,8 +59,8 @@ impl Tour<'_> {
             tour.model.ready.iter().all(|&ready| ready) && tour.all_trust()
         })?;
         self.all_in_quorum(
-            "all nodes have stored the same view and are in quorum (a majority of voters vouches \
-             for them)",
+            "all nodes have stored the same view and are in quorum (they have lease renewals from \
+             a majority of the voters)",
         )?;
         // A detector that has heard few heartbeats is slow to suspect. Let every detector hear some
         // more.

@@ -22,8 +22,8 @@ impl JoinLog {
     pub(super) fn handle_silence(&mut self, seeds: &[SocketAddr], now: Duration) {
         let is_due = self.silence.record(now);
         if is_due {
-            let advice = "no seed answers, so this node runs alone: start one, or check their \
-                          addresses, their keys, and that UDP passes in both directions";
+            let advice = "no seed answers, so this node runs alone: start a seed, or check the \
+                          seeds' addresses and keys, and that UDP passes in both directions";
             tracing::warn!(?seeds, advice, "gossip.seeds_silent");
         }
     }

@@ -32,7 +32,7 @@ pub(crate) fn describe(own: &NodeId, report: &Report) -> Option<Phrase> {
         }
         Report::Standing { standing, .. } => match standing {
             QuorumStatus::InQuorum => about(own, " is in quorum"),
-            QuorumStatus::Isolated => about(own, " has lost the majority, and holds no lease"),
+            QuorumStatus::Isolated => about(own, " has lost quorum, and cannot hold leases"),
             QuorumStatus::Evicted => about(own, " was declared dead"),
             _ => None,
         },

@@ -96,11 +96,11 @@ impl Summary {
 
 fn count_well(well: usize, all: bool) -> String {
     match (well, all) {
-        (0, _) => "no member is known to be well".to_owned(),
-        (1, true) => "this node is the only member, and is well".to_owned(),
-        (1, false) => "one member is well".to_owned(),
-        (_, true) => format!("all {well} members are well"),
-        (_, false) => format!("{well} members are well"),
+        (0, _) => "no member is known to be healthy".to_owned(),
+        (1, true) => "this node is the only member, and is healthy".to_owned(),
+        (1, false) => "one member is healthy".to_owned(),
+        (_, true) => format!("all {well} members are healthy"),
+        (_, false) => format!("{well} members are healthy"),
     }
 }
 
@@ -114,11 +114,11 @@ fn own_problems(writer: &mut Writer, collector: &Collector) {
         Some(QuorumStatus::Isolated) => {
             writer.push(
                 Mood::Bad,
-                own().say(" has lost the majority of the voters: it may hold no lease"),
+                own().say(" has lost the majority of the voters: it cannot hold leases"),
             );
         }
         Some(QuorumStatus::Evicted) => {
-            writer.push(Mood::Bad, own().say(" was declared dead: it may hold no lease"));
+            writer.push(Mood::Bad, own().say(" was declared dead: it cannot hold leases"));
         }
         _ => {}
     }
@@ -163,12 +163,12 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
             [] if collector.view.is_none() => {
                 writer.push(
                     Mood::Well,
-                    Phrase::default().say("there are no voters, so nothing is decided"),
+                    Phrase::default().say("there are no voters, so there are no verdicts"),
                 );
             }
             [] => {}
             missing => {
-                let text = Phrase::default().say("nothing is decided before ").names(missing);
+                let text = Phrase::default().say("nothing can be decided until ").names(missing);
                 writer.push(
                     Mood::Uneasy,
                     text.say(if missing.len() == 1 { " has started" } else { " have started" }),
@@ -192,10 +192,11 @@ fn voter_problems(writer: &mut Writer, collector: &Collector) {
             ),
         );
     } else if votes.may_fail.is_none() && collector.store.is_some() {
-        writer.push(Mood::Bad, text.say("nothing can be decided, since too few voters are well"));
+        writer
+            .push(Mood::Bad, text.say("nothing can be decided, since too few voters are healthy"));
     } else if votes.may_fail.is_none() {
         let text = text
-            .say("nothing can be decided, since too few voters are well: bring back ")
+            .say("nothing can be decided, since too few voters are healthy: bring back ")
             .names(&unhealthy);
         writer.push(Mood::Bad, text);
     } else if votes.may_fail == Some(0) && !unhealthy.is_empty() {

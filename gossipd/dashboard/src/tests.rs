@@ -51,7 +51,7 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
         &members(7.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
     ]);
     let overview = collector.picture(Duration::from_secs(8));
-    assert_eq!(headline(&overview), "web-2 died. 2 members are well");
+    assert_eq!(headline(&overview), "web-2 died. 2 members are healthy");
     assert_eq!(
         (overview.summary.mood, overview.summary.sentences[0].at),
         (Mood::Uneasy, Some(6.0))
@@ -72,7 +72,7 @@ fn a_dead_node_stays_listed_and_is_in_the_headline() {
     );
     // Ten minutes later, the dead node is no longer shown.
     let later = collector.picture(Duration::from_secs(607));
-    assert_eq!(headline(&later), "all 2 members are well");
+    assert_eq!(headline(&later), "all 2 members are healthy");
     assert!(later.news.is_empty() && later.members.len() == 2);
 }
 
@@ -107,7 +107,7 @@ fn a_rejoined_node_is_not_listed_as_dead() {
         &members(7.0, &[("n1", "alive", 0), ("n2", "alive", 0)]),
     ]);
     let overview = collector.picture(Duration::from_secs(8));
-    assert_eq!(headline(&overview), "all 2 members are well");
+    assert_eq!(headline(&overview), "all 2 members are healthy");
     let verdicts: Vec<_> = overview.members[1].spans.iter().map(|span| span.verdict).collect();
     assert_eq!(verdicts, [Verdict::Alive, Verdict::Undecided, Verdict::Alive]);
 }
@@ -125,9 +125,9 @@ fn the_most_severe_problem_comes_first() {
     assert_eq!(overview.summary.mood, Mood::Bad);
     assert_eq!(
         headline(&overview),
-        "n1 has lost the majority of the voters: it may hold no lease. nothing can be decided, \
-         since too few voters are well: bring back n2 and n3. n3 is suspended. n2 is suspected by \
-         2 members. one member is well"
+        "n1 has lost the majority of the voters: it cannot hold leases. nothing can be decided, \
+         since too few voters are healthy: bring back n2 and n3. n3 is suspended. n2 is suspected \
+         by 2 members. one member is healthy"
     );
 }
 

@@ -128,7 +128,7 @@ function members(overview, controls) {
         hasMetadata && head('metadata', 'says'), hasData && head('key/value state', 'says'),
         head('address', 'addr'), controls && head('break it', 'break'))),
       el('tbody', { role: 'rowgroup' }, overview.members.map(row))),
-    overview.others > 0 && el('p', { class: 'note' }, `and ${overview.others} more, all well`))
+    overview.others > 0 && el('p', { class: 'note' }, `and ${overview.others} more, all healthy`))
 }
 
 const OPINIONS = { trust: ['trusts', ''], suspect: ['suspects', '!'], unsure: ['is unsure of', '?'] }
@@ -157,7 +157,7 @@ function matrix({ matrix: { observers, targets, cells, only_doubts }, ...overvie
     // A large grid is focusable, so that keyboard users can scroll it.
     observers.length > 1 || doubts.length ? el('div', { class: 'grid', tabindex: large && '0' }, table) : noSuspicions,
     el('ul', { class: 'doubts' }, doubts.length ? doubts : el('li', {}, 'No member is suspected.')),
-    observers.length > 1 && el('p', { class: 'note legend' }, 'Rows suspect columns, at the level φ: about one heartbeat in 100,000 is late enough for 5. Once a node is suspected, its level keeps rising, and is no probability.'
+    observers.length > 1 && el('p', { class: 'note legend' }, 'Each cell shows how strongly the node of that row suspects the node of that column, as the suspicion level φ. At most about one heartbeat in 100,000 is late enough to reach 5. Once a node is suspected, its level keeps rising with time, and is no longer a probability.'
       + (only_doubts ? ' Only suspect and unsure opinions are shown.' : '')))
 }
 
@@ -194,7 +194,7 @@ function clocks({ clocks }) {
   fill('clocks', clocks.length ? [
     el('table', {}, el('tbody', {}, clocks.map(row))),
     el('p', { class: 'note' }, `Bounds on each clock’s offset from the voters’ median. Full width: ±${time(scale)}.`),
-  ] : el('p', { class: 'note' }, 'Unknown: this node hears no majority of the voters, or there are none.'))
+  ] : el('p', { class: 'note' }, 'Unknown: this node cannot reach a majority of the voters, or the cluster has no voters.'))
 }
 
 /** The counters of the last few overviews, for computing rates. */

@@ -47,50 +47,52 @@ pub struct NodeOptions {
         value_parser = part
     )]
     seeds: Vec<String>,
-    /// Names of the initial voters, which declare members dead and grant leases: 3 or 5, the same
-    /// list for all of them. Later, use the command `voters`
+    /// Names of the initial voters, which declare members dead and grant leases. Name 3 or 5, and
+    /// give all of them the same list. To change the voters later, use the command `voters`
     #[arg(
         long, alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part
     )]
     voters: Vec<String>,
-    /// Let the voters choose and replace themselves after the bootstrap, among the members with
-    /// --data. Give it to all of them
+    /// After the bootstrap, choose and replace voters automatically, from the members that have
+    /// --data. Set this on all of those members
     #[arg(long)]
     auto_voters: bool,
     /// How long a voter must be unhealthy before --auto-voters replaces it [default: 5m]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     replace_voter_after: Option<Duration>,
-    /// With a store: for how long voters renew leases while it is away, and how long the others
-    /// wait before they replace a lost majority of the voters. With `never`, an operator orders
-    /// that [default: 60s, at least 10 lease lengths]
+    /// With an external store: how long the voters keep renewing leases while the store is
+    /// unavailable, and how long other members wait before they take over from a lost majority of
+    /// the voters. With `never`, an operator must order the takeover [default: 60s, at least 10
+    /// lease lengths]
     #[arg(long, value_name = "DURATION|never", value_parser = duration_or_never)]
     store_grace: Option<Duration>,
-    /// With a store: how long to wait for the answer to one request [default: a third of
-    /// --store-grace, at most 12s]
+    /// With an external store: how long to wait for the response to one request [default: a third
+    /// of --store-grace, at most 12s]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     store_timeout: Option<Duration>,
     /// Directory for this member's state. Voters need one, on a local disk that outlives the
     /// process
     #[arg(long, value_name = "DIR")]
     pub data: Option<PathBuf>,
-    /// File with the keys of the cluster, the same for all: only nodes with a key can join, read or
-    /// send. `gossipd keys new` makes one
+    /// File with the cluster's encryption keys, the same on all members. Only nodes that have a key
+    /// can join, or read or send messages. `gossipd keys new` generates a key
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
     /// Allow a --bind address that other hosts can reach without --keys. Only on a network that you
     /// trust
     #[arg(long)]
     insecure: bool,
-    /// How long a lease lasts unless the voters renew it, the same for all initial voters. Later,
-    /// change it with the command `lease` [default: 10 intervals]
+    /// How long a lease lasts unless the voters renew it, and also how long they wait before they
+    /// declare a silent member dead. Use the same value on all initial voters. To change it later,
+    /// use the command `lease` [default: 10 intervals]
     #[arg(long, visible_alias = "lease", value_name = "DURATION", value_parser = duration)]
     lease_length: Option<Duration>,
-    /// Time between two heartbeats. Shorter ones find crashes sooner and cost more [default: 100ms;
-    /// 50ms with --fast, 800ms with --economy]
+    /// Time between two heartbeats. A shorter interval detects crashes sooner, but causes more
+    /// traffic [default: 100ms; 50ms with --fast, 800ms with --economy]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     interval: Option<Duration>,
-    /// Longest time between two heartbeats on which no lease depends, 1 to 4 intervals [default: 4
-    /// intervals, at most 400ms]
+    /// Time between two heartbeats on a healthy link that is not needed for lease renewals, 1 to 4
+    /// intervals [default: 4 intervals, at most 400ms]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     watch_interval: Option<Duration>,
     /// Save traffic and CPU time, and detect failures later
@@ -99,13 +101,13 @@ pub struct NodeOptions {
     /// Notice failures in half the time, for twice the traffic. Leases still last a second
     #[arg(long)]
     pub fast: bool,
-    /// Suspicion level φ at which this member suspects another. A higher one detects later. A step
-    /// of 1 does not make false suspicions ten times rarer, as pauses and outages cause them too.
-    /// Beyond the threshold, a level rises with time and is no probability
+    /// Suspicion level φ at which this member suspects another. A higher threshold detects failures
+    /// later. Raising it by 1 does not make false suspicions ten times rarer, because pauses and
+    /// outages cause them too
     #[arg(long, value_name = "PHI", default_value_t = 5.0)]
     threshold: f64,
-    /// Suspect a member that is silent for longer, whatever its suspicion level, 5 intervals to 24h
-    /// [default: 50 intervals, at least 5s]
+    /// Suspect a member that is silent for longer than this, whatever its suspicion level. Allowed:
+    /// 5 intervals to 24h [default: 50 intervals, at least 5s]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     silence_max: Option<Duration>,
     /// How many members probe a silent member indirectly before this one suspects it. 0 turns
@@ -116,13 +118,15 @@ pub struct NodeOptions {
     /// 15m]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     forget_after: Option<Duration>,
-    /// Largest key/value state of one member, the same for all, 1KiB to 16MiB [default: 4MiB]
+    /// Maximum size of one member's key/value state, the same on all members, 1KiB to 16MiB
+    /// [default: 4MiB]
     #[arg(long, value_name = "SIZE", value_parser = value::size)]
     state_member_max: Option<usize>,
-    /// Most key/value state that this member holds of all members together [default: 256MiB]
+    /// Maximum total size of the key/value state that this member stores for all members [default:
+    /// 256MiB]
     #[arg(long, value_name = "SIZE", value_parser = value::size)]
     state_total_max: Option<usize>,
-    /// Most key/value state that this member sends in a second [default: 16MiB]
+    /// Maximum amount of key/value state that this member sends per second [default: 16MiB]
     #[arg(long, value_name = "SIZE", value_parser = value::size)]
     state_rate: Option<usize>,
     /// How long the key/value state of a member stays readable after it has gone [default: 15m]
@@ -140,12 +144,12 @@ pub struct NodeOptions {
     /// Ignore ICMP "port unreachable", and detect a killed process only by its silence
     #[arg(long)]
     no_icmp: bool,
-    /// Give the vote of a voter that lost its disk to its new disk, once a majority of the voters
-    /// agrees
+    /// When a voter returns with a new, empty data directory, let it vote again once a majority of
+    /// the voters agrees
     #[arg(long)]
     readmit_voters: bool,
-    /// How long all members must run this release before the voters rely on it. Until then each can
-    /// go back to the one before
+    /// How long all members must have run a new release before the voters raise the cluster
+    /// version. Until then, members can be downgraded
     #[arg(
         long, value_name = "DURATION|never", value_parser = duration_or_never, default_value = "1h"
     )]
@@ -180,7 +184,7 @@ enum Eviction {
 enum WrongClock {
     /// Only report it
     Report,
-    /// Give all leases back, and ask for none until the clock has been good for ten seconds
+    /// Release all leases, and acquire none until the clock has been correct for ten seconds
     StepDown,
 }
 

@@ -20,8 +20,8 @@ pub(crate) struct Run {
     pub(crate) node: NodeOptions,
     #[command(flatten)]
     store: StoreOptions,
-    /// Address for HTTP: on loopback the page, all that can be read, and metrics; elsewhere only
-    /// health and metrics [default: none]
+    /// Address to serve HTTP on. A loopback address serves the dashboard, the read-only API and
+    /// metrics. Any other address serves only health checks and metrics [default: none]
     #[arg(long, value_name = "HOST:PORT", value_parser = host::first_addr)]
     pub(crate) http: Option<SocketAddr>,
     /// Metadata of this member that all others can read, for example role=db. Later changes are
@@ -40,10 +40,10 @@ pub(crate) struct Run {
     /// With 0 it gets none
     #[arg(long, default_value_t = 1)]
     weight: u32,
-    /// Take no work until `gossipd set-ready true`
+    /// Start as not ready, so that pools exclude this member until `gossipd set-ready true`
     #[arg(long)]
     not_ready: bool,
-    /// How long a suspected member stays in this agent's pool [default: 500ms, and none if its
+    /// How long a suspected member stays in this agent's pool [default: 500ms, or no delay if its
     /// process is known to have ended]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     pub(crate) pool_hold: Option<Duration>,

@@ -15,8 +15,9 @@ const FORMS: &str =
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct StoreOptions {
-    /// Decide verdicts and leases in a store, without seeds, voters or --data: kubernetes (for the
-    /// Lease gossip-CLUSTER), kubernetes:[NAMESPACE/]LEASE, or etcd://HOST:PORT[,HOST:PORT...]/KEY
+    /// External store in which verdicts and leases are decided, so that no seeds, voters or --data
+    /// are needed: kubernetes (for the Lease gossip-CLUSTER), kubernetes:[NAMESPACE/]LEASE, or
+    /// etcd://HOST:PORT[,HOST:PORT...]/KEY
     #[arg(long)]
     store: Option<String>,
     /// File with the certificate authorities of etcd. It turns TLS on

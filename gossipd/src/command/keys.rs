@@ -10,9 +10,10 @@ use crate::print::{self, Table, plain};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Keys {
-    /// Print a new key, as a line of the file that --keys names
+    /// Print a new key, as a line for the --keys file
     New,
-    /// Show who uses which key. Ask every member before you remove one from the files
+    /// Show which members use which key. Run this on every member before you remove a key from the
+    /// key files
     Status,
 }
 

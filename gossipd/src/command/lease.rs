@@ -24,12 +24,13 @@ pub(crate) enum Lease {
     Hold(Hold),
     /// List the leases, and who holds them
     List,
-    /// Ask, at the moment of use, whether this host holds a lease: status 0 if it does, 1 if not,
-    /// 69 if the agent cannot be asked
+    /// Check whether this host holds a lease right now: status 0 if it does, 1 if not, 69 if the
+    /// agent is unavailable
     ///
-    /// In a command that runs under the lease, only its own grant counts, and not that of a later
-    /// command. There it also waits for an agent that is being restarted, and feeds the --watchdog.
-    /// If the command ends after its last check has failed, `lease hold` takes the lease as lost.
+    /// When a command under `lease hold` runs this check, it passes only for that command's own
+    /// grant of the lease. It then also waits for an agent that is restarting, and resets the
+    /// --watchdog. If the command exits after its last check has failed, `lease hold` treats the
+    /// lease as lost.
     Check {
         /// Name of the lease
         #[arg(value_parser = lease)]
@@ -57,10 +58,11 @@ pub(crate) enum Lease {
 /// write, and be checked there. Only that protects if the whole host sleeps or stands still, or if
 /// a process hangs in the kernel.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Exit status: that of the command, or 128 and the signal that ended it; \
-                        124 if it was ended because the lease was lost or wanted back, or by the \
-                        watchdog, or if its last `lease check` has failed; 126 or 127 if it cannot \
-                        be started; 69 the agent could not be asked, 75 out of time.")]
+#[command(after_help = "Exit status: that of the command, or 128 plus the number of the signal \
+                        that ended it; 124 if the lease was lost or recalled (by `lease release` \
+                        or `leave`), the watchdog expired, or the command's last `lease check` \
+                        failed; 126 or 127 if the command cannot be started; 69 if the agent is \
+                        unavailable; 75 if --wait timed out.")]
 pub(crate) struct Hold {
     /// Name of the lease
     #[arg(value_parser = lease)]
@@ -69,16 +71,16 @@ pub(crate) struct Hold {
     /// taken [default: as long as it takes]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     wait: Option<Duration>,
-    /// How long the command has between SIGTERM and SIGKILL, at most a third of a lease [default: a
-    /// fifth of a lease]
+    /// How long the command has between SIGTERM and SIGKILL, at most a third of the lease length
+    /// [default: a fifth of it]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     grace: Option<Duration>,
     /// End the command and release the lease unless the command runs `gossipd lease check` at least
     /// this often, counted from its start
     #[arg(long, value_name = "DURATION", value_parser = period)]
     watchdog: Option<Duration>,
-    /// If the command was ended because the lease was lost or wanted back, or by the watchdog, or
-    /// if its last `lease check` has failed, wait for the lease and run it again instead of exiting
+    /// Wait for the lease and run the command again, instead of exiting, if the lease was lost or
+    /// recalled, the watchdog expired, or the command's last `lease check` failed
     #[arg(long)]
     again: bool,
     /// The command and its arguments. It gets GOSSIP_LEASE, GOSSIP_TOKEN, GOSSIP_GENESIS and

@@ -13,7 +13,7 @@ use crate::print::{Table, pairs, plain};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Members {
-    /// Only those that may be sent work: heard, ready, not draining and not excluded
+    /// Only members that can receive requests: responsive, ready, not draining and not excluded
     #[arg(long)]
     usable: bool,
     /// Only those with this metadata

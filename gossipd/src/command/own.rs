@@ -43,7 +43,7 @@ pub(crate) struct SetReady {
     /// true or false
     #[arg(action = clap::ArgAction::Set)]
     ready: bool,
-    /// Become not ready after that long, unless the call is repeated. For health checks
+    /// Become not ready after this time, unless the call is repeated. For health checks
     #[arg(long, value_name = "DURATION", value_parser = period)]
     ttl: Option<Duration>,
 }
@@ -173,7 +173,7 @@ impl SetSeeds {
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Pause {
-    /// For how long at most, for instance 30s
+    /// Maximum length of the pause, for example 30s
     #[arg(value_name = "DURATION", value_parser = duration)]
     length: Duration,
 }

@@ -42,8 +42,8 @@ pub(crate) enum StateCommand {
         /// Remove the key after this time, unless it is set again
         #[arg(long, value_name = "DURATION", value_parser = duration)]
         ttl: Option<Duration>,
-        /// Wait until other members have the key, for 5s or as in --wait=30s. Status 75 if they do
-        /// not
+        /// Wait until other members have the key, for up to 5s or for the given time, as in
+        /// --wait=30s. Status 75 on a timeout
         #[arg(long, value_name = "DURATION", value_parser = duration)]
         #[arg(num_args = 0..=1, require_equals = true, default_missing_value = "5s")]
         wait: Option<Duration>,

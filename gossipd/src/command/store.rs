@@ -18,11 +18,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Store {
-    /// Write the initial record unless there is a record, so that the first start need not wait for
-    /// the grace period. It needs no agent
+    /// Write the initial record to the external store unless one exists, so that the first start
+    /// need not wait for the grace period. It needs no agent
     ///
-    /// Run it once, and never at each start: after a deletion of the record, it lets a new member
-    /// take over while old ones hold leases.
+    /// Run this once, not at every start. If the record has been deleted, this command lets a new
+    /// member take over while old members still hold leases.
     Init {
         /// Name of the cluster, for --store kubernetes
         #[arg(long)]
@@ -32,11 +32,11 @@ pub(crate) enum Store {
     },
     /// Make this member the only voter, after a majority of the voters was lost. All leases end
     ///
-    /// This waits for a lease length, because a command outlives its agent for that long, but not
-    /// for the grace period.
+    /// This waits for one lease length, because a command under a lease can outlive its agent for
+    /// that long. It does not wait for the grace period.
     TakeOver {
-        /// Confirm that their processes have ended. If they are only cut off, a lease can get two
-        /// holders
+        /// Confirm that the processes of the lost voters have ended. If they are only cut off, a
+        /// lease can get two holders
         #[arg(long, required = true)]
         voters_have_ended: bool,
     },

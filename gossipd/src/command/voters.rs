@@ -132,7 +132,7 @@ async fn outcome(mut events: Lines, voters: &[String], same: bool) -> Result<(),
 /// `gossipd level`
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Level {
-    /// Raise it now. No member can go back to an earlier release after that
+    /// Raise the cluster version now. After that, no member can be downgraded to an earlier release
     Raise,
 }
 

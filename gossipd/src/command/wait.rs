@@ -22,21 +22,21 @@ const EXPLAINED_AFTER: Duration = Duration::from_secs(3);
 pub(crate) struct Wait {
     #[command(subcommand)]
     until: Until,
-    /// How long to wait, for instance 30s. Then the exit status is 75. 0 checks once [default: as
-    /// long as it takes]
+    /// How long to wait, for example 30s, before exiting with status 75. With 0, check only once
+    /// [default: no limit]
     #[arg(long, global = true, value_name = "DURATION", value_parser = duration)]
     timeout: Option<Duration>,
 }
 
 #[derive(Debug, Subcommand)]
 enum Until {
-    /// Until this member knows the cluster
+    /// Until this member has joined the cluster
     Ready,
-    /// Until a majority of the voters is in reach, so that leases can be granted here
+    /// Until this member can reach a majority of the voters, so that it can acquire leases
     Quorum,
-    /// Until this node is a member that may be sent work
+    /// Until the named node is a member that can receive requests
     Member { name: String },
-    /// Until this node is dead, has left, or is forgotten
+    /// Until the named node is dead, has left, or is forgotten
     Gone { name: String },
 }
 

@@ -9,10 +9,10 @@ pub(crate) struct Watch {
     /// First print all events that the agent still has
     #[arg(long)]
     all: bool,
-    /// Print only the events that the agent still has, and end
+    /// Print only the events that the agent still has, and exit
     #[arg(long, conflicts_with = "all")]
     past: bool,
-    /// Also print what other members think of each other
+    /// Also print when other members suspect or trust each other
     #[arg(long)]
     opinions: bool,
 }

@@ -74,8 +74,8 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             write!(
                 f,
                 "no seed has answered {rounds} rounds of join requests; this node may be cut off, \
-                 so it is not ready until it meets another: in a new cluster, start the next one \
-                 without waiting"
+                 so it is not ready until it reaches another node: in a new cluster, start the \
+                 next node without waiting for this one"
             )
         }
         Event::SeedOfOtherCluster { addr } => {
@@ -94,7 +94,7 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::ClockOff { id, ahead } => write!(f, "the clock of {} is wrong, {ahead}", Name(id)),
         Event::ClockGood { id } => write!(f, "the clock of {} is right again", Name(id)),
         Event::ClockStepped { id, by } => {
-            write!(f, "the clock of {} was set by {:+.4} s", Name(id), *by as f64 / 1e6)
+            write!(f, "the clock of {} jumped by {:+.4} s", Name(id), *by as f64 / 1e6)
         }
         Event::ClockDrifts { ppm } => {
             write!(f, "this host's wall clock drifts by {:+.1} ms a second", *ppm as f64 / 1e3)
@@ -186,7 +186,7 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
             write!(f, "a request to the voters was denied: {reason}")
         }
         Event::StorageFailed => {
-            f.write_str("the disk has failed, so this node neither votes nor gives vouchers")
+            f.write_str("the disk has failed, so this node neither votes nor renews leases")
         }
         Event::Lagged { lost: 1 } => f.write_str("1 event was not read in time and is lost"),
         Event::Lagged { lost } => write!(f, "{lost} events were not read in time and are lost"),
@@ -252,7 +252,7 @@ fn advice(event: &Event) -> Option<&'static str> {
              are being replayed, so give all nodes another key"
         }
         Event::TakeoverPending { wait: None, .. } => {
-            "make sure that the voters have ended, and force a takeover"
+            "make sure that the voters' processes have ended, and force a takeover"
         }
         Event::TakeoverPending { record_lost: false, .. } => {
             "if the voters are running, a firewall or a NetworkPolicy blocks UDP between them and \
@@ -268,7 +268,7 @@ fn advice(event: &Event) -> Option<&'static str> {
         Event::TakeoverCancelled { .. } => {
             "if this repeats, check that UDP passes between that node and the voters"
         }
-        Event::Outdated { .. } => "upgrade it, as it gets no lease until then",
+        Event::Outdated { .. } => "upgrade it, because it cannot acquire a lease until then",
         Event::VotersAwaited { .. } => {
             "start them within a minute, each with a data directory and a release that supports \
              the cluster version"

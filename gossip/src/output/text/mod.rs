@@ -237,7 +237,7 @@ impl Display for View {
         others("gone now", new.map(|(name, _)| name).collect())?;
         for (lease, grant) in self.leases.iter() {
             let (lease, owner) = (Name(lease), Name(&grant.owner.id));
-            write!(f, "; lease {lease} is {owner}'s with token {}", grant.token)?;
+            write!(f, "; lease {lease} is held by {owner} with token {}", grant.token)?;
         }
         Ok(())
     }

@@ -13,7 +13,7 @@ use crate::failure::Failure;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Length {
-    /// How long leases shall last from now on, on all hosts: 5 heartbeat intervals to 10m
+    /// The new lease length for the whole cluster, from 5 heartbeat intervals to 10m
     #[arg(value_name = "DURATION", value_parser = duration)]
     length: Option<Duration>,
     /// How long to wait for the agent and the voters [default: as long as it takes]
