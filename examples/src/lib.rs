@@ -61,4 +61,7 @@ mod manual {
 
     #[doc = include_str!("../../docs/reference/other-libraries.md")]
     struct OtherLibraries;
+
+    #[doc = include_str!("../../docs/tutorial.md")]
+    struct Tutorial;
 }

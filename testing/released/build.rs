@@ -23,8 +23,8 @@ const OTHER_EXAMPLES: [(&str, &str, &str); 2] = [
 ];
 /// This example uses none of the libraries.
 const UNRELATED: &str = "record";
-/// The blocks of this page form one program.
-const TUTORIAL: &str = "docs/tutorial.md";
+/// The blocks of the first of these pages that a release has form one program.
+const TUTORIALS: [&str; 2] = ["docs/tutorial-leases.md", "docs/tutorial.md"];
 /// The attribute of the manual's tests. It is removed, or only a test program would compile them.
 const TEST: &str = "#[tokio::test(start_paused = true)]";
 
@@ -157,13 +157,14 @@ fn with_prefixes(code: &str, prefix: impl Fn(&str) -> Option<String>) -> String 
 /// A module for each program in the Markdown files, as rustdoc would compile it.
 fn manual(source: &Path) -> Result<String> {
     let mut code = String::new();
+    let tutorial = TUTORIALS.into_iter().find(|page| source.join(page).exists());
     for page in files(source)?.iter().filter(|path| path.extension().is_some_and(|it| it == "md")) {
         let name = page
             .strip_prefix(source)?
             .to_string_lossy()
             .replace(|c: char| !c.is_alphanumeric(), "_");
         let blocks = blocks(&fs::read_to_string(page)?)?;
-        if page.ends_with(TUTORIAL) {
+        if tutorial.is_some_and(|it| page.ends_with(it)) {
             let program: String = blocks.into_iter().map(|(_, block)| block).collect();
             writeln!(code, "mod {name} {{\n{}}}", program.replace(TEST, ""))?;
             continue;

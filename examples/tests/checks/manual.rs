@@ -355,7 +355,7 @@ fn the_manual_shows_the_test_of_a_paused_leader_as_it_runs() {
 
 #[test]
 fn the_blocks_of_the_tutorial_add_up_to_the_tested_program() {
-    let page = page("tutorial.md");
+    let page = page("tutorial-leases.md");
     let blocks: Vec<_> =
         page.split("```").filter_map(|block| block.strip_prefix("rust\n")).collect();
     assert_eq!(blocks.join("\n"), include_str!("tutorial.rs"));

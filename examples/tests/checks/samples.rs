@@ -40,8 +40,9 @@ fn every_page_with_a_sample_is_compiled() {
     let mut pages = files(&root(), "md");
     pages.retain(|page| block_attributes(page).contains("rust"));
     assert!(pages.contains(&root().join("README.md")), "{pages:?}");
-    // The tutorial's blocks add up to `tutorial.rs`. The results are the output of a program.
-    let exempt = ["docs/tutorial.md", "benches/results"].map(|path| root().join(path));
+    // The blocks of the tutorial's second part add up to `tutorial.rs`. The results are the output
+    // of a program.
+    let exempt = ["docs/tutorial-leases.md", "benches/results"].map(|path| root().join(path));
     pages.retain(|page| !exempt.iter().any(|path| page.starts_with(path)));
     let included = included_pages();
     pages.retain(|page| !included.contains(&page.canonicalize().unwrap()));

@@ -18,20 +18,6 @@ async fn start(number: u16) -> Result<Node> {
     Ok(builder.start_on_thread().await?)
 }
 
-async fn show_owners(node: Node) -> Result {
-    node.ready().await?; // waits until the node has joined
-    let pool = node.pool().build().await?;
-    let mut changes = pool.changes();
-    while changes.next().await.is_some() {
-        let members = pool.snapshot();
-        let owners = ["plum", "mango", "apple"]
-            .iter()
-            .filter_map(|key| Some(format!("{key} on {}", members.owner(key)?.id())));
-        println!("{}", owners.collect::<Vec<_>>().join(", "));
-    }
-    Ok(())
-}
-
 fn append(journal: &Path, permit: &Permit<'_>) -> Result {
     let mut file = File::options().create(true).append(true).open(journal)?;
     Ok(file.write_all(format!("{}\n", permit.token()).as_bytes())?)
@@ -67,9 +53,7 @@ fn append_fenced(journal: &Path, permit: &Permit<'_>) -> Result {
 async fn main() -> Result {
     let number = std::env::args().nth(1).ok_or("pass 1, 2 or 3")?.parse()?;
     let node = start(number).await?;
-    let leader = lead(node.clone(), "data/journal".into(), append_fenced);
-    tokio::try_join!(show_owners(node), leader)?;
-    Ok(())
+    lead(node, "data/journal".into(), append_fenced).await
 }
 
 #[tokio::test(start_paused = true)]

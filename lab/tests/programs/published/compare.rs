@@ -22,8 +22,8 @@ const REPEATS: usize = 5;
 const LOAD_MAX: f64 = 2.0;
 const SYSTEMS: [&str; 5] =
     ["gossip", "chitchat, tuned", "foca, tuned", "memberlist, tuned", "serf, local"];
-const NO_WORK: &str = "gets no work, s";
-const STAGES: [&str; 3] = [NO_WORK, "out of the pools, s", "declared dead, s"];
+const NO_WORK: &str = "routing stops, s";
+const STAGES: [&str; 3] = [NO_WORK, "removed from pools, s", "declared dead, s"];
 
 /// The runs of one system in one scenario.
 pub(crate) struct Runs(Vec<Figures>);
@@ -137,8 +137,12 @@ fn the_machine_was_as_quiet_as_the_page_says() {
         loads.iter().filter(|load| **load >= LOAD_MAX).count().to_string(),
         format!("{:.1}", figures.most("highest load").unwrap()),
     ];
-    let names =
-        ["runs discarded", "runs kept", "kept at a load of 2 or more", "their highest load"];
+    let names = [
+        "runs discarded",
+        "runs kept",
+        "kept at a load of 2 or more",
+        "highest load of a kept run",
+    ];
     publish("compare.md", "load", &table(&names, [line(cells)]));
 }
 
@@ -207,7 +211,7 @@ fn silent_host_on_bad_networks() {
 
 #[test]
 fn partition() {
-    let names = [NO_WORK, "removed of the 8", "removed of the 12", "whole again after, s"];
+    let names = [NO_WORK, "removed, side of 8", "removed, side of 12", "recovery, s"];
     let cells = |runs: &Runs| {
         [
             runs.no_work(),
@@ -221,7 +225,7 @@ fn partition() {
 
 #[test]
 fn pauses() {
-    let names = [NO_WORK, "removals of the paused", "removals of others"];
+    let names = [NO_WORK, "removals of paused nodes", "removals of other nodes"];
     let cells = |runs: &Runs| {
         [
             runs.no_work(),

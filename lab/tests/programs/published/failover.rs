@@ -12,7 +12,7 @@ fn failover() {
     let printed = printed_table("crashes/failover.txt");
     let rows = printed.lines().map(cells).filter(|cells| cells[1] == "the next holder runs");
     let rows = rows.map(|cells| line([cells[0], cells[2], cells[3], cells[4]]));
-    let names = ["killed", "kills", "median, ms", "worst, ms"];
+    let names = ["what is killed", "kills", "median, ms", "worst, ms"];
     publish("measured.md", "failover", &table(&names, rows));
 }
 
@@ -22,5 +22,5 @@ fn pods() {
     let printed = printed_table("crashes/pods.txt");
     let row = |cells: Vec<&str>| Some(line([cells[0].strip_suffix(SILENT)?, cells[1]]));
     let rows = printed.lines().map(cells).filter_map(row);
-    publish("measured.md", "pods", &table(&["lock", "until the next holder writes"], rows));
+    publish("measured.md", "pods", &table(&["lock", "time until the next holder writes"], rows));
 }

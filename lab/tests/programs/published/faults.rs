@@ -8,7 +8,7 @@ use crate::published::raw::{Figures, Row, rows};
 /// The label of a row, and its scenarios. If none of them was played, there is no row.
 const GROUPS: &[(&str, &[&str])] = &[
     (
-        "nodes are killed, or hosts go silent",
+        "processes are killed, or hosts become unresponsive",
         &["crash", "dark", "kill", "kill-economy", "kill-notice", "silent", "verdict", "churn"],
     ),
     (
@@ -25,7 +25,7 @@ const GROUPS: &[(&str, &[&str])] = &[
         &["partition-3-2", "partition-10min", "partition-2-2-1", "partition-again"],
     ),
     (
-        "one node flaps, reaches one other, or loses 80 %",
+        "one node flaps, reaches only one other node, or has 80 % packet loss",
         &[
             "flapping",
             "flapping-no-voters",
@@ -37,15 +37,15 @@ const GROUPS: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "10 to 50 % loss",
+        "10 to 50 % packet loss",
         &["loss-10", "loss-30", "loss-bursts", "join-loss", "join-loss-no-voters", "economy"],
     ),
     (
-        "a cut link, delay, reordering, duplicates",
+        "one link fails, or packets are delayed, reordered or duplicated",
         &["one-bad-link", "one-way-flip", "delay-jump", "duplicates", "reordering"],
     ),
     (
-        "restarts, mass joins, stepped clocks, no fault",
+        "restarts, many nodes joining at once, clock jumps, or no fault",
         &[
             "restart-all",
             "restart-rolling",
@@ -57,7 +57,7 @@ const GROUPS: &[(&str, &[&str])] = &[
             "idle-50",
         ],
     ),
-    ("CPU starvation, floods", &["starvation", "cpu-quota", "flood"]),
+    ("CPU starvation or packet floods", &["starvation", "cpu-quota", "flood"]),
     ("random faults for ten minutes", &["soak"]),
 ];
 

@@ -19,15 +19,36 @@ fn seconds(time: f64) -> String {
 fn headline_figures() {
     let (killed, silent) = (Runs::of("kill", "gossip"), Runs::of("frontier", "gossip"));
     let rows = [
-        ("a killed process gets work from no node", seconds(killed.median("no work median"))),
-        ("… and all know that it is dead", seconds(killed.median("dead for all median"))),
-        ("a silent host gets work from no node", seconds(silent.median("no work median"))),
-        ("… and has left all default pools", seconds(silent.median("out of pools median"))),
-        ("… and all know that it is dead", seconds(silent.median("dead for all median"))),
-        ("a killed process's lease passes on", seconds(failover("without an exit notice"))),
-        ("… with an exit notice", seconds(failover("with an exit notice, lease of 1 s"))),
-        ("an idle node sends", format!("{:.1} kB/s", silent.median("wire mean") / 1e3)),
+        (
+            "time until every node stops routing to a killed process",
+            seconds(killed.median("no work median")),
+        ),
+        (
+            "time until every node knows that a killed process is dead",
+            seconds(killed.median("dead for all median")),
+        ),
+        (
+            "time until every node stops routing to an unresponsive host",
+            seconds(silent.median("no work median")),
+        ),
+        (
+            "time until every default pool has removed an unresponsive host",
+            seconds(silent.median("out of pools median")),
+        ),
+        (
+            "time until every node knows that an unresponsive host is dead",
+            seconds(silent.median("dead for all median")),
+        ),
+        (
+            "time until another node holds the lease of a killed process",
+            seconds(failover("without an exit notice")),
+        ),
+        ("the same with an exit notice", seconds(failover("with an exit notice, lease of 1 s"))),
+        (
+            "traffic that an idle node sends",
+            format!("{:.1} kB/s", silent.median("wire mean") / 1e3),
+        ),
     ];
     let rows = rows.map(|(what, figure)| line([what.to_owned(), figure]));
-    publish("../README.md", "headline", &table(&["what", "median"], rows));
+    publish("../README.md", "headline", &table(&["measurement", "median"], rows));
 }

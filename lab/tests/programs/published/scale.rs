@@ -31,7 +31,11 @@ fn large_clusters() {
             run.seconds("join_known_to_all"),
         ]))
     };
-    let names =
-        ["nodes", "sent by a node", "a crash is decided after", "a new node is known to all after"];
+    let names = [
+        "nodes",
+        "sent by a node",
+        "time until all know that a node is dead",
+        "time until all know a new node",
+    ];
     publish("measured.md", "scale", &table(&names, sizes.into_iter().filter_map(row)));
 }

@@ -16,7 +16,12 @@ fn zone() {
             format!("{:.0} kB", run.sum("traffic of the failure") / 1e3),
         ])
     };
-    let rows = [("zone", "killed"), ("zone-silent", "silent")].map(row);
-    let names = ["66 of 200", "all declared dead", "busiest second", "sent for the failure"];
+    let rows = [("zone", "killed processes"), ("zone-silent", "unresponsive hosts")].map(row);
+    let names = [
+        "failure of 66 of 200 nodes",
+        "time until all are declared dead",
+        "peak rate ÷ idle rate",
+        "sent by a surviving node",
+    ];
     publish("measured.md", "zone", &table(&names, rows));
 }
