@@ -280,8 +280,8 @@ pub enum Fault {
     },
     /// Round trips that could be in any unit.
     #[error(
-        "{column} is `{found}`, a round trip in no stated unit; give --unit ms, or ns, us or s, \
-         or name the column `success` if 1 means up and 0 down"
+        "{column} is `{found}`, a round trip without a unit; give --unit ms, or ns, us or s{}",
+        success_hint(found)
     )]
     RttUnitNeeded {
         /// The name of the column in the file.
@@ -322,6 +322,38 @@ pub enum Fault {
         /// Some of the names, quoted.
         found: String,
     },
+    /// A column without a known meaning that seems to tell several links to one host apart.
+    #[error(
+        "`{column}` is not used, but seems to name several links to the same `{host}` ({found}); \
+         keep only the rows with one value of `{column}`, or delete that column if they are all \
+         about one link"
+    )]
+    SeveralLinks {
+        /// The name of the column in the file.
+        column: String,
+        /// The name of the column that is read as the host.
+        host: String,
+        /// Some of the names, quoted.
+        found: String,
+    },
+    /// A column that counts losses which have no rows of their own.
+    #[error(
+        "`{column}` is `{found}` in a row that would count as one reply, so a row seems to \
+         summarise several requests; give a recording with a line for each request, such as a log \
+         of ping, or delete that column if it does not report losses"
+    )]
+    LossesSummarised {
+        /// The name of the column in the file.
+        column: String,
+        /// The cell, shortened.
+        found: String,
+    },
+    /// Lines whose times show that they are not periodic checks.
+    #[error(
+        "the lines follow no steady interval, as in a log that has a line only when a host goes \
+         down or comes back; give a recording with a line for each check, such as a log of ping"
+    )]
+    NoSteadyInterval,
     /// A column without a known meaning that names a failure beside a reply.
     #[error(
         "`{column}` is not used, but says `{found}` in a row that would count as a reply; if it \
@@ -357,8 +389,8 @@ pub enum Fault {
         /// The cell, shortened.
         found: String,
     },
-    /// A file that is read if options are added.
-    #[error("{cause}. The file is read with `{options}`, if that is right")]
+    /// A file that can be read if options are added. The message has two lines.
+    #[error("{}.\n{}", problem(cause), remedy(cause, options))]
     OptionsNeeded {
         /// What the file does not say.
         cause: Box<Fault>,
@@ -409,4 +441,29 @@ pub enum Fault {
         /// The line, shortened.
         found: String,
     },
+}
+
+/// The message of a fault without its advice, which follows the last semicolon.
+fn problem(fault: &Fault) -> String {
+    let message = fault.to_string();
+    message.rsplit_once("; ").map_or(&*message, |(problem, _)| problem).to_owned()
+}
+
+/// Names the options with which a file can be read. Their values are guesses.
+fn remedy(cause: &Fault, options: &str) -> String {
+    let hint = match cause {
+        Fault::RttUnitNeeded { found, .. } => success_hint(found),
+        _ => "",
+    };
+    let values =
+        if options.contains(" --") { "those are the right values" } else { "that is right" };
+    format!("Add `{options}` if {values}{hint}.")
+}
+
+/// A column that begins with 1 or 0 may hold outcomes instead of round trips.
+fn success_hint(first_value: &str) -> &'static str {
+    match first_value {
+        "0" | "1" => ", or name the column `success` if 1 means up and 0 down",
+        _ => "",
+    }
 }

@@ -37,6 +37,16 @@ pub fn seconds(value: f64) -> String {
     }
 }
 
+/// How many heartbeats of a recording were lost. If it has no loss, that proves something only if
+/// its file would show one.
+pub fn losses(count: usize, would_show: bool) -> String {
+    match count {
+        0 if would_show => "none lost".into(),
+        0 => "no line read as a loss".into(),
+        _ => format!("{} lost", grouped(count)),
+    }
+}
+
 /// Like [`seconds`], for nanoseconds.
 pub(crate) fn duration(ns: i64) -> String {
     seconds(ns as f64 / 1e9)

@@ -1,7 +1,7 @@
 //! Heartbeats as they are replayed.
 
 use crate::calendar::Calendar;
-use crate::readable::{grouped, seconds};
+use crate::readable::{grouped, losses, seconds};
 
 /// The least number of arrivals from which a recording can be judged.
 pub const ARRIVALS_MIN: usize = 50;
@@ -74,14 +74,16 @@ impl Trace {
 
     /// A short description of the trace.
     pub fn outline(&self) -> String {
-        let (rows, lost) = (self.rows.len(), self.lost());
+        self.described(&losses(self.lost(), true))
+    }
+
+    fn described(&self, losses: &str) -> String {
         let interval = seconds(self.interval_ns() as f64 / 1e9);
         let delays = self.rows.iter().filter_map(|row| Some(row.received_ns? - row.sent_ns));
         let least = seconds(delays.min().unwrap_or(0) as f64 / 1e9);
         format!(
-            "{} heartbeats, one every {interval}, {} lost, at least {least} on the way",
-            grouped(rows),
-            grouped(lost)
+            "{} heartbeats, one every {interval}, {losses}, at least {least} on the way",
+            grouped(self.rows.len())
         )
     }
 
@@ -104,4 +106,13 @@ pub struct Recording {
     pub zero_unix_ns: Option<u64>,
     /// Formats the times of the trace, if the file has dates or Unix timestamps.
     pub calendar: Option<Calendar>,
+    /// Whether the file would have shown any lost heartbeat, because it numbers its requests.
+    pub shows_losses: bool,
+}
+
+impl Recording {
+    /// Like [`Trace::outline`], but it claims that nothing was lost only if the file can show that.
+    pub fn outline(&self) -> String {
+        self.trace.described(&losses(self.trace.lost(), self.shows_losses))
+    }
 }

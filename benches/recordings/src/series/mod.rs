@@ -7,6 +7,7 @@ mod order;
 mod resolution;
 mod samples;
 mod send_times;
+mod steadiness;
 
 use self::send_times::Timed;
 use crate::calendar::Calendar;
@@ -25,6 +26,7 @@ pub(crate) fn recordings(
     hints: &Hints,
 ) -> Result<Vec<Recording>, ParseError> {
     let mut hosts = std::mem::take(&mut contents.hosts);
+    steadiness::check(&hosts, &contents)?;
     let has_several = hosts.len() > 1;
     let mut room = HEARTBEATS_MAX as u64;
     for host in &mut hosts {
@@ -137,5 +139,6 @@ fn recording(
         how: format!("{}{notes}", format.name),
         zero_unix_ns: zero_ns.filter(|_| left_out.is_empty()),
         calendar,
+        shows_losses: format.shows_losses && counts,
     })
 }

@@ -139,3 +139,72 @@ fn an_unused_column_refuses_a_table_only_if_it_names_hosts_or_failures() {
         }
     }
 }
+
+#[test]
+fn several_links_to_one_host_are_refused() {
+    for (column, names) in [
+        ("source", ["192.0.2.1", "192.0.2.2", "192.0.2.3"]),
+        ("source", ["1", "2", "3"]),
+        ("prb_id", ["1001", "6042", "23817"]),
+        ("ip", ["192.0.2.1", "192.0.2.2", "192.0.2.3"]),
+        ("site", ["berlin", "paris", "rome"]),
+    ] {
+        for targets in [1, 2] {
+            let header = format!("timestamp,{column},target,rtt_ms\n");
+            let text = file(&header, 3 * targets, |time, link, _| {
+                format!("{time},{},db{},5", names[link % 3], link / 3)
+            });
+            let (_, said) = read_all(text.as_bytes(), &hints(0, None)).unwrap_err();
+            let wanted = format!("`{column}` is not used, but seems to name several links");
+            assert!(said.starts_with(&wanted), "{said}");
+        }
+    }
+}
+
+#[test]
+fn a_source_that_never_gets_a_reply_is_a_link_too() {
+    let text = file("timestamp,source,target,rtt_ms\n", 2, |time, link, _| {
+        format!("{time},n{link},db,{}", ["5", ""][link])
+    });
+    let text = text.replacen("n1,db,\n", "n0,db,5\n", 1);
+    assert_refused(&text, &hints(0, None), 5, "several links to the same `target` (`n0`, `n1`)");
+}
+
+#[test]
+fn each_host_may_have_its_own_source_and_address() {
+    let text = file("timestamp,source,target,ip,rtt_ms\n", 2, |time, host, _| {
+        format!("{time},n{host},db{host},192.0.2.{host},5")
+    });
+    assert_eq!(lengths(&text), [120; 2]);
+}
+
+#[test]
+fn rows_that_summarise_several_requests_are_refused() {
+    for (column, values) in
+        [("packet_loss", ["0", "40"]), ("Loss %", ["0.0%", "2.5%"]), ("lost", ["0", "3"])]
+    {
+        let text = file(&format!("timestamp,{column},avg_rtt_ms\n"), 1, |time, _, second| {
+            format!("{time},{},5", values[usize::from(second % 30 == 1)])
+        });
+        assert_refused(&text, &hints(0, None), 3, &format!("`{column}` is `{}` in a", values[1]));
+    }
+}
+
+#[test]
+fn a_running_total_of_losses_hides_none() {
+    let text = file("timestamp,total_losses,rtt_ms\n", 1, |time, _, second| {
+        format!("{time},{},{}", second / 50, if second % 50 == 49 { "" } else { "5" })
+    });
+    assert_eq!(lengths(&text), [120]);
+}
+
+#[test]
+fn nothing_is_called_lossless_unless_the_file_would_show_a_loss() {
+    for (header, wanted) in [("seq", "none lost"), ("size", "no line read as a loss")] {
+        let text = file(&format!("timestamp,{header},rtt_ms\n"), 1, |time, _, second| {
+            format!("{time},{second},5")
+        });
+        let outline = read_all(text.as_bytes(), &hints(0, None)).unwrap()[0].outline();
+        assert!(outline.contains(wanted), "{outline}");
+    }
+}

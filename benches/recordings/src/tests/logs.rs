@@ -70,6 +70,7 @@ pub(super) fn forms() -> Vec<(String, bool)> {
             false,
         ),
         (log(bsd, 0, REPLY, "Request timeout for icmp_seq {n}", bsd_end), true),
+        (log(bsd, 0, REPLY, "Request timeout for seq {n}", bsd_end), true),
         (log(bsd, 0, &format!("12:00:{{s}}.0{{ms}}000 {REPLY}"), "", bsd_end), false),
         (log(bsd, 0, &REPLY.replace("icmp_seq", "seq"), "", bsd_end), true),
         (log(windows, 0, windows_reply, "Request timed out.", windows_end), true),

@@ -17,9 +17,19 @@ fn refused(header: &str, count: u64, row: impl Fn(u64) -> String) -> String {
 #[test]
 fn all_options_are_named_at_once_with_values_that_work() {
     let said = refused("rtt", 100, |at| (20 + at * 7 % 5).to_string());
-    assert!(said.contains("read with `--unit ms --interval 1s`"), "{said}");
+    assert!(said.contains("Add `--unit ms --interval 1s`"), "{said}");
     let said = refused("recv_ms", 100, |at| (at * 250 + at % 3).to_string());
-    assert!(said.contains("read with `--interval 250ms`"), "{said}");
+    assert!(said.contains("Add `--interval 250ms`"), "{said}");
+}
+
+#[test]
+fn a_missing_unit_gets_one_line_for_the_problem_and_one_for_the_option() {
+    let said =
+        refused("timestamp,rtt", 100, |at| format!("{},57.{}", 1_760_000_000 + at, at * 3 % 7));
+    let wanted = "rtt is `57.0`, a round trip without a unit.\nAdd `--unit ms` if that is right.";
+    assert_eq!(said, wanted);
+    let flag = |at| format!("{},{}", 1_760_000_000 + at, u8::from(at % 9 != 4));
+    assert!(refused("timestamp,ping", 100, flag).contains("name the column `success`"));
 }
 
 #[test]

@@ -147,7 +147,7 @@ fn a_refusal_names_the_cause() {
             table("time,rtt", "{unix},{ms}", ""),
             none,
             2,
-            "rtt is `20`, a round trip in no stated unit; give --unit",
+            "rtt is `20`, a round trip without a unit; give --unit",
         ),
         (table("rtt_ms", "{ms}", ""), none, 2, "`20` has a round trip, but no timestamp"),
         (table("time,rtt", "{s},{ms}", ""), ms, 2, "time is `00`, a time in no stated unit"),

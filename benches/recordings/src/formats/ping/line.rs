@@ -2,8 +2,8 @@
 
 use crate::number::{DAY_NS, Style, Unit, digits, leading};
 
-/// What precedes a sequence number. `seq=` also ends `icmp_seq=`.
-const NUMBER_KEYS: [&str; 3] = ["seq=", "icmp_req=", "icmp_seq "];
+/// What precedes a sequence number. `seq=` also ends `icmp_seq=`, and the last is Apple's `ping6`.
+const NUMBER_KEYS: [&str; 4] = ["seq=", "icmp_req=", "icmp_seq ", "timeout for seq "];
 /// The names of the round trip in the languages in which [`FAILURES`] are known.
 const RTT_KEYS: [&str; 3] = ["time", "zeit", "temps"];
 /// What Windows writes for a lost probe. The parts avoid accents, which depend on the code page.

@@ -4,21 +4,23 @@
 mod cell;
 mod column;
 mod doubts;
+mod failures;
 mod layout;
+mod links;
 mod names;
 mod notation;
 mod separator;
-mod unused;
 
 use std::collections::BTreeMap;
 
-use self::cell::Cell;
+use self::cell::{Cell, Outcome};
 use self::column::Column;
+use self::failures::{Failures, loss_count};
 use self::layout::Kind;
 pub(crate) use self::layout::Layout;
+use self::links::Links;
 use self::notation::{Notation, Notations, RTT_WANTED};
 use self::separator::Separator;
-use self::unused::Unused;
 use super::reader::{Reader, check_outcomes};
 use super::words::{is_among, is_lost, is_up, names_failure};
 use crate::error::{Fault, ParseError};
@@ -44,7 +46,8 @@ pub(crate) struct Table {
     totals: Option<(u64, Fault)>,
     /// How many replies have each of the first few outcomes that are not understood.
     unknown_outcomes: BTreeMap<String, usize>,
-    unused: Vec<Unused>,
+    /// Two checks of each column whose meaning is not known.
+    unused: Vec<(Failures, Links)>,
 }
 
 impl Table {
@@ -71,7 +74,8 @@ impl Table {
             doubts::check_other_columns(&layout, &rows)?;
         }
         let notations = Notations::detect(&layout, &rows, hints)?;
-        let unused = layout.unused.iter().cloned().map(Unused::new).collect();
+        let checks = |it: &Column| (Failures::new(it.clone()), Links::new(it.clone()));
+        let unused = layout.unused.iter().map(checks).collect();
         Ok(Self {
             layout,
             notations,
@@ -130,6 +134,16 @@ impl Table {
             .outcome
             .as_ref()
             .and_then(|(column, outcome)| outcome.is_up(column.cell(cells)));
+        // A column such as `lost` may count the losses of several requests, instead of marking one.
+        // A number under `timeout` is a setting.
+        if let Some((column, Outcome::Loss)) = &self.layout.outcome
+            && is_up.is_none()
+            && !is_among(&column.name, &["timeout"])
+            && loss_count(column.cell(cells)).is_some_and(|count| count > 0.0)
+        {
+            let found = quoted(column.cell(cells));
+            return Err(Fault::LossesSummarised { column: column.name.clone(), found });
+        }
         let cell = value.cell(cells);
         match kind {
             _ if has_words || is_up == Some(false) => {}
@@ -210,9 +224,6 @@ impl Table {
             }
             return;
         }
-        for column in &mut self.unused {
-            column.read_reply(line, record.seq, cells);
-        }
         if unused.iter().any(|column| names_failure(column.cell(cells))) {
             notes.line(
                 "rows read as arrivals, though an unused column names a failure",
@@ -290,6 +301,10 @@ impl Reader for Table {
         let name =
             name.filter(|name| !is_lost(name) && !is_among(name, &["*", "0.0.0.0"])).unwrap_or("");
         let host = contents.host(name, text).map_err(|fault| fault.at(line))?;
+        for (failures, links) in &mut self.unused {
+            failures.read(host, &record, &cells);
+            links.read(host, &record, &cells);
+        }
         contents.add(host, record, text).map_err(|fault| fault.at(line))
     }
 
@@ -298,11 +313,9 @@ impl Reader for Table {
         if layout.kind == Kind::Outcomes {
             check_outcomes(contents)?;
         }
-        for column in &self.unused {
-            column.check_failures(layout)?;
-            if contents.hosts.len() == 1 {
-                column.check_hosts(layout)?;
-            }
+        for (failures, links) in &self.unused {
+            failures.check(layout)?;
+            links.check(layout)?;
         }
         let Contents { hosts, notes, last_line, .. } = contents;
         for host in hosts.iter_mut() {

@@ -86,6 +86,12 @@ pub(crate) const HOST: [&str; 13] = [
     "node",
     "instance",
 ];
+/// The words that name the other end of a link.
+pub(crate) const SOURCE: [&str; 7] =
+    ["source", "src", "from", "origin", "sender", "client", "observer"];
+/// With one of these words, a column of numbers counts losses, or gives their share.
+pub(crate) const LOSS_COUNT: [&str; 9] =
+    ["loss", "losses", "lost", "packetloss", "dropped", "drops", "timeouts", "failed", "failures"];
 pub(crate) const STATUS: [&str; 3] = ["status", "result", "state"];
 pub(crate) const SUCCESS: [&str; 7] =
     ["success", "ok", "reachable", "alive", "up", "online", "connected"];
