@@ -1,6 +1,6 @@
 //! Formats numbers for people.
 
-pub use recordings::readable::{grouped, seconds, short};
+pub use recordings::readable::{grouped, losses, seconds, short};
 
 /// Formats a rate, such as 1e-3 or 4.2e-4.
 pub fn rate(value: f64) -> String {

@@ -274,14 +274,15 @@ struct Source {
     /// How its file was read, if the user has named it with `--trace`.
     read_as: Option<String>,
     calendar: Option<Calendar>,
+    shows_losses: bool,
 }
 
 /// Prepares a trace, and checks that it can be judged.
 fn replay(source: Source, arguments: &Arguments, crashes: usize) -> anyhow::Result<Replay> {
-    let Source { trace, read_as, calendar } = source;
+    let Source { trace, read_as, calendar, shows_losses } = source;
     let prepare = if read_as.is_some() { Replay::of_recording } else { Replay::new };
     let mut replay = prepare(&trace, crashes, arguments.seed)?;
-    (replay.read_as, replay.calendar) = (read_as, calendar);
+    (replay.read_as, replay.calendar, replay.shows_losses) = (read_as, calendar, shows_losses);
     let name = &replay.name;
     let interval = arguments.question().interval_for(&replay);
     if let Some(max) = arguments.timeout_max.filter(|max| *max <= interval) {
@@ -301,7 +302,9 @@ fn read(file: &Path, arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
     let has_namesake =
         arguments.trace.iter().any(|other| other != file && other.file_name() == file.file_name());
     let mut sources = Vec::new();
-    for trace::Recording { mut trace, mut how, calendar, .. } in trace::recordings(file, &hints)? {
+    for recording in trace::recordings(file, &hints)? {
+        let outline = recording.outline();
+        let trace::Recording { mut trace, mut how, calendar, shows_losses, .. } = recording;
         if let Some(given) = hints.interval
             && !advice::is_close(given, Duration::from_nanos(trace.interval_ns()))
         {
@@ -310,16 +313,16 @@ fn read(file: &Path, arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
         if let Some(folder) = file.parent().and_then(Path::file_name).filter(|_| has_namesake) {
             trace.name = format!("{}/{}", folder.to_string_lossy(), trace.name);
         }
-        let line = format!("{}: {how}; {}", file.display(), trace.outline());
+        let line = format!("{}: {how}; {outline}", file.display());
         // The report repeats this, so it does not matter if nobody reads it.
         let _ = writeln!(io::stderr(), "{}", line.replace(char::is_control, "\u{fffd}"));
-        sources.push(Source { trace, read_as: Some(how), calendar });
+        sources.push(Source { trace, read_as: Some(how), calendar, shows_losses });
     }
     Ok(sources)
 }
 
 fn sources(arguments: &Arguments) -> anyhow::Result<Vec<Source>> {
-    let unnamed = |trace| Source { trace, read_as: None, calendar: None };
+    let unnamed = |trace| Source { trace, read_as: None, calendar: None, shows_losses: true };
     let mut sources = Vec::new();
     for directory in &arguments.traces {
         sources.extend(trace::directory(directory)?.into_iter().map(unnamed));

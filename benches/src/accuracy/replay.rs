@@ -50,6 +50,8 @@ pub struct Replay {
     pub rows: usize,
     /// Heartbeats that never arrived.
     pub lost: usize,
+    /// Whether the trace's file would have shown any lost heartbeat.
+    pub shows_losses: bool,
     /// From the first send to the last send or arrival.
     pub span_ns: Range<u64>,
     /// Dates the trace's times, if the file had dates.
@@ -149,6 +151,7 @@ impl Replay {
             link: Link { interval_ns: trace.interval_ns() as f64 },
             rows: trace.rows.len(),
             lost: trace.lost(),
+            shows_losses: true,
             arrivals,
             crashes,
             first_gap,

@@ -21,6 +21,9 @@ pub const BUDGETS: [f64; 3] = [1e-2, 1e-3, 1e-4];
 pub const HALF_BUDGETS: [f64; 7] = [1e-1, 3e-2, 1e-2, 3e-3, 1e-3, 3e-4, 1e-4];
 /// A half is not used for tuning if its budget allows fewer mistakes than this.
 const HALF_MISTAKES_MIN: f64 = 3.0;
+/// The tables leave out a budget that allows fewer mistakes than this on all traces together. With
+/// so few events, chance decides the ranking.
+const TABLE_MISTAKES_MIN: f64 = 20.0;
 
 /// How much work to do.
 #[derive(Debug, Clone)]
@@ -154,6 +157,17 @@ impl Study {
     /// The budgets of the tables: the usual ones and the one that the user asked for.
     pub fn budgets(&self) -> Vec<f64> {
         self.effort.budgets()
+    }
+
+    /// Whether the traces of one nature have enough heartbeats to compare detectors at this budget.
+    pub fn supports(&self, nature: Nature, budget: f64) -> bool {
+        let gaps = judged(&self.replays, nature, budget).map(|it| self.replays[it].gaps().len());
+        gaps.sum::<usize>() >= Self::gaps_needed(budget)
+    }
+
+    /// How many judged heartbeats it takes to compare detectors at this budget.
+    pub fn gaps_needed(budget: f64) -> usize {
+        (TABLE_MISTAKES_MIN / budget).round() as usize
     }
 }
 

@@ -54,7 +54,7 @@ fn a_users_trace_becomes_a_report() {
     assert!(said.contains(wanted) && said.lines().count() == 1, "how it was read: {said}");
     assert!(told.contains("For a cluster:\n    --threshold 2\n"), "{told}");
     let table = told.split("\n\n").nth(2).unwrap();
-    assert!(table.starts_with("detector ") && table.contains("φ 2 (advised)"), "{told}");
+    assert!(table.starts_with("  detector ") && table.contains("→ φ 2 (advised)"), "{told}");
     assert!(told.lines().count() < 36, "{told}");
     let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words.contains("6,000 heartbeats in 10.0 min"), "{told}");
@@ -179,6 +179,12 @@ fn its_own_traces_are_built_in() {
         .unwrap();
     let told = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success() && told.contains("all 8 recorded links"), "{told}");
+    // 20,000 heartbeats of each link are too few for the rarest column.
+    assert!(told.contains("1 in 1,000\n") && told.contains("| 1e-3 |\n"), "{told}");
+    assert!(
+        told.contains("too few heartbeats to rank detectors at a rate of 1 in 10,000"),
+        "{told}"
+    );
     assert!(
         told.split_once("One setting for all links").unwrap().0.contains("φ 5 (advised)"),
         "{told}"
@@ -289,7 +295,7 @@ fn the_advice_follows_the_options() {
     let directory = tempfile::tempdir().unwrap();
     let options = ["--budget", "10/hour", "--timeout-max", "90s"];
     let told = report_on_dated_table(directory.path(), "link.csv", "Z", &options);
-    let wanted = "`--threshold 3.6 --silence-max 42s --lease-length 42s`";
+    let wanted = "`--threshold 3.6 --silence-max 45s --lease-length 45s`";
     assert!(
         told.contains(wanted) && told.contains("from_secs(90));\nlet threshold = 2.6;"),
         "{told}"

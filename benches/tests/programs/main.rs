@@ -3,5 +3,6 @@
 
 mod accuracy;
 mod allocations;
+mod gaps;
 mod page;
 mod record;

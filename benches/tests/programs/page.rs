@@ -53,6 +53,16 @@ fn the_page_shows_what_a_setting_does() {
         ));
     }
 
+    let texts = |selector: &str| {
+        browser.run(&format!(
+            "const names = [...document.querySelectorAll('{selector}')].map(it => it.textContent)
+             return [...new Set(names.map(name => name.replace(/ [0-9.]+| †/g, '')))].sort().join()"
+        ))
+    };
+    assert_eq!(texts("#legend span"), "fixed timeout,φ,φ (advised)");
+    assert_eq!(texts("#measurement td:first-child"), texts("#legend span"));
+    assert_eq!(texts(".marked td:first-child"), "φ (advised)");
+
     // Every fiftieth heartbeat is 80 ms late: 96 in the judged eight minutes.
     let (text, marks) = move_timeout(&browser, "5");
     assert!(text.contains("150 ms") && text.contains("720 (96)"), "{text}");

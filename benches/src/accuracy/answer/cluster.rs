@@ -55,7 +55,7 @@ impl ClusterSettings {
 pub struct ClusterAdvice {
     /// The settings.
     pub settings: ClusterSettings,
-    /// The longest outage or delay that they are to survive.
+    /// The longest outage or delay that they are to survive. It is an upper bound.
     pub survived: Option<Duration>,
     /// Longer ones than this count as failures.
     pub limit: Duration,
@@ -87,9 +87,15 @@ impl ClusterAdvice {
             is_coarse: replay.interval() > FINE_INTERVAL_MAX,
         }
     }
+
+    /// Whether the recording says nothing about a cluster, because even the shortest outage that it
+    /// can show is above the limit. That is so for a log of hourly checks.
+    pub fn is_unfounded(&self, replay: &Replay) -> bool {
+        self.is_coarse && OUTAGE_INTERVALS * replay.interval() > self.limit.as_secs_f64()
+    }
 }
 
-/// The length that the recording proves for each outage or spell of delay.
+/// For each outage or spell of delay, the greatest length that is consistent with the recording.
 fn outages(replay: &Replay) -> Vec<Duration> {
     let delay = |at: usize| {
         let heartbeat = &replay.arrivals[at];
@@ -101,8 +107,8 @@ fn outages(replay: &Replay) -> Vec<Duration> {
     for gap in 0..replay.gaps().end {
         let mut length = delay(gap + 1) - least;
         if replay.silence(gap) > interval.mul_f64(OUTAGE_INTERVALS) {
-            // The link may have worked until the first lost heartbeat, and again after the last.
-            length = length.max(replay.silence(gap) - 2 * interval);
+            // The link may have failed just after one heartbeat, and recovered just before the next.
+            length = length.max(replay.silence(gap));
         }
         // One heartbeat that arrives in time ends an outage.
         if delay(gap) - least <= SLACK {

@@ -1,5 +1,9 @@
 //! False suspicions against the length of the timeout: the table with which a report begins.
 
+use std::ops::Range;
+use std::time::Duration;
+
+use super::settings::Settings;
 use super::trial::{Replayed, Trial, round_timeouts};
 use crate::accuracy::bootstrap::Draws;
 use crate::accuracy::detector::Detector;
@@ -59,7 +63,12 @@ pub fn rows(replay: &Replay, advised: &Replayed, learning: &Replayed, draws: &Dr
         let early_mistakes = early.filter(|silence| *silence > trial.setting).count() as u64;
         rows.push(Row { kind: Kind::Fixed, trial, early_mistakes });
     }
-    for trial in Trial::of_thresholds(interval, &THRESHOLDS, replay, draws) {
+    // The advised threshold gets only one other row: with the learnt limit, unless that is advised.
+    let mut thresholds = THRESHOLDS.to_vec();
+    if !advised.settings.learns_limit() {
+        thresholds.retain(|threshold| *threshold != advised.settings.threshold);
+    }
+    for trial in Trial::of_thresholds(interval, &thresholds, replay, draws) {
         let early_mistakes = early_mistakes(&mut *ours::unbounded(interval), trial.setting, replay);
         rows.push(Row { kind: Kind::Phi, trial, early_mistakes });
     }
@@ -81,12 +90,28 @@ fn nearest_round(timeout: f64) -> f64 {
 }
 
 fn early_mistakes(detector: &mut dyn Detector, threshold: f64, replay: &Replay) -> u64 {
-    let mut mistakes = 0;
-    for pair in replay.arrivals[..=replay.first_gap].windows(2) {
+    suspected(detector, threshold, replay, 0..replay.first_gap).len() as u64
+}
+
+/// The lengths of the judged silences in which these settings raise a false suspicion.
+pub fn mistaken_silences(replay: &Replay, settings: &Settings) -> Vec<Duration> {
+    suspected(&mut *settings.detector(), settings.threshold, replay, replay.gaps())
+}
+
+/// Replays the recording from its start, and returns the silences among `gaps` that outlast the
+/// detector's timeout.
+fn suspected(
+    detector: &mut dyn Detector,
+    threshold: f64,
+    replay: &Replay,
+    gaps: Range<usize>,
+) -> Vec<Duration> {
+    let mut silences = Vec::new();
+    for (gap, pair) in replay.arrivals[..=gaps.end].windows(2).enumerate() {
         detector.arrive(&pair[0]);
-        if detector.deadline(threshold) < pair[1].received_ns as f64 {
-            mistakes += 1;
+        if gaps.contains(&gap) && detector.deadline(threshold) < pair[1].received_ns as f64 {
+            silences.push(replay.silence(gap));
         }
     }
-    mistakes
+    silences
 }

@@ -62,7 +62,7 @@ impl Settings {
 }
 
 /// Rounds a time up to two significant digits.
-pub(super) fn round_up(time: Duration) -> Duration {
+pub(crate) fn round_up(time: Duration) -> Duration {
     let nanos = time.as_nanos().max(1) as u64;
     let unit = 10u64.pow(nanos.ilog10().saturating_sub(1));
     Duration::from_nanos(nanos.next_multiple_of(unit))

@@ -167,7 +167,7 @@ fn a_cluster_survives_outages_and_delays_up_to_the_limit() {
         1_000..1_200 => Some((1_200 - seq) * 100 * MS),
         _ => Some(0),
     });
-    for (limit, wanted) in [(None, (5, 3, 1)), (Some(60), (30, 30, 0))] {
+    for (limit, wanted) in [(None, (5, 3, 1)), (Some(60), (31, 31, 0))] {
         let ClusterAdvice { settings, failures, .. } =
             ClusterAdvice::new(&replay, None, limit.map(Duration::from_secs));
         assert_eq!((settings.silence_max.as_secs(), settings.lease.as_secs(), failures), wanted);

@@ -27,7 +27,7 @@ pub(super) fn first_ms(guess_ms: u64, end_ms: u64, reached: impl Fn(u64) -> bool
             (before, step) = (above, 2 * step);
         }
     };
-    while after - before.map_or(0, |b| b + 1) > 0 {
+    while before.map_or(0, |b| b + 1) < after {
         let middle = before.map_or(0, |b| b + 1).midpoint(after - 1);
         if reached(middle) { after = middle } else { before = Some(middle) }
     }
@@ -45,6 +45,8 @@ mod tests {
                 assert_eq!(first_ms(guess, 1_000, |ms| ms >= wanted), wanted, "from {guess}");
             }
         }
-        assert_eq!(first_ms(3, 1_000, |_| false), 1_000);
+        for guess in [3, 1_000, 5_000] {
+            assert_eq!(first_ms(guess, 1_000, |_| false), 1_000, "from {guess}");
+        }
     }
 }

@@ -30,8 +30,8 @@ pub fn advised(replay: &Replay, advice: &Advice) -> String {
     blocks.push(Block::Heading("Settings to copy".into()));
     blocks.extend(advice::settings(replay, &advice.advised));
     blocks.extend(advice::budget(replay, advice));
-    blocks.extend(settings::for_cluster(&advice.cluster));
-    blocks.extend(settings::for_builder(&advice.cluster));
+    blocks.extend(settings::for_cluster(replay, &advice.cluster));
+    blocks.extend(settings::for_builder(replay, &advice.cluster));
     format!("\n## {}\n{}", escaped(&replay.name), markdown(&blocks, 3))
 }
 
@@ -98,6 +98,12 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
         1 => "All detectors".to_owned(),
         count => format!("One setting for all {count} {} links", nature.word()),
     };
+    let (budgets, unsupported) = overview::supported(study, nature, &study.budgets());
+    let unsupported = unsupported.as_deref().map(paragraph).unwrap_or_default();
+    if budgets.is_empty() {
+        let _ = write!(text, "\n## {title}\n{unsupported}");
+        return;
+    }
     let _ = writeln!(
         text,
         "\n## {title}\n\nFor each budget of mistakes per heartbeat \
@@ -105,7 +111,6 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
          timeout** / mean detection time, in heartbeat intervals, geometric mean over links; then \
          the knob. Smaller is better; the best of each column is bold.\n"
     );
-    let budgets = study.budgets();
     text.push_str("| detector |");
     for budget in &budgets {
         let _ = write!(text, " {} |", rate(*budget));
@@ -123,6 +128,7 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
     text.push_str(
         "\nEvery knob is chosen in hindsight. *Tuned*: so are the detector's other settings, on \
          the built-in recordings. —: this knob alone cannot keep the worst link within the budget.\n");
+    text.push_str(&unsupported);
     let short: Vec<String> = budgets
         .iter()
         .filter_map(|budget| {

@@ -1,25 +1,25 @@
 //! The start of the report on a recording: what was recorded, and what each timeout costs.
 
+use super::conclusion::conclusion;
+use super::phrases::row_name;
 use super::text::Block;
 use crate::accuracy::answer::Advice;
 use crate::accuracy::answer::measurement::{Kind, Row};
 use crate::accuracy::replay::Replay;
-use crate::number::{grouped, seconds, short};
+use crate::number::{grouped, losses, seconds, short};
 
 /// If none of some independent events is seen, fewer than this many are expected, at 95 %.
 const RULE_OF_THREE: u64 = 3;
-/// Timeouts within this factor are about as long.
-const ALIKE: f64 = 1.1;
 /// A silence at the end of a recording is mentioned from this many intervals on.
 const END_INTERVALS: f64 = 10.0;
 
 pub(super) fn recorded(replay: &Replay) -> String {
     let mut text = format!(
-        "{} heartbeats in {}, one every {}, {} lost. The longest silence was {}.",
+        "{} heartbeats in {}, one every {}, {}. The longest silence was {}.",
         grouped(replay.rows),
         seconds(replay.length()),
         seconds(replay.interval()),
-        if replay.lost == 0 { "none".into() } else { grouped(replay.lost) },
+        losses(replay.lost, replay.shows_losses),
         seconds(replay.longest_silence().as_secs_f64())
     );
     let last_ns = replay.arrivals[replay.gaps().end].received_ns;
@@ -32,53 +32,35 @@ pub(super) fn recorded(replay: &Replay) -> String {
 
 pub(super) fn table(replay: &Replay, advice: &Advice) -> Vec<Block> {
     let cells = |row: &Row| {
-        let mark = if row.is_unlearnt(replay) { " †" } else { "" };
-        let name = match row.kind {
-            Kind::Fixed => "fixed timeout".to_owned(),
-            Kind::Phi => format!("φ {}{mark}", row.trial.setting),
-            Kind::LearntLimit => format!("φ {} (learnt limit){mark}", row.trial.setting),
-            Kind::Advised => format!("φ {} (advised){mark}", row.trial.setting),
-        };
-        [name, seconds(row.trial.timeout), seconds(row.trial.detection), mistakes(replay, row)]
+        let name = row_name(row) + if row.is_unlearnt(replay) { " †" } else { "" };
+        vec![name, seconds(row.trial.timeout), seconds(row.trial.detection), mistakes(replay, row)]
     };
-    let warm_up_ns = replay.arrivals[replay.first_gap].received_ns - replay.span_ns.start;
-    let mut note = format!(
-        "Measured after a warm-up of {}. Plain φ has no bounds on its timeout.",
-        seconds(warm_up_ns as f64 / 1e9)
-    );
-    if advice.rows.iter().any(has_confidence) {
-        note += &format!(
-            " * Under {} an hour (95 % confidence), if not in bursts.",
-            short(replay.per_hour(RULE_OF_THREE))
-        );
-    }
-    if advice.rows.iter().any(|row| row.is_unlearnt(replay)) {
-        note += " † The recording is too short to learn this threshold.";
-    }
     let names = ["detector", "mean timeout", "crash detected after", "false suspicions"];
-    vec![
-        Block::table(names, advice.rows.iter().map(cells)),
-        Block::Paragraph(note),
-        Block::Paragraph(conclusion(advice)),
-    ]
+    let mut rows = vec![names.map(String::from).to_vec()];
+    rows.extend(advice.rows.iter().map(cells));
+    let advised = advice.rows.iter().take_while(|row| row.kind != Kind::Advised).count();
+    let mut blocks =
+        vec![Block::MarkedTable(rows, 1 + advised), Block::Notes(notes(replay, advice))];
+    blocks.extend(conclusion(replay, advice));
+    blocks
 }
 
-/// How the advised settings compare with the best fixed timeout.
-fn conclusion(advice: &Advice) -> String {
-    let (fixed, advised) = (advice.best_fixed.as_secs_f64(), advice.advised.trial.timeout);
-    let comparison = if advised > ALIKE * fixed {
-        "The advice waits longer to allow for silences that this recording does not show, as a \
-         longer fixed timeout would too."
-    } else if fixed > ALIKE * advised {
-        "The advice waits less on average, because its timeout follows the link."
-    } else {
-        "The advice waits about as long."
-    };
-    format!(
-        "In hindsight, {} is the shortest fixed timeout that is as accurate as the advice. \
-         {comparison}",
-        seconds(fixed)
-    )
+fn notes(replay: &Replay, advice: &Advice) -> Vec<String> {
+    let warm_up_ns = replay.arrivals[replay.first_gap].received_ns - replay.span_ns.start;
+    let mut notes = vec![format!(
+        "Measured after a warm-up of {}. A plain φ row has no bounds on its timeout.",
+        seconds(warm_up_ns as f64 / 1e9)
+    )];
+    if advice.rows.iter().any(has_confidence) {
+        notes.push(format!(
+            "* Under {} an hour with 95 % confidence, unless false suspicions come in bursts.",
+            short(replay.per_hour(RULE_OF_THREE))
+        ));
+    }
+    if advice.rows.iter().any(|row| row.is_unlearnt(replay)) {
+        notes.push("† The recording is too short to learn this threshold.".into());
+    }
+    notes
 }
 
 fn has_confidence(row: &Row) -> bool {
@@ -101,10 +83,13 @@ fn mistakes(replay: &Replay, row: &Row) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::accuracy::answer::tests::{advice, replay};
+    use crate::accuracy::answer::tests::{advice, replay, with_outages};
+    use crate::accuracy::report::text::plain;
 
     fn row(replay: &Replay, name: &str) -> Vec<String> {
-        let Block::Table(rows) = table(replay, &advice(replay)).remove(0) else { panic!() };
+        let Block::MarkedTable(rows, _) = table(replay, &advice(replay)).remove(0) else {
+            panic!()
+        };
         rows.into_iter().find(|row| row[0] == name).expect(name)
     }
 
@@ -123,8 +108,17 @@ mod tests {
         let advice = advice(&replay);
         let mut fixed = advice.rows.iter().filter(|row| row.kind == Kind::Fixed);
         assert!(fixed.any(|row| row.trial.timeout >= advice.advised.trial.timeout));
-        let said = conclusion(&advice);
+        let said = format!("{:?}", conclusion(&replay, &advice));
         assert!(said.contains("810 ms is the shortest") && said.contains("waits longer"), "{said}");
+    }
+
+    #[test]
+    fn the_advice_is_marked_and_has_one_other_row_for_its_threshold() {
+        for replay in [with_outages(), replay(300, 1_000, |_| Some(0))] {
+            let text = plain(&table(&replay, &advice(&replay)));
+            let starting = |start| text.lines().filter(|line| line.starts_with(start)).count();
+            assert_eq!(["→ φ 5 (advised)", "→", "  φ 5", "† "].map(starting), [1; 4], "{text}");
+        }
     }
 
     #[test]

@@ -5,6 +5,7 @@
 
 mod advice;
 mod aggregate;
+mod conclusion;
 mod csv;
 mod holdout;
 mod markdown;

@@ -14,23 +14,24 @@ use crate::number::{grouped, seconds, short};
 
 /// One setting for all links, for the detectors that most readers know. Empty if none was run.
 pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
+    let (budgets, unsupported) = supported(study, Nature::Recorded, &BUDGETS);
     let mut rows = Vec::new();
     let mut timeouts = Vec::new();
     for (name, label) in KNOWN {
         let Some(shipped) = study.outcome(name) else { continue };
         let tuned = study.outcome(&format!("{name}{}", tuned::SUFFIX));
-        let [often, sometimes, rarely] = BUDGETS.map(|budget| match tuned {
+        let cells = budgets.iter().map(|&budget| match tuned {
             Some(tuned) => format!("{} ({})", cell(tuned, budget), cell(shipped, budget)),
             None => cell(shipped, budget),
         });
-        rows.push([label.to_owned(), often, sometimes, rarely]);
+        rows.push([label.to_owned()].into_iter().chain(cells).collect());
         let middle = result(tuned.unwrap_or(shipped), BUDGETS[1]).filter(|one| one.knob.is_some());
         // The sentence below compares detectors, not two settings of one.
-        if shipped.spec.name != ours::RECOMMENDED.name {
+        if shipped.spec.name != ours::RECOMMENDED.name && budgets.contains(&BUDGETS[1]) {
             timeouts.extend(middle.map(|one| (one.timeout, label)));
         }
     }
-    if rows.is_empty() {
+    if rows.is_empty() || budgets.is_empty() {
         return Vec::new();
     }
     let mut blocks = vec![
@@ -52,10 +53,9 @@ pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
             short(next)
         )));
     }
-    blocks.push(Block::table(
-        ["false suspicions allowed", "1 in 100", "1 in 1,000", "1 in 10,000"],
-        rows,
-    ));
+    let names = budgets.iter().map(|budget| one_in(*budget));
+    rows.insert(0, ["false suspicions allowed".to_owned()].into_iter().chain(names).collect());
+    blocks.push(Block::Table(rows));
     let notes = [
         "A rival's first figure is with all its settings tuned. In brackets it is as shipped, with \
          only its threshold changed, and — means that no threshold is enough.",
@@ -64,8 +64,30 @@ pub(super) fn known_detectors(study: &Study) -> Vec<Block> {
          a small lead may not hold elsewhere.",
         "For settings that suit your own network, pass a log of ping with `--trace`.",
     ];
-    blocks.push(Block::List(notes.map(String::from).into()));
+    blocks.push(Block::List(unsupported.into_iter().chain(notes.map(String::from)).collect()));
     blocks
+}
+
+/// The budgets for which the traces have enough events, and a sentence about the others.
+pub(super) fn supported(
+    study: &Study,
+    nature: Nature,
+    budgets: &[f64],
+) -> (Vec<f64>, Option<String>) {
+    let (kept, left_out): (Vec<f64>, Vec<f64>) =
+        budgets.iter().partition(|budget| study.supports(nature, **budget));
+    let sentence = left_out.first().map(|&budget| {
+        format!(
+            "There are too few heartbeats to rank detectors at a rate of {} or less. That takes {}.",
+            one_in(budget),
+            grouped(Study::gaps_needed(budget))
+        )
+    });
+    (kept, sentence)
+}
+
+fn one_in(budget: f64) -> String {
+    format!("1 in {}", grouped(budget.recip().round() as usize))
 }
 
 fn result(outcome: &Outcome, budget: f64) -> Option<&OneForAll> {

@@ -3,12 +3,28 @@
 use std::time::Duration;
 
 use crate::accuracy::answer::Trial;
+use crate::accuracy::answer::measurement::{Kind, Row};
 use crate::accuracy::replay::Replay;
 use crate::number::{grouped, seconds, short};
 
 /// The names of the columns that [`detection`] and [`per_hour`] fill.
 pub(super) const DETECTION: &str = "detection time, mean / p99";
 pub(super) const PER_HOUR: &str = "false suspicions per hour (count)";
+
+/// The name of a kind of detector in the page's chart.
+pub(super) fn kind_name(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Fixed => "fixed timeout",
+        Kind::Phi => "φ",
+        Kind::LearntLimit => "φ (learnt limit)",
+        Kind::Advised => "φ (advised)",
+    }
+}
+
+/// The name of a row of the first table: that of its kind, with the threshold after the φ.
+pub(super) fn row_name(row: &Row) -> String {
+    kind_name(row.kind).replace('φ', &format!("φ {}", row.trial.setting))
+}
 
 /// A number of things in words: "no outage", "1 outage", "2 outages".
 pub(super) fn counted(count: u64, thing: &str) -> String {

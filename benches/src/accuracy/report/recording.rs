@@ -7,7 +7,7 @@ use super::text::Block;
 use crate::accuracy::answer::silences::{Place, Silence};
 use crate::accuracy::answer::{Answer, Trial};
 use crate::accuracy::replay::Replay;
-use crate::number::{grouped, seconds};
+use crate::number::{grouped, losses, seconds};
 
 /// The thresholds of the table.
 const THRESHOLDS: [f64; 7] = [1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0];
@@ -15,12 +15,12 @@ const THRESHOLDS: [f64; 7] = [1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0];
 /// What was recorded, and how to read the figures.
 pub(super) fn outline(replay: &Replay) -> Vec<Block> {
     let recorded = format!(
-        "The recording has {} heartbeats in {}, one every {}, of which {} were lost. The detectors \
-         learn from the first {} arrivals, and are judged on the following {}.",
+        "The recording has {} heartbeats in {}, one every {}, {}. The detectors learn from the \
+         first {} arrivals, and are judged on the following {}.",
         grouped(replay.rows),
         seconds(replay.length()),
         seconds(replay.interval()),
-        grouped(replay.lost),
+        losses(replay.lost, replay.shows_losses),
         grouped(replay.first_gap + 1),
         seconds(replay.judged_length())
     );

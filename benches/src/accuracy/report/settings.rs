@@ -6,6 +6,8 @@ use super::phrases::{counted, time};
 use super::text::Block;
 use crate::accuracy::answer::cluster::{ClusterAdvice, ClusterSettings};
 use crate::accuracy::answer::settings::Settings;
+use crate::accuracy::replay::Replay;
+use crate::number::seconds;
 
 pub(super) fn for_detector(settings: &Settings) -> [Block; 2] {
     let interval = in_rust(settings.interval);
@@ -27,12 +29,20 @@ pub(super) fn longest_timeout(settings: &Settings, written: fn(Duration) -> Stri
     if settings.learns_limit() { "learnt".to_owned() } else { written(settings.timeout_max) }
 }
 
-pub(super) fn for_cluster(advice: &ClusterAdvice) -> Vec<Block> {
+pub(super) fn for_cluster(replay: &Replay, advice: &ClusterAdvice) -> Vec<Block> {
+    if advice.is_unfounded(replay) {
+        let interval = seconds(replay.interval());
+        let text =
+            format!("For a cluster: no advice, because the heartbeats are {interval} apart.");
+        return vec![Block::Paragraph(text), finer_recording()];
+    }
     let (options, _) = changes(&advice.settings);
     let mut blocks = Vec::new();
     let mut text = match advice.survived {
         _ if options.is_empty() => "For a cluster: keep the defaults. ".to_owned(),
-        Some(length) => format!("That outlasts the recorded outage or delay of {}. ", time(length)),
+        Some(length) => {
+            format!("That outlasts the recorded outage or delay of {} or less. ", time(length))
+        }
         None => String::new(),
     };
     if !options.is_empty() {
@@ -48,25 +58,29 @@ pub(super) fn for_cluster(advice: &ClusterAdvice) -> Vec<Block> {
         text += &format!(
             " The recording has {} of over {}. Each counts as a failure, unless `--timeout-max` \
              allows it.",
-            counted(advice.failures, "outage"),
+            counted(advice.failures, "interruption"),
             time(advice.limit)
         );
     }
     blocks.push(Block::Paragraph(text));
     if advice.is_coarse {
-        let warning = "This recording is too coarse to show the short outages that matter to a \
-                       cluster. For a finer one, run this (on macOS, with `--apple-time` for `-D`):";
-        blocks.push(Block::Options(warning, "LC_ALL=C ping -n -D -i 0.2 -c 18000 HOST".into()));
+        blocks.push(finer_recording());
     }
     blocks
 }
 
+fn finer_recording() -> Block {
+    let warning = "This recording is too coarse to show the short outages that matter to a \
+                   cluster. For a finer one, run this (on macOS, with `--apple-time` for `-D`):";
+    Block::Options(warning, "LC_ALL=C ping -n -D -i 0.2 -c 18000 HOST".into())
+}
+
 /// The settings of the cluster for the library, unless they are the defaults.
-pub(super) fn for_builder(advice: &ClusterAdvice) -> Option<Block> {
+pub(super) fn for_builder(replay: &Replay, advice: &ClusterAdvice) -> Option<Block> {
     let (_, calls) = changes(&advice.settings);
     let code =
         format!("// The same for a gossip::Node:\nlet builder = builder.configure(|c| c{calls});");
-    (!calls.is_empty()).then_some(Block::Rust(code))
+    (!calls.is_empty() && !advice.is_unfounded(replay)).then_some(Block::Rust(code))
 }
 
 /// What differs from the defaults, as options and as calls.
@@ -112,6 +126,27 @@ pub(super) fn as_option(time: Duration) -> String {
 mod tests {
     use super::super::text::markdown;
     use super::*;
+    use crate::accuracy::answer::tests::replay;
+
+    fn said(replay: &Replay) -> String {
+        markdown(&for_cluster(replay, &ClusterAdvice::new(replay, None, None)), 3)
+    }
+
+    #[test]
+    fn the_lease_outlasts_the_longest_outage_that_fits_the_recording() {
+        // An outage of almost 3 s, and one of just over 1 s, both lose two of these pings.
+        let said = said(&replay(600, 1_000, |seq| (!matches!(seq, 401 | 402)).then_some(0)));
+        assert!(
+            said.contains("--lease-length 4500ms") && said.contains("3.00 s or less"),
+            "{said}"
+        );
+    }
+
+    #[test]
+    fn hourly_checks_give_no_advice_for_a_cluster() {
+        let said = said(&replay(100, 3_600_000, |_| Some(0)));
+        assert!(said.contains("no advice") && !said.contains("failover"), "{said}");
+    }
 
     #[test]
     fn all_three_forms_are_complete() {

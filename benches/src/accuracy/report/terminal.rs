@@ -16,7 +16,7 @@ pub fn measurement(replay: &Replay, advice: &Advice) -> String {
 pub fn settings(replay: &Replay, advice: &Advice) -> String {
     let mut blocks = Vec::from_iter(advice::warning(replay, advice));
     blocks.extend(settings::for_detector(&advice.advised.settings));
-    blocks.extend(settings::for_cluster(&advice.cluster));
+    blocks.extend(settings::for_cluster(replay, &advice.cluster));
     plain(&blocks)
 }
 

@@ -16,6 +16,10 @@ pub(super) enum Block {
     Options(&'static str, String),
     /// The names of the columns, and then the rows. All are plain text.
     Table(Vec<Vec<String>>),
+    /// A table in which one row is highlighted. The names of the columns are row 0.
+    MarkedTable(Vec<Vec<String>>, usize),
+    /// The footnotes of a table, each on its own line.
+    Notes(Vec<String>),
 }
 
 impl Block {
@@ -38,7 +42,9 @@ pub(super) fn markdown(blocks: &[Block], level: usize) -> String {
         }
         Block::Rust(code) => format!("\n```rust\n{code}\n```\n"),
         Block::Options(words, options) => format!("\n{words} `{options}`\n"),
-        Block::Table(rows) => table(rows),
+        Block::Table(rows) => table(rows, None),
+        Block::MarkedTable(rows, marked) => table(rows, Some(*marked)),
+        Block::Notes(notes) => notes.iter().map(|note| paragraph(&escaped(note))).collect(),
     };
     blocks.iter().map(write).collect()
 }
@@ -50,12 +56,27 @@ pub(super) fn plain(blocks: &[Block]) -> String {
         Block::List(items) => format!("\n{}", String::from_iter(items.iter().map(|it| item(it)))),
         Block::Rust(code) => textwrap::indent(code, "    ") + "\n",
         Block::Options(words, options) => format!("{}    {options}\n", paragraph(words)),
-        Block::Table(rows) => {
-            let lines = padded(rows, str::to_owned).into_iter().map(|cells| cells.join("   "));
-            format!("\n{}", String::from_iter(lines.map(|line| line.trim_end().to_owned() + "\n")))
+        Block::Table(rows) => plain_table(rows, None),
+        Block::MarkedTable(rows, marked) => plain_table(rows, Some(*marked)),
+        Block::Notes(notes) => {
+            format!("\n{}", String::from_iter(notes.iter().map(|note| wrapped(note, "", "  "))))
         }
     };
     blocks.iter().map(write).collect()
+}
+
+/// A table with aligned columns, and an arrow before the `marked` row.
+fn plain_table(rows: &[Vec<String>], marked: Option<usize>) -> String {
+    let mut text = String::from("\n");
+    for (place, cells) in padded(rows).iter().enumerate() {
+        let margin = match marked {
+            Some(marked) if marked == place => "→ ",
+            Some(_) => "  ",
+            None => "",
+        };
+        text += &format!("{margin}{}\n", cells.join("   ").trim_end());
+    }
+    text
 }
 
 /// Makes a name from outside, such as that of a file, plain text in Markdown.
@@ -86,22 +107,30 @@ fn wrapped(words: &str, first: &str, later: &str) -> String {
     textwrap::fill(words, options) + "\n"
 }
 
-/// A table with aligned columns, with an empty line before it. The first row has the names.
-fn table(rows: &[Vec<String>]) -> String {
-    let mut rows = padded(rows, escaped);
+/// A table in Markdown, with an empty line before it. The first row has the names, and the `marked`
+/// row is bold.
+fn table(rows: &[Vec<String>], marked: Option<usize>) -> String {
+    let mut rows: Vec<Vec<String>> =
+        rows.iter().map(|row| row.iter().map(|cell| escaped(cell)).collect()).collect();
+    if let Some(marked) = marked {
+        for cell in &mut rows[marked] {
+            *cell = format!("**{cell}**");
+        }
+    }
+    let mut rows = padded(&rows);
     rows.insert(1, rows[0].iter().map(|name| "-".repeat(name.chars().count())).collect());
     format!("\n{}", String::from_iter(rows.iter().map(|row| format!("| {} |\n", row.join(" | ")))))
 }
 
-/// The cells as `write` gives them, each as wide as its column.
-fn padded(rows: &[Vec<String>], write: fn(&str) -> String) -> Vec<Vec<String>> {
+/// The cells, each as wide as its column.
+fn padded(rows: &[Vec<String>]) -> Vec<Vec<String>> {
     let mut widths = vec!["---".len(); rows[0].len()];
     for row in rows {
         for (width, cell) in widths.iter_mut().zip(row) {
-            *width = write(cell).chars().count().max(*width);
+            *width = cell.chars().count().max(*width);
         }
     }
-    let pad = |(cell, &width): (&String, &usize)| format!("{:width$}", write(cell));
+    let pad = |(cell, &width): (&String, &usize)| format!("{cell:width$}");
     rows.iter().map(|row| row.iter().zip(&widths).map(pad).collect()).collect()
 }
 

@@ -104,7 +104,7 @@ function drawTimeline(svg, recording, lines) {
   })
 }
 
-function drawCurves(svg, recording, lines) {
+function drawCurves(svg, recording, lines, advised) {
   // A logarithmic axis has no zero, so "none" has a row of its own below it.
   const [top, bottom, none] = [26, 300, 326]
   const width = clear(svg, none + 46)
@@ -116,7 +116,7 @@ function drawCurves(svg, recording, lines) {
     const last = clean < 0 || detector.unit === 's' ? Infinity : Math.max(clean, detector.trials.indexOf(trial))
     return detector.trials.slice(0, last + 1).filter(finite)
   }
-  const trials = lines.flatMap(drawn)
+  const trials = [...lines.flatMap(drawn), advised].filter(finite)
   if (trials.length === 0) return
 
   const times = trials.map(trial => trial.timeout)
@@ -149,5 +149,10 @@ function drawCurves(svg, recording, lines) {
     if (finite(line.trial)) {
       shape(group, 'circle', { class: 'dot', cx: x(line.trial.timeout), cy: y(line.trial), r: 6 })
     }
+  }
+  if (finite(advised)) {
+    shape(svg, 'circle', { class: 'advice', cx: x(advised.timeout), cy: y(advised), r: 11 })
+    const place = { x: Math.min(x(advised.timeout), width - 30), y: y(advised) - 16 }
+    shape(svg, 'text', { class: 'name', ...place, 'text-anchor': 'middle' }, 'advised')
   }
 }

@@ -5,11 +5,14 @@
 
 use serde_json::{Value, json};
 
+use super::phrases::kind_name;
 use super::text::Block;
 use super::{
     Context, advice, first_recording, holdout, measurement, overview, recording, settings,
 };
+use crate::accuracy::answer::measurement::Kind;
 use crate::accuracy::answer::{Answer, Replayed, Trial, silences};
+use crate::accuracy::ours;
 use crate::accuracy::replay::Replay;
 use crate::accuracy::study::{Origin, Outcome, Study};
 use crate::accuracy::timeline::{self, BINS};
@@ -23,6 +26,7 @@ pub(super) fn html(study: &Study, answers: &[(usize, Answer)], context: &Context
         "command": context.command,
         "quickRows": context.quick_rows,
         "first": first_recording(study, context),
+        "advisedName": kind_name(Kind::Advised),
         "bins": BINS,
         "recordings": recordings,
     });
@@ -43,24 +47,26 @@ fn recording(study: &Study, trace: usize, answer: &Answer, context: &Context) ->
     let [.., half] = &answer.holdout.splits;
     let mut detectors = vec![
         detector(
-            "ours, without bounds",
+            kind_name(Kind::Phi),
             "φ",
             advice.advised.settings.threshold,
             true,
             &answer.unbounded,
         ),
-        detector("fixed timeout", "s", half.fixed.timeout, true, &answer.fixed),
+        detector(kind_name(Kind::Fixed), "s", half.fixed.timeout, true, &answer.fixed),
     ];
     for outcome in &study.outcomes {
         let spec = &outcome.spec;
         if !matches!(spec.name, "ours" | "fixed") {
             let shown = context.added.contains(&spec.name);
             let trials = sweep(outcome, trace, replay);
-            detectors.push(detector(spec.label, spec.knob.unit, spec.knob.default, shown, &trials));
+            let learns_limit = spec.name == ours::RECOMMENDED.name;
+            let label = if learns_limit { kind_name(Kind::LearntLimit) } else { spec.label };
+            detectors.push(detector(label, spec.knob.unit, spec.knob.default, shown, &trials));
         }
     }
-    let mut cluster = settings::for_cluster(&advice.cluster);
-    cluster.extend(settings::for_builder(&advice.cluster));
+    let mut cluster = settings::for_cluster(replay, &advice.cluster);
+    cluster.extend(settings::for_builder(replay, &advice.cluster));
     let first_judged_ns = replay.arrivals[replay.first_gap].received_ns;
     json!({
         "name": replay.name,
@@ -133,6 +139,8 @@ fn blocks(blocks: &[Block]) -> Value {
         Block::Rust(code) => json!(["code", code]),
         Block::Options(words, options) => json!(["paragraph", format!("{words} `{options}`")]),
         Block::Table(rows) => json!(["table", rows]),
+        Block::MarkedTable(rows, marked) => json!(["table", rows, marked]),
+        Block::Notes(notes) => json!(["notes", notes]),
     };
     blocks.iter().map(block).collect()
 }

@@ -13,6 +13,11 @@ const shown = [true, ...data.recordings[0].detectors.map(detector => detector.sh
 let recording
 let lines
 
+function advisedTrial() {
+  const [row, column] = recording.advisedAt
+  return recording.bounded[row][column]
+}
+
 function settingText(detector, setting) {
   if (detector.unit === 's') return time(setting)
   return detector.unit === 'φ' ? `φ ${short(setting)}` : `${short(setting)} ${detector.unit}`
@@ -23,7 +28,7 @@ function addDetector(detector, index) {
   const line = { detector, colour: colour(index), trial: null, moveTo: null }
   const row = element(byId('detectors'), 'tr', { hidden: !shown[index] })
   row.style.setProperty('--colour', line.colour)
-  element(row, 'th', { scope: 'row', textContent: detector.label })
+  const name = element(row, 'th', { scope: 'row', textContent: detector.label })
   const setting = element(element(row, 'td'), 'div', { className: 'setting' })
   const slider = element(setting, 'input', {
     type: 'range', max: detector.trials.length - 1, value: detector.start, ariaLabel: detector.label,
@@ -43,7 +48,11 @@ function addDetector(detector, index) {
     cells[1].textContent = `${time(trial.detection)} / ${time(trial.p99)}`
     const rate = short(perHour(recording, trial.mistakes))
     cells[2].textContent = `${rate} (${trial.mistakes.toLocaleString('en')})`
-    if (index === 0) showSettings(trial, position)
+    if (index === 0) {
+      detector.label = trial === advisedTrial() ? data.advisedName : 'φ (your settings)'
+      name.textContent = detector.label
+      showSettings(trial, position)
+    }
   }
   line.moveTo(detector.start)
   slider.addEventListener('input', () => {
@@ -68,8 +77,7 @@ function showSettings(trial, position) {
   threshold.value = position
   threshold.ariaValueText = threshold.nextElementSibling.textContent = short(trial.setting)
   limit.ariaValueText = limit.nextElementSibling.textContent = trial.timeoutMax ? time(trial.timeoutMax) : 'learnt'
-  const [row, column] = recording.advisedAt
-  byId('reset').disabled = trial === recording.bounded[row][column]
+  byId('reset').disabled = trial === advisedTrial()
   writeBlocks(byId('settings'), trial.text)
 }
 
@@ -83,7 +91,7 @@ function chooseSettings(row, column) {
 function draw() {
   const visible = lines.filter((_, index) => shown[index])
   drawTimeline(byId('timeline'), recording, visible)
-  drawCurves(byId('curves'), recording, visible)
+  drawCurves(byId('curves'), recording, visible, advisedTrial())
   byId('legend').replaceChildren()
   for (const { detector, colour } of visible) {
     element(byId('legend'), 'span', { textContent: detector.label }).style.setProperty('--colour', colour)
@@ -100,7 +108,7 @@ function showRecording() {
   byId('detectors').replaceChildren()
   byId('choices').replaceChildren(byId('choices').querySelector('legend'))
   const [row, column] = recording.advisedAt
-  const ours = { label: 'phi-detector (ours)', unit: 'φ', trials: recording.bounded[row], start: column }
+  const ours = { label: data.advisedName, unit: 'φ', trials: recording.bounded[row], start: column }
   byId('limit').max = recording.bounded.length - 1
   byId('threshold').max = ours.trials.length - 1
   lines = [ours, ...recording.detectors].map(addDetector)

@@ -21,7 +21,10 @@ const WRITERS = {
     const list = element(parent, 'ul')
     for (const item of items) writeSentence(element(list, 'li'), item)
   },
-  table(parent, [names, ...rows]) {
+  notes(parent, notes) {
+    for (const textContent of notes) element(parent, 'p', { className: 'hint', textContent })
+  },
+  table(parent, [names, ...rows], marked) {
     const table = element(parent, 'table')
     const head = element(element(table, 'thead'), 'tr')
     for (const textContent of names) element(head, 'th', { textContent })
@@ -30,10 +33,11 @@ const WRITERS = {
       const row = element(body, 'tr')
       for (const textContent of cells) element(row, 'td', { textContent })
     }
+    if (marked) table.rows[marked].className = 'marked'
   },
 }
 
 function writeBlocks(parent, blocks) {
   parent.replaceChildren()
-  for (const [kind, content] of blocks) WRITERS[kind](parent, content)
+  for (const [kind, ...content] of blocks) WRITERS[kind](parent, ...content)
 }

@@ -1,0 +1,135 @@
+//! The text below the first table: how the advised settings compare with the other rows, and
+//! why they made mistakes. Each sentence is derived from the figures.
+
+use super::phrases::{counted, row_name, time};
+use super::settings::as_option;
+use super::text::Block;
+use crate::accuracy::answer::Advice;
+use crate::accuracy::answer::measurement::{Kind, Row, mistaken_silences};
+use crate::accuracy::answer::settings::round_up;
+use crate::accuracy::replay::Replay;
+use crate::number::seconds;
+
+/// Timeouts within this factor are about as long.
+const ALIKE: f64 = 1.1;
+
+pub(super) fn conclusion(replay: &Replay, advice: &Advice) -> Vec<Block> {
+    let mut blocks = Vec::from_iter(cause_of_mistakes(replay, advice).map(Block::Paragraph));
+    let comparison = better_row(advice).unwrap_or_default() + &against_fixed(replay, advice);
+    blocks.push(Block::Paragraph(comparison));
+    blocks
+}
+
+/// The outages in which the advised settings suspect the peer, and what would tolerate them.
+fn cause_of_mistakes(replay: &Replay, advice: &Advice) -> Option<String> {
+    let advised = &advice.advised.settings;
+    let silences = mistaken_silences(replay, advised);
+    let (shortest, longest) = (*silences.iter().min()?, *silences.iter().max()?);
+    let mut lengths = time(longest);
+    if time(shortest) != lengths {
+        lengths = format!("{} to {lengths}", time(shortest));
+    }
+    let them = if silences.len() == 1 { "it" } else { "them" };
+    let count = counted(silences.len() as u64, "silence");
+    let mut text = format!("The advice mistakes {count} of {lengths} for a crash.");
+
+    let over_limit = silences.iter().filter(|silence| **silence > advised.timeout_max).count();
+    if over_limit > 0 {
+        let which = if over_limit == silences.len() {
+            them.into()
+        } else {
+            format!("{over_limit} of them")
+        };
+        let limit = time(advised.timeout_max);
+        text += &format!(" Its longest timeout, {limit}, is too short for {which}.");
+    }
+    text += &format!(" A fixed timeout of {} would tolerate {them}.", time(round_up(longest)));
+    let mut ways_out = advice.ways_out.iter();
+    if let Some(way) = ways_out.find(|way| way.settings.timeout_max > advised.timeout_max) {
+        text += &format!(
+            " With `--timeout-max {}`, φ {} makes {} and waits {} on average.",
+            as_option(way.settings.timeout_max),
+            way.settings.threshold,
+            counted(way.trial.mistakes, "false suspicion"),
+            seconds(way.trial.timeout)
+        );
+    }
+    Some(text)
+}
+
+/// The most accurate of the rows that are both faster and more accurate than the advice.
+fn better_row(advice: &Advice) -> Option<String> {
+    let advised = &advice.advised.trial;
+    let is_better =
+        |row: &&Row| row.trial.timeout < advised.timeout && row.trial.mistakes < advised.mistakes;
+    // The rows are sorted by their timeouts, so the fastest wins a tie.
+    let best = advice.rows.iter().filter(is_better).min_by_key(|row| row.trial.mistakes)?;
+    let name = match best.kind {
+        Kind::Fixed => format!("the fixed timeout of {}", seconds(best.trial.timeout)),
+        _ => row_name(best),
+    };
+    Some(format!("On this recording, {name} is both faster and more accurate than the advice. "))
+}
+
+fn against_fixed(replay: &Replay, advice: &Advice) -> String {
+    let (fixed, advised) = (advice.best_fixed.as_secs_f64(), advice.advised.trial.timeout);
+    let is_faultless =
+        advice.advised.trial.mistakes == 0 && advice.best_fixed >= replay.longest_silence();
+    let comparison = if fixed > ALIKE * advised {
+        "The advice waits less on average, because its timeout follows the link."
+    } else if advised <= ALIKE * fixed {
+        "The advice waits about as long."
+    } else if is_faultless {
+        "The advice waits longer, which leaves room for silences that this recording does not show."
+    } else {
+        "The advice waits longer, and gains no accuracy by that here."
+    };
+    format!(
+        "In hindsight, {} is the shortest fixed timeout that is as accurate as the advice. \
+         {comparison}",
+        seconds(fixed)
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::accuracy::answer::tests::{advice, replay, with_outages};
+
+    fn said(replay: &Replay) -> String {
+        format!("{:?}", conclusion(replay, &advice(replay)))
+    }
+
+    #[test]
+    fn only_an_advice_without_mistakes_leaves_room_for_unseen_silences() {
+        let calm = said(&replay(300, 1_000, |_| Some(0)));
+        assert!(!calm.contains("mistakes") && calm.contains("does not show"), "{calm}");
+        assert!(!said(&with_outages()).contains("does not show"));
+    }
+
+    #[test]
+    fn outages_that_cause_mistakes_are_counted_and_measured() {
+        let replay = with_outages();
+        let said = said(&replay);
+        assert_eq!(advice(&replay).advised.trial.mistakes, 4);
+        for wanted in [
+            "mistakes 4 silences of 20.1 s for a crash",
+            "longest timeout, 5.00 s, is too short for them",
+            "A fixed timeout of 21.0 s would tolerate them",
+            "With `--timeout-max 41s`",
+        ] {
+            assert!(said.contains(wanted), "{wanted}: {said}");
+        }
+    }
+
+    #[test]
+    fn a_row_is_named_exactly_if_it_is_faster_and_more_accurate() {
+        let replay = with_outages();
+        let mut advice = advice(&replay);
+        advice.rows.retain(|row| row.kind != Kind::Phi && row.kind != Kind::LearntLimit);
+        assert_eq!(better_row(&advice), None);
+        advice.rows[0].trial.mistakes = advice.advised.trial.mistakes - 1;
+        let said = better_row(&advice).unwrap();
+        assert!(said.contains("the fixed timeout of 150 ms is both faster"), "{said}");
+    }
+}
