@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::time::Duration;
 
-use super::record::{Entry, HealthRecord};
+use super::record::{Absence, HealthRecord};
 use super::sources::Sources;
 use crate::core::types::identity::{Key, NodeId};
 use crate::core::types::suspicion_level::{LevelSource, SuspicionLevel};
@@ -25,12 +25,13 @@ impl HealthRecord {
     ) -> Option<SuspicionLevel> {
         let (key, config) = (id.key(), &sources.cx.config);
         // Another name may have the same hash.
-        if let Some(entry) = self.entry(sources, key).filter(|entry| entry.id == *id) {
-            let value = entry.ramp.level(self.clock(now), config.interval);
+        if let Some(absence) = self.valid_absence(sources, key).filter(|absence| absence.id == *id)
+        {
+            let value = absence.ramp.level(self.clock(now), config.interval);
             return Some(SuspicionLevel {
                 value,
-                source: entry.source,
-                incarnation: entry.incarnation,
+                source: absence.source,
+                incarnation: absence.incarnation,
             });
         }
         let slot = sources.known.members().listed(key);
@@ -52,12 +53,13 @@ impl HealthRecord {
         (peer.is_trusted() || !self.has_replied(key)).then(|| peer.silence.detector.phi(now))
     }
 
-    /// The entry of a member that has left or is forgotten lasts until the next tick, but is void.
-    fn entry(&self, sources: &Sources<'_>, key: Key) -> Option<&Entry> {
+    /// The absence that gives a node its level. That of a member that has left or is forgotten lasts
+    /// until the next tick, but does not count.
+    fn valid_absence(&self, sources: &Sources<'_>, key: Key) -> Option<&Absence> {
         let is_listed = sources.known.members().listed(key).is_some();
         let is_joining = self.is_joining(sources.cx.now.boot);
-        let dead = self.dead.get(&key).filter(|entry| entry.since.is_some() || !is_joining);
-        dead.or(self.missing.get(&key).filter(|entry| is_listed || entry.inherited_at.is_some()))
+        let dead = self.dead.get(&key).filter(|dead| dead.is_witnessed || !is_joining);
+        dead.or(self.absence(key).filter(|it| is_listed || it.inherited_at.is_some()))
     }
 
     /// The members that get a metric: the neighbours, and the others that went missing last. None
@@ -65,15 +67,16 @@ impl HealthRecord {
     pub(crate) fn monitored<'a>(&'a self, sources: &Sources<'a>) -> Vec<&'a NodeId> {
         let (cx, known) = (sources.cx, sources.known);
         let mut others = Vec::new();
-        for (&key, entry) in self.missing.iter().chain(&self.dead) {
-            if known.detection.neighbour(key).is_none() && entry.is_recent(cx) {
-                others.push(entry);
+        let dead = self.dead.iter().map(|(&key, absence)| (key, absence));
+        for (key, absence) in self.absences().chain(dead) {
+            if known.detection.neighbour(key).is_none() && absence.is_recent(cx) {
+                others.push(absence);
             }
         }
-        others.sort_by_key(|entry| Reverse(entry.since));
+        others.sort_by_key(|absence| Reverse(absence.since));
         let mut names = Vec::from_iter(others.iter().take(OTHERS_MONITORED_MAX).map(|it| &it.id));
         for peer in known.detection.peers().neighbours() {
-            if self.entry(sources, peer.key).is_none_or(|entry| entry.is_recent(cx)) {
+            if self.valid_absence(sources, peer.key).is_none_or(|absence| absence.is_recent(cx)) {
                 names.extend(known.membership.identity(peer.key).map(|identity| &identity.id));
             }
         }

@@ -1,18 +1,17 @@
-//! The one account of each member's health. Its work, its place in pools and its suspicion level
-//! follow from it.
+//! The one account of each member's health. Whether pools route to the member, and its suspicion
+//! level, follow from it.
 //!
 //! | file | job |
 //! | --- | --- |
 //! | `rule` | decides a member's health from the evidence |
 //! | `sources` | reads that evidence from the rest of the node |
-//! | `record` | keeps who has answered lately, and who is missing or dead |
+//! | `record` | remembers which members are in doubt, each with its phase, and which are dead |
 //! | `level`, `ramp` | the suspicion level |
 
 mod level;
 mod ramp;
 mod record;
 mod rule;
-mod sorted_keys;
 mod sources;
 
 pub(crate) use self::record::HealthRecord;

@@ -9,7 +9,7 @@ const PHI_MAX: f64 = 1000.0;
 
 /// No method lowers the level. Times leave out local pauses.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Ramp {
+pub(crate) struct Ramp {
     /// The level at the time `since`.
     level: f64,
     since: Duration,

@@ -5,21 +5,16 @@ use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::types::health::Health;
 use crate::core::types::opinion::Opinion;
 
+/// For how long an answer counts, and how long one may take. A neighbour acknowledges a heartbeat at
+/// least this often. With the wait for the next tick, level and routing disagree for less than ten.
+pub(super) const ANSWER_INTERVALS: u32 = 8;
+
 /// All that this node has for and against one member.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct MemberEvidence {
-    /// It has completed a round trip lately.
-    pub(super) answers: bool,
-    /// It has done so through other nodes, somewhat longer ago.
-    pub(super) answers_indirectly: bool,
-    /// It has not been healthy for longer than an answer takes.
-    pub(super) is_overdue: bool,
-    /// It was missing until a moment ago, so the voters may be about to evict it.
-    pub(super) has_just_returned: bool,
-    /// It has been missing, and has not answered since.
-    pub(super) was_missing: bool,
-    /// It has also failed the check that followed when nothing else spoke against it any more.
-    pub(super) has_failed_check: bool,
+    pub(super) history: History,
+    /// It has acknowledged a heartbeat lately, or is excused by the pause that it has announced.
+    pub(super) acknowledges: bool,
     pub(super) probes: ProbeResults,
     pub(super) is_unreachable: bool,
     pub(super) heartbeats: Heartbeats,
@@ -31,6 +26,23 @@ pub(super) struct MemberEvidence {
     pub(super) is_pausing: bool,
     /// This node may be cut off, and the member has not answered since.
     pub(super) is_cut_off: bool,
+}
+
+/// What this node remembers about a member. The default is that of a member without a record.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct History {
+    /// It has replied to a probe lately.
+    pub(super) has_replied: bool,
+    /// It has done so through other nodes, perhaps somewhat longer ago.
+    pub(super) answers_indirectly: bool,
+    /// It has not been healthy for longer than an answer takes.
+    pub(super) is_overdue: bool,
+    /// It was missing until a moment ago, so the voters may be about to evict it.
+    pub(super) has_just_returned: bool,
+    /// It has been missing, and has not answered since.
+    pub(super) was_missing: bool,
+    /// It has also failed the check that followed when nothing else spoke against it any more.
+    pub(super) has_failed_check: bool,
 }
 
 /// What a member's heartbeats show.
@@ -64,7 +76,7 @@ impl MemberEvidence {
             _ if self.is_suspended => Health::Suspended,
             Health::Suspected => own,
             _ if accusers >= ACCUSERS_MIN => Health::Accused,
-            Health::Healthy if self.has_failed_check => {
+            Health::Healthy if self.history.has_failed_check => {
                 opinion = Some(match self.heartbeats {
                     Heartbeats::Judged(_) => Opinion::Suspect,
                     _ => Opinion::Unsure,
@@ -75,8 +87,9 @@ impl MemberEvidence {
             _ => own,
         };
         // Only some nodes get answers from a partially connected member, but all pools must agree.
-        let outweighs_suspension =
-            (self.probes.outweighs_suspension && !self.has_just_returned) || self.probes.is_partial;
+        let outweighs_suspension = (self.probes.outweighs_suspension
+            && !self.history.has_just_returned)
+            || self.probes.is_partial;
         let is_missing = self.is_missing(health, opinion);
         Assessment { health, opinion, accusers, outweighs_suspension, is_missing }
     }
@@ -118,12 +131,12 @@ impl MemberEvidence {
             opinion.is_some() && self.heartbeats == Heartbeats::Judged(Opinion::Suspect);
         match health {
             Health::Healthy | Health::Pausing => mutant!(BelievesOneObserver) && self.accusers > 0,
-            _ if self.was_missing || is_suspected => true,
-            _ if self.answers => false,
+            _ if self.history.was_missing || is_suspected => true,
+            _ if self.acknowledges || self.history.has_replied => false,
             // These may not have been asked yet, or are asked only once in a while.
-            Health::Unconfirmed => self.is_overdue,
-            Health::Partitioned => self.is_overdue && !self.answers_indirectly,
-            Health::PartiallyConnected => !self.answers_indirectly,
+            Health::Unconfirmed => self.history.is_overdue,
+            Health::Partitioned => self.history.is_overdue && !self.history.answers_indirectly,
+            Health::PartiallyConnected => !self.history.answers_indirectly,
             Health::Suspended => !self.probes.outweighs_suspension,
             Health::Unknown => self.heartbeats != Heartbeats::NotExpected,
             Health::Accused | Health::Suspected | Health::Unreachable => true,

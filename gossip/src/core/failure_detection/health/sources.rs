@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::rule::{Heartbeats, MemberEvidence};
+use super::rule::{ANSWER_INTERVALS, Heartbeats, History, MemberEvidence};
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::knowledge::Knowledge;
@@ -12,10 +12,6 @@ use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::Status;
-
-/// For how long an answer counts, and how long one may take. A neighbour acknowledges a heartbeat at
-/// least this often. With the wait for the next tick, level and work disagree for less than ten.
-pub(super) const ANSWER_INTERVALS: u32 = 8;
 
 /// Read access for one query or update.
 pub(crate) struct Sources<'a> {
@@ -36,19 +32,15 @@ impl<'a> Sources<'a> {
         Self { cx, known, reachability, published: OnceCell::new(), ended: OnceCell::new() }
     }
 
-    /// The evidence about a member, apart from what the health record has.
-    pub(super) fn evidence(&self, key: Key, slot: &Slot) -> MemberEvidence {
+    /// All evidence about a member whose record has this `history`.
+    pub(super) fn evidence(&self, key: Key, slot: &Slot, history: History) -> MemberEvidence {
         let (known, peer) = (self.known, self.known.detection.peers().get(key));
         let is_unreachable = known.membership.is_unreachable(key);
         let accusers = self.accusers(key, slot);
         let probes = self.reachability.results(known, key, &slot.record);
         MemberEvidence {
-            answers: peer.is_some_and(|peer| self.acknowledges(peer)) || self.tolerates_pause(key),
-            answers_indirectly: false,
-            is_overdue: false,
-            has_just_returned: false,
-            was_missing: false,
-            has_failed_check: false,
+            history,
+            acknowledges: peer.is_some_and(|it| self.acknowledges(it)) || self.tolerates_pause(key),
             probes,
             is_unreachable,
             heartbeats: peer.map_or(Heartbeats::NotExpected, heartbeats),

@@ -1,48 +1,48 @@
-//! Who has answered lately, and who is missing or dead. A healthy cluster has no entries.
+//! Remembers which members are in doubt, and which are dead. A healthy cluster has no records.
 //!
 //! ```text
-//!           the rule finds it missing               a verdict
-//! no entry ──────────────────────────► missing ───────────────► dead
-//!     ▲                                   │
-//!     └─────────── it answers ────────────┘
+//!            the rule finds        nothing speaks        no reply to probes
+//!              it missing        against it any more      for 8 intervals
+//!   Watched ──────────────► Missing ──────────────► Cleared ──────────────► Unconfirmed
+//!      ▲                     │   ▲                   │   │                       │
+//!      │                     │   └── missing again ──┘   │ it could not          │
+//!      │                     │                           │ be probed             │
+//!      └─────────────────────┴───────────────────────────┴───────────────────────┘
+//!                     from any phase: it replies, or is no longer a member
 //! ```
 //!
-//! A doubt also ends when its observer fails or gets other neighbours. So a missing member against
-//! which nothing speaks any more is *cleared*: it takes work, but is checked before its level falls.
+//! A suspicion also ends when its observer fails or gets other neighbours. That is why a missing
+//! member against which nothing speaks any more is only *cleared*, and has to pass a check before its
+//! level falls. A verdict ends every phase, and moves the member to the table of the dead.
+//!
+//! `doubt` defines the phases, and `review` makes the transitions that follow from the rule. This
+//! file takes the inputs, of which a reply and a verdict cause transitions too.
 
+mod doubt;
 mod review;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::ramp::Ramp;
+pub(super) use self::doubt::Absence;
+use self::doubt::{Doubt, Phase, Timers};
 use super::rule::Assessment;
-use super::sources::{ANSWER_INTERVALS, Sources};
+use super::sources::Sources;
 use crate::core::context::Context;
 use crate::core::failure_detection::reachability::FRESH_INTERVALS;
 use crate::core::membership::slot::Slot;
-use crate::core::types::identity::{Incarnation, Key, NodeId};
-use crate::core::types::suspicion_level::LevelSource;
+use crate::core::types::identity::{Incarnation, Key};
 use crate::core::types::view::{Cause, View};
-
-/// The voters may be about to evict a member that returns after so many intervals. With fewer, that
-/// would also apply to members that the default pools still hold.
-const LONG_ABSENCE_INTERVALS: u32 = 6;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct HealthRecord {
-    /// When each member last replied, while that counts. Acknowledgements are read from the peers.
-    answers: BTreeMap<Key, Duration>,
-    /// Until when each member's last answer through other nodes counts.
-    indirect_answers: BTreeMap<Key, Duration>,
-    /// For how many intervals each member has not been healthy.
-    awaited: BTreeMap<Key, u32>,
-    /// For how many more intervals each member counts as having only just returned.
-    returned: BTreeMap<Key, u32>,
-    pub(super) missing: BTreeMap<Key, Entry>,
-    /// These are apart, as they need no periodic work. There is at most one for each tombstone.
-    pub(super) dead: BTreeMap<Key, Entry>,
+    doubts: BTreeMap<Key, Doubt>,
+    /// The members in `doubts` whose timers may be running. With this index, the timers of thousands
+    /// of unreachable members cost nothing.
+    timed: BTreeSet<Key>,
+    /// The dead need no periodic work. There is at most one for each tombstone.
+    pub(super) dead: BTreeMap<Key, Absence>,
     /// The members that the next update has to review in any case.
     newly_unreachable: Vec<Key>,
     /// Those that have gone missing in the present batch of inputs, which all have the same time.
@@ -59,48 +59,8 @@ pub(crate) struct HealthRecord {
     /// `None` if the next has work in any case.
     updated_at: Option<u64>,
     ticked_at: Option<u64>,
-    /// Whether a member's work has changed through this record.
-    has_changed_work: bool,
-}
-
-#[derive(Debug, Clone)]
-pub(super) struct Entry {
-    pub(super) id: NodeId,
-    pub(super) incarnation: Incarnation,
-    pub(super) ramp: Ramp,
-    pub(super) source: LevelSource,
-    /// Since when it is missing. `None` for a member that was dead before this node knew it.
-    pub(super) since: Option<Duration>,
-    /// When this node rejoined, if only an earlier incarnation of it has listed the member.
-    pub(super) inherited_at: Option<Duration>,
-    /// For how many intervals it has been cleared, and whether it was probed in that time.
-    cleared_for: u32,
-    is_checked: bool,
-}
-
-impl Entry {
-    fn new(id: NodeId, incarnation: Incarnation, ramp: Ramp, since: Option<Duration>) -> Self {
-        let source = LevelSource::Extrapolated;
-        Self {
-            id,
-            incarnation,
-            ramp,
-            source,
-            since,
-            inherited_at: None,
-            cleared_for: 0,
-            is_checked: false,
-        }
-    }
-
-    fn has_failed_check(&self) -> bool {
-        self.cleared_for >= ANSWER_INTERVALS
-    }
-
-    /// Whether it has been missing for less than `forget_after`.
-    pub(super) fn is_recent(&self, cx: &Context) -> bool {
-        self.since.is_some_and(|at| cx.now.boot.saturating_sub(at) < cx.config.forget_after)
-    }
+    /// Whether this record has made a member routable, or the opposite.
+    has_changed_routing: bool,
 }
 
 /// Queries.
@@ -110,23 +70,26 @@ impl HealthRecord {
     }
 
     pub(crate) fn assess(&self, sources: &Sources<'_>, key: Key, slot: &Slot) -> Assessment {
-        let (mut evidence, entry) = (sources.evidence(key, slot), self.missing.get(&key));
-        evidence.answers |= self.has_replied(key);
-        evidence.answers_indirectly = self.indirect_answers.contains_key(&key);
-        evidence.has_just_returned = self.returned.contains_key(&key);
-        evidence.is_overdue = self.awaited.get(&key) >= Some(&ANSWER_INTERVALS);
-        evidence.was_missing =
-            entry.is_some_and(|entry| self.answers.get(&key).copied() < entry.since);
-        evidence.has_failed_check = entry.is_some_and(Entry::has_failed_check);
-        evidence.assess()
+        let history = self.doubts.get(&key).map(Doubt::history).unwrap_or_default();
+        sources.evidence(key, slot, history).assess()
     }
 
+    /// Whether a member is in any phase but the first.
     pub(crate) fn is_missing(&self, key: Key) -> bool {
-        self.missing.contains_key(&key)
+        self.absence(key).is_some()
+    }
+
+    pub(super) fn absence(&self, key: Key) -> Option<&Absence> {
+        self.doubts.get(&key)?.phase.absence()
+    }
+
+    /// The absences of the members that are not dead, in the order of their keys.
+    pub(super) fn absences(&self) -> impl Iterator<Item = (Key, &Absence)> {
+        self.doubts.iter().filter_map(|(&key, doubt)| Some((key, doubt.phase.absence()?)))
     }
 
     pub(super) fn has_replied(&self, key: Key) -> bool {
-        self.answers.contains_key(&key)
+        self.doubts.get(&key).is_some_and(|doubt| doubt.timers.replied_at.is_some())
     }
 
     /// Whether this process has just started, and may not know yet which of the dead run again.
@@ -140,55 +103,42 @@ impl HealthRecord {
     }
 }
 
-/// Evidence.
+/// Inputs.
 impl HealthRecord {
     /// Notes a member's reply to a probe of any purpose.
     pub(crate) fn on_reply(&mut self, cx: &Context, key: Key, is_relayed: bool) {
-        self.answers.insert(key, cx.now.boot);
+        self.timers_mut(key).replied_at = Some(cx.now.boot);
         if is_relayed {
             self.on_indirect_answer(cx, key, 1);
         }
-        self.end_missing(key);
+        self.end_absence(key);
     }
 
     /// Notes a relayed reply, or a new record of a partially connected member. That stands for its
     /// answers to the few nodes that reach it. Its interval may be `slowness` times this node's.
     pub(crate) fn on_indirect_answer(&mut self, cx: &Context, key: Key, slowness: u32) {
         let valid_for = FRESH_INTERVALS as u32 * (slowness * cx.config.interval);
-        self.indirect_answers.insert(key, cx.now.boot + valid_for);
-        self.end_missing(key);
+        self.timers_mut(key).relayed_until = Some(cx.now.boot + valid_for);
+        self.end_absence(key);
     }
 
     /// Notes that a peer has acknowledged the heartbeat that was `sent` then.
     pub(crate) fn on_acknowledged(&mut self, key: Key, sent: Duration) {
-        if self.missing.get(&key).is_some_and(|entry| entry.since <= Some(sent)) {
-            self.end_missing(key);
-        }
-    }
-
-    /// Ends a member's entry. If this node still suspects it, the next update makes a new one.
-    fn end_missing(&mut self, key: Key) {
-        if let Some(entry) = self.missing.remove(&key) {
-            self.has_changed_work |= entry.has_failed_check();
-            if self.awaited.get(&key) >= Some(&LONG_ABSENCE_INTERVALS) {
-                self.returned.insert(key, ANSWER_INTERVALS);
-            }
-            self.note_change();
+        if self.absence(key).is_some_and(|absence| absence.since <= sent) {
+            self.end_absence(key);
         }
     }
 
     /// Notes that a member has been added to the list.
     pub(crate) fn on_joined(&mut self, key: Key, incarnation: Incarnation) {
-        self.answers.remove(&key);
-        self.awaited.remove(&key);
-        self.indirect_answers.remove(&key);
-        for entries in [&mut self.missing, &mut self.dead] {
-            if entries.get(&key).is_some_and(|entry| entry.incarnation < incarnation) {
-                entries.remove(&key);
-            }
+        if self.dead.get(&key).is_some_and(|dead| dead.incarnation < incarnation) {
+            self.dead.remove(&key);
         }
-        if let Some(entry) = self.missing.get_mut(&key) {
-            entry.inherited_at = None;
+        let Some(Doubt { phase, timers }) = self.doubts.get_mut(&key) else { return };
+        *timers = Timers { just_returned_for: timers.just_returned_for, ..Timers::default() };
+        match phase.absence_mut() {
+            Some(absence) if absence.incarnation >= incarnation => absence.inherited_at = None,
+            _ => _ = self.take_absence(key),
         }
     }
 
@@ -210,8 +160,8 @@ impl HealthRecord {
         }
         let before = self.view.replace(view.clone());
         let (cx, clock) = (sources.cx, self.clock(sources.cx.now.boot));
-        self.dead.retain(|_, entry| {
-            view.gone.get(&entry.id).is_some_and(|gone| gone.incarnation == entry.incarnation)
+        self.dead.retain(|_, dead| {
+            view.gone.get(&dead.id).is_some_and(|gone| gone.incarnation == dead.incarnation)
         });
         for (id, gone) in view.gone.iter() {
             if !view.is_new_since(gone.epoch, before.as_deref()) {
@@ -219,23 +169,19 @@ impl HealthRecord {
             }
             let key = id.key();
             let listed = sources.known.membership.identity(key).map(|known| known.incarnation);
-            let newest = listed.max(self.missing.get(&key).map(|entry| entry.incarnation));
+            let newest = listed.max(self.absence(key).map(|absence| absence.incarnation));
             if key == cx.key || newest > Some(gone.incarnation) {
                 continue;
             }
-            let missing = self.missing.remove(&key).filter(|_| !mutant!(RestartsRamp));
+            let earlier = self.take_absence(key).filter(|_| !mutant!(RestartsRamp));
             if gone.cause == Cause::Dead && !mutant!(IgnoresDeaths) {
-                let (mut ramp, since) = match missing {
-                    Some(entry) => (entry.ramp, entry.since),
-                    None => (Ramp::new(cx.config.threshold, clock), listed.map(|_| cx.now.boot)),
+                let new = Absence::new(cx, id.clone(), gone.incarnation, clock);
+                let mut dead = match earlier {
+                    Some(Absence { ramp, since, .. }) => Absence { ramp, since, ..new },
+                    None => Absence { is_witnessed: listed.is_some(), ..new },
                 };
-                ramp.set_held(mutant!(StopsRamp), clock, cx.config.interval);
-                self.dead.entry(key).or_insert(Entry::new(
-                    id.clone(),
-                    gone.incarnation,
-                    ramp,
-                    since,
-                ));
+                dead.ramp.set_held(mutant!(StopsRamp), clock, cx.config.interval);
+                self.dead.entry(key).or_insert(dead);
             }
         }
     }
@@ -261,8 +207,37 @@ impl HealthRecord {
     /// unreachable members.
     pub(crate) fn inherit(&mut self, previous: Self, now: Duration) {
         *self = Self { updated_at: None, ticked_at: None, ..previous };
-        for entry in self.missing.values_mut() {
-            entry.inherited_at.get_or_insert(now);
+        for absence in self.doubts.values_mut().filter_map(|doubt| doubt.phase.absence_mut()) {
+            absence.inherited_at.get_or_insert(now);
         }
+    }
+}
+
+/// Changes of a member's record. These keep the index `timed` complete. The next tick deletes a
+/// record that has neither an absence nor a running timer.
+impl HealthRecord {
+    fn timers_mut(&mut self, key: Key) -> &mut Timers {
+        self.timed.insert(key);
+        &mut self.doubts.entry(key).or_default().timers
+    }
+
+    /// Any phase → `Watched`. If this node still suspects the member, the next update finds it missing
+    /// again.
+    fn end_absence(&mut self, key: Key) {
+        let Some(doubt) = self.doubts.get_mut(&key) else { return };
+        match doubt.end_absence() {
+            Phase::Watched => return,
+            Phase::Missing(_) | Phase::Cleared { .. } => {}
+            Phase::Unconfirmed(_) => self.has_changed_routing = true,
+        }
+        self.timed.insert(key);
+        self.note_change();
+    }
+
+    /// The same for an incarnation that has ended, and so has not returned.
+    fn take_absence(&mut self, key: Key) -> Option<Absence> {
+        let phase = std::mem::take(&mut self.doubts.get_mut(&key)?.phase);
+        self.timed.insert(key);
+        phase.absence().cloned()
     }
 }

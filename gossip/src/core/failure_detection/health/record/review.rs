@@ -1,181 +1,288 @@
-//! Applies the rule to the members in doubt, and makes or ends their entries.
+//! Applies the rule to the members in doubt, and moves them from phase to phase.
+//!
+//! | transition | when | function |
+//! | --- | --- | --- |
+//! | `Watched` → `Missing` | after any input | `begin_absence` |
+//! | any phase → `Watched` | after any input | `is_back` |
+//! | `Missing` ⇄ `Cleared` → `Unconfirmed` or `Watched` | once an interval | `advance` |
 
 use std::collections::BTreeSet;
+use std::iter::Peekable;
 
-use super::{Entry, HealthRecord};
-use crate::core::failure_detection::health::ramp::Ramp;
-use crate::core::failure_detection::health::rule::Assessment;
-use crate::core::failure_detection::health::sorted_keys::SortedKeys;
-use crate::core::failure_detection::health::sources::{ANSWER_INTERVALS, Sources};
+use super::HealthRecord;
+use super::doubt::{Absence, Doubt, Phase};
+use crate::core::failure_detection::health::rule::{ANSWER_INTERVALS, Assessment};
+use crate::core::failure_detection::health::sources::Sources;
+use crate::core::membership::slot::Slot;
 use crate::core::types::health::Health;
 use crate::core::types::identity::Key;
 use crate::core::types::suspicion_level::LevelSource;
 
+/// The transitions.
+impl HealthRecord {
+    /// Assesses a member, and begins, continues or ends its absence. Returns `None` for this node, and
+    /// for one that is not listed.
+    fn review(&mut self, sources: &Sources<'_>, key: Key) -> Option<Assessment> {
+        let slot = sources.known.members().listed(key).filter(|_| key != sources.cx.key)?;
+        let found = self.assess(sources, key, slot);
+        if found.is_missing && !self.is_missing(key) {
+            self.begin_absence(sources, key, slot, found);
+        }
+        self.raise_level(sources, key, found);
+        if self.is_back(sources, key, found) {
+            self.end_absence(key);
+        }
+        Some(found)
+    }
+
+    fn begin_absence(&mut self, sources: &Sources<'_>, key: Key, slot: &Slot, found: Assessment) {
+        let (cx, id) = (sources.cx, slot.record.identity.id.clone());
+        let absence = Absence::new(cx, id, slot.incarnation(), self.clock(cx.now.boot));
+        self.doubts.entry(key).or_default().phase = Phase::Missing(absence);
+        if sources.known.has_few_doubts() && found.health != Health::Unreachable {
+            self.newly_missing.push(key);
+        }
+    }
+
+    /// Brings the level of an absent member up to date.
+    fn raise_level(&mut self, sources: &Sources<'_>, key: Key, found: Assessment) {
+        let (cx, clock) = (sources.cx, self.clock(sources.cx.now.boot));
+        let Some(doubt) = self.doubts.get_mut(&key) else { return };
+        let Some(absence) = doubt.phase.absence_mut() else { return };
+        let detection = sources.known.detection;
+        let suspect =
+            detection.neighbour(key).filter(|peer| peer.is_suspected() && peer.is_heard());
+        absence.source = match found.health {
+            Health::Accused | Health::Suspended if suspect.is_none() => LevelSource::Reports,
+            _ => LevelSource::Extrapolated,
+        };
+        absence.ramp.set_held(sources.tolerates_pause(key), clock, cx.config.interval);
+        // φ soon outruns the ramp. It counts only if the silence cannot be this node's own fault.
+        if let Some(peer) = suspect.filter(|peer| peer.silence.paused_until().is_none())
+            && (detection.has_stayed_in_touch(absence.since) || mutant!(HeedsPhiWhileCutOff))
+        {
+            absence.ramp.lift(peer.silence.detector.phi(cx.now.boot), clock, cx.config.interval);
+        }
+    }
+
+    /// Whether a member's absence is over.
+    fn is_back(&self, sources: &Sources<'_>, key: Key, found: Assessment) -> bool {
+        let Some(Doubt { phase, timers }) = self.doubts.get(&key) else { return false };
+        let Some(&Absence { since, .. }) = phase.absence() else { return false };
+        // Heartbeats alone make a neighbour routable again, even over a one-way link.
+        let neighbour = sources.known.detection.neighbour(key);
+        let is_heard = timers.has_replied_since(since)
+            || neighbour.is_some_and(|it| it.is_trusted() && it.silence.last_contact() > since);
+        if found.is_missing {
+            // The failed check may be all that speaks against it.
+            let has_failed_check = matches!(phase, Phase::Unconfirmed(_));
+            return is_heard && has_failed_check && found.health == Health::Unconfirmed;
+        }
+        // After a local pause, an old accusation and its withdrawal are read together.
+        let is_same_batch = since == sources.cx.now.boot && self.batch_ended_at != Some(since);
+        is_heard || is_same_batch
+    }
+
+    /// Lets an interval pass for a listed member. Returns whether to check it.
+    fn advance(&mut self, sources: &Sources<'_>, key: Key, found: Assessment) -> bool {
+        let Some(doubt) = self.doubts.get_mut(&key) else { return false };
+        let is_missing = found.is_missing || mutant!(ChecksNoClearedMember);
+        let (absence, intervals, was_probed) = match std::mem::take(&mut doubt.phase) {
+            Phase::Watched => return false,
+            Phase::Unconfirmed(absence) => {
+                doubt.phase = Phase::Unconfirmed(absence);
+                return found.health == Health::Unconfirmed;
+            }
+            Phase::Missing(absence) | Phase::Cleared { absence, .. } if is_missing => {
+                doubt.phase = Phase::Missing(absence);
+                return false;
+            }
+            Phase::Missing(absence) => (absence, 1, false),
+            Phase::Cleared { absence, intervals, was_probed } => {
+                (absence, intervals + 1, was_probed)
+            }
+        };
+        let was_probed = was_probed || sources.reachability.is_probed_in_vain(sources.known, key);
+        if intervals < ANSWER_INTERVALS {
+            doubt.phase = Phase::Cleared { absence, intervals, was_probed };
+        } else {
+            doubt.phase = Phase::Unconfirmed(absence);
+            self.has_changed_routing = true;
+            if !was_probed {
+                // This node has had no room for probes, so it believes the observers.
+                self.end_absence(key);
+                return false;
+            }
+        }
+        has_room_for_checks(sources)
+    }
+
+    /// Ends the absence of a node that is no longer listed. After a rejoin the list starts empty, so
+    /// an inherited absence lasts for `forget_after`.
+    fn drop_unlisted(&mut self, sources: &Sources<'_>, key: Key) {
+        let cx = sources.cx;
+        let inherited_at = self.absence(key).and_then(|absence| absence.inherited_at);
+        if inherited_at.is_none_or(|at| cx.now.boot.saturating_sub(at) >= cx.config.forget_after) {
+            self.end_absence(key);
+        }
+    }
+}
+
+fn has_room_for_checks(sources: &Sources<'_>) -> bool {
+    !sources.cx.budget.is_overloaded()
+        && !sources.known.detection.local_health.is_starved()
+        && !sources.known.is_large_cluster()
+}
+
+/// Which members to review, and when.
 impl HealthRecord {
     /// After each input: reviews the members about which there may be new evidence. Returns whether
-    /// the work of any has changed through this record.
+    /// this record has made any member routable, or the opposite.
     pub(crate) fn update(&mut self, sources: &Sources<'_>) -> bool {
         let revision = Some(sources.cx.revision());
         if self.updated_at != revision {
-            let is_new = |entry: &Entry| entry.since == Some(sources.cx.now.boot);
-            self.newly_missing.retain(|key| self.missing.get(key).is_some_and(is_new));
-            // With many doubts, a review takes long, and most wait for the next tick.
-            let has_few_doubts = sources.known.has_few_doubts();
-            let mut keys = Vec::new();
-            if has_few_doubts {
-                keys.extend(sources.doubted().filter(|&key| !self.is_missing(key)));
-                let others = sources.doubted_by_others().filter(|&key| !self.is_missing(key));
-                keys.extend(others.filter(|&key| sources.has_accusers(key)));
-            }
-            for peer in sources.known.detection.peers().neighbours() {
-                match (peer.is_suspected(), self.is_missing(peer.key)) {
-                    (true, false) => keys.push(peer.key),
-                    (false, true) if has_few_doubts || self.has_replied(peer.key) => {
-                        keys.push(peer.key);
-                    }
-                    _ => {}
-                }
-            }
-            keys.append(&mut self.newly_unreachable);
-            keys.extend(&self.newly_missing);
-            for key in keys {
+            for key in self.take_changed(sources) {
                 self.review(sources, key);
             }
             self.updated_at = revision;
         }
-        std::mem::take(&mut self.has_changed_work)
+        std::mem::take(&mut self.has_changed_routing)
     }
 
-    /// Makes or updates the entry of a member. Returns `None` unless it is another listed one.
-    fn review(&mut self, sources: &Sources<'_>, key: Key) -> Option<Assessment> {
-        let (cx, clock) = (sources.cx, self.clock(sources.cx.now.boot));
-        let slot = sources.known.members().listed(key).filter(|_| key != cx.key)?;
-        let assessment = self.assess(sources, key, slot);
-        if assessment.is_missing && !self.is_missing(key) {
-            let (id, ramp) =
-                (slot.record.identity.id.clone(), Ramp::new(cx.config.threshold, clock));
-            self.missing.insert(key, Entry::new(id, slot.incarnation(), ramp, Some(cx.now.boot)));
-            if sources.known.has_few_doubts() && assessment.health != Health::Unreachable {
-                self.newly_missing.push(key);
+    /// The members whose evidence may have changed since the last update.
+    fn take_changed(&mut self, sources: &Sources<'_>) -> Vec<Key> {
+        // With many doubts, a review takes long, and most wait for the next tick.
+        let has_few_doubts = sources.known.has_few_doubts();
+        let mut keys = Vec::new();
+        if has_few_doubts {
+            keys.extend(sources.doubted().filter(|&key| !self.is_missing(key)));
+            let others = sources.doubted_by_others().filter(|&key| !self.is_missing(key));
+            keys.extend(others.filter(|&key| sources.has_accusers(key)));
+        }
+        for peer in sources.known.detection.peers().neighbours() {
+            match (peer.is_suspected(), self.is_missing(peer.key)) {
+                (true, false) => keys.push(peer.key),
+                (false, true) if has_few_doubts || self.has_replied(peer.key) => {
+                    keys.push(peer.key)
+                }
+                _ => {}
             }
         }
-        let Some(entry) = self.missing.get_mut(&key) else { return Some(assessment) };
-        let peer = sources.known.detection.neighbour(key);
-        let suspect = peer.filter(|peer| peer.is_suspected() && peer.is_heard());
-        entry.source = match assessment.health {
-            Health::Accused | Health::Suspended if suspect.is_none() => LevelSource::Reports,
-            _ => LevelSource::Extrapolated,
-        };
-        let is_held = sources.tolerates_pause(key);
-        entry.ramp.set_held(is_held, clock, cx.config.interval);
-        // φ soon outruns the ramp. It counts only if the silence cannot be this node's own fault.
-        let since = entry.since.unwrap_or_default();
-        if let Some(peer) = suspect.filter(|peer| peer.silence.paused_until().is_none())
-            && (sources.known.detection.has_stayed_in_touch(since) || mutant!(HeedsPhiWhileCutOff))
-        {
-            entry.ramp.lift(peer.silence.detector.phi(cx.now.boot), clock, cx.config.interval);
-        }
-        // Heartbeats alone bring a neighbour back to work, even over a one-way link.
-        let is_back = peer
-            .is_some_and(|peer| peer.is_trusted() && peer.silence.last_contact() > since)
-            || self.answers.get(&key) >= Some(&since);
-        // After a local pause, an old accusation and its withdrawal are read together.
-        let is_same_batch = since == cx.now.boot && self.batch_ended_at != Some(since);
-        let is_void = !assessment.is_missing && (is_back || is_same_batch);
-        let lacks_only_check = entry.has_failed_check() && assessment.health == Health::Unconfirmed;
-        if is_void || (is_back && lacks_only_check) {
-            self.end_missing(key);
-        }
-        Some(assessment)
+        keys.append(&mut self.newly_unreachable);
+        self.newly_missing.retain(|key| {
+            let absence = self.doubts.get(key).and_then(|doubt| doubt.phase.absence());
+            absence.is_some_and(|absence| absence.since == sources.cx.now.boot)
+        });
+        keys.extend(&self.newly_missing);
+        keys
     }
 
-    /// Once an interval: reviews all members in doubt. Returns the cleared ones that are to be
-    /// checked.
+    /// Once an interval: reviews all members in doubt. Returns those that are to be checked.
     pub(crate) fn tick(&mut self, sources: &Sources<'_>) -> Vec<Key> {
-        let (cx, known) = (sources.cx, sources.known);
-        self.answers.retain(|_, at| cx.now.boot < *at + ANSWER_INTERVALS * cx.config.interval);
-        self.indirect_answers.retain(|_, until| cx.now.boot < *until);
-        self.returned.retain(|&key, intervals| {
-            *intervals -= 1;
-            self.has_changed_work |= *intervals == 0 && known.is_suspended(key);
-            *intervals > 0
-        });
+        self.tick_timers(sources);
+        let revision = sources.cx.revision();
         let mut to_check = Vec::new();
-        if self.ticked_at == Some(cx.revision()) {
+        if self.ticked_at == Some(revision) {
             return to_check;
         }
         let keys = self.in_doubt(sources);
-        self.ticked_at = keys.is_empty().then_some(cx.revision());
-        self.awaited.retain(|key, _| keys.contains(key));
+        self.ticked_at = keys.is_empty().then_some(revision);
+        for key in self.timed.difference(&keys) {
+            self.doubts.entry(*key).and_modify(|doubt| doubt.timers.unhealthy_for = 0);
+        }
         for key in keys {
             if self.is_still_reported(sources, key) {
-                self.await_longer(key);
+                self.count_interval(key, true);
                 continue;
             }
-            let assessment = self.review(sources, key);
-            if assessment.is_some_and(|it| it.health != Health::Healthy) {
-                self.await_longer(key);
-            } else {
-                self.awaited.remove(&key);
-            }
-            let Some(entry) = self.missing.get_mut(&key) else { continue };
-            match assessment {
-                None if entry
-                    .inherited_at
-                    .is_some_and(|at| cx.now.boot.saturating_sub(at) < cx.config.forget_after) => {}
-                None => self.end_missing(key),
-                Some(found) if entry.has_failed_check() => {
-                    to_check.extend((found.health == Health::Unconfirmed).then_some(key));
-                }
-                Some(found) if found.is_missing || mutant!(ChecksNoClearedMember) => {
-                    entry.cleared_for = 0;
-                    entry.is_checked = false;
-                }
-                Some(_) => {
-                    entry.cleared_for += 1;
-                    entry.is_checked |= sources.reachability.is_probed_in_vain(known, key);
-                    self.has_changed_work |= entry.has_failed_check();
-                    if entry.has_failed_check() && !entry.is_checked {
-                        // This node has had no room for probes, so it believes the observers.
-                        self.end_missing(key);
-                    } else if !cx.budget.is_overloaded()
-                        && !known.detection.local_health.is_starved()
-                        && !known.is_large_cluster()
-                    {
-                        to_check.push(key);
-                    }
-                }
+            let found = self.review(sources, key);
+            self.count_interval(key, found.is_some_and(|it| it.health != Health::Healthy));
+            let Some(found) = found else {
+                self.drop_unlisted(sources, key);
+                continue;
+            };
+            let needs_check = self.advance(sources, key, found);
+            if needs_check {
+                to_check.push(key);
             }
         }
         to_check
     }
 
-    fn await_longer(&mut self, key: Key) {
-        let intervals = self.awaited.entry(key).or_default();
-        *intervals = intervals.saturating_add(1);
+    /// Advances the timers, and deletes the records that have nothing left to remember.
+    fn tick_timers(&mut self, sources: &Sources<'_>) {
+        let cx = sources.cx;
+        self.timed.retain(|key| {
+            let Some(doubt) = self.doubts.get_mut(key) else { return false };
+            let has_settled = doubt.timers.tick(cx.now.boot, cx.config.interval);
+            self.has_changed_routing |= has_settled && sources.known.is_suspended(*key);
+            let are_running = doubt.timers.are_running();
+            if !are_running && doubt.phase.absence().is_none() {
+                self.doubts.remove(key);
+            }
+            are_running
+        });
+    }
+
+    /// Counts the consecutive intervals in which a member is not healthy.
+    fn count_interval(&mut self, key: Key, is_unhealthy: bool) {
+        if is_unhealthy {
+            let timers = self.timers_mut(key);
+            timers.unhealthy_for = timers.unhealthy_for.saturating_add(1);
+        } else if let Some(doubt) = self.doubts.get_mut(&key) {
+            doubt.timers.unhealthy_for = 0;
+        }
     }
 
     /// Whether a member is missing by two reports, and stays so until it answers or they end. In a
     /// mass failure, reviewing all such members would take a quarter of a node's CPU time.
     fn is_still_reported(&self, sources: &Sources<'_>, key: Key) -> bool {
-        let is_accused = |it: &Entry| it.source == LevelSource::Reports && it.cleared_for == 0;
+        let is_accused = |doubt: &Doubt| matches!(&doubt.phase, Phase::Missing(it) if it.source == LevelSource::Reports);
         sources.known.members().reports().is_reported_twice(key)
-            && self.missing.get(&key).is_some_and(is_accused)
+            && self.doubts.get(&key).is_some_and(is_accused)
             && sources.known.detection.neighbour(key).is_none()
     }
 
-    /// The members whose entry may have to change. There may be thousands of unreachable ones, which
+    /// The members whose phase may have to change. There may be thousands of unreachable ones, which
     /// cost no lookup once they are missing.
     fn in_doubt(&self, sources: &Sources<'_>) -> BTreeSet<Key> {
         let mut keys = Vec::from_iter(sources.doubted().chain(sources.reachability.probed()));
         let doubted = sources.doubted_by_others();
         keys.extend(doubted.filter(|&key| !self.is_missing(key) && sources.has_accusers(key)));
         let unreachable = || sources.known.members().unreachable().keys();
-        let missing = || self.missing.keys().copied();
+        let missing = || self.absences().map(|(key, _)| key);
         let mut others = SortedKeys::new(missing());
         keys.extend(unreachable().filter(|&key| !others.advance_to(key)));
         let mut others = SortedKeys::new(unreachable());
         keys.extend(missing().filter(|&key| !others.advance_to(key)));
         BTreeSet::from_iter(keys)
+    }
+}
+
+/// A merge join, which compares two ascending lists of keys in one pass.
+struct SortedKeys<I: Iterator>(Peekable<I>);
+
+impl<I: Iterator<Item = Key>> SortedKeys<I> {
+    /// The keys must be in ascending order.
+    fn new(keys: I) -> Self {
+        Self(keys.peekable())
+    }
+
+    /// Skips all lower keys, and returns whether the list has this one.
+    fn advance_to(&mut self, key: Key) -> bool {
+        while self.0.next_if(|&next| next < key).is_some() {}
+        self.0.peek() == Some(&key)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_the_keys_that_both_lists_have() {
+        let mut keys = SortedKeys::new([2, 3, 4, 6, 7].into_iter().map(Key));
+        let found = [1, 2, 5, 6, 7, 8].map(|key| keys.advance_to(Key(key)));
+        assert_eq!(found, [false, true, false, true, true, false]);
     }
 }
