@@ -30,7 +30,8 @@ impl Node {
             return BTreeMap::new();
         }
         let filter = Filter::default();
-        let members = Vec::from_iter(self.members_for_pools().filter(|it| filter.admits(it)));
+        let routable = self.pool_candidates().filter(|it| it.is_routable);
+        let members = Vec::from_iter(routable.filter(|it| filter.matches(&it.record.metadata)));
         let records = || members.iter().map(|member| &member.record);
         let exclusion = exclusion_test(&Vec::from_iter(records().map(|it| &it.metadata)), hold);
         records()

@@ -13,14 +13,18 @@ use crate::core::types::record::{Record, Status};
 pub struct Member {
     /// The newest record known.
     pub record: Arc<Record>,
-    /// This node's opinion of the member, if this node observes it. A member that it does not
-    /// observe is [`Opinion::Suspect`] while it is [unreachable](crate::Event::Unreachable), and
-    /// [`Opinion::Unsure`] while this node hears no other node. Any member, also this node, is
-    /// [`Opinion::Suspect`] while it is [partially
-    /// connected](crate::pool#members-that-only-some-can-reach), and so is one that this node does
-    /// not reach in a [partial partition](crate::pool#partial-partitions). It is `None` for a
-    /// neighbour that only relays have ever reached. An [unconfirmed](crate::member::Health) member
-    /// is `Unsure`, or `Suspect` if it has a link.
+    /// This node's opinion of the member, if it is a neighbour. Most programs should use a
+    /// [pool](crate::pool) or the member's [`Health`](crate::member::Health) instead.
+    ///
+    /// These cases differ from what the member's heartbeats show:
+    ///
+    /// - An [unreachable](crate::Event::Unreachable) member is [`Opinion::Suspect`].
+    /// - So is any member, including this node, that is [partially
+    ///   connected](crate::pool#members-that-only-some-can-reach), and a member on the other side of
+    ///   a [partial partition](crate::pool#partial-partitions).
+    /// - A member that is not a neighbour is [`Opinion::Unsure`] while this node hears no other node.
+    /// - An [unconfirmed](crate::member::Health) member is `Unsure`, or `Suspect` if it has a link.
+    /// - The opinion is `None` for a neighbour that only relays have ever reached.
     pub opinion: Option<Opinion>,
     /// How many observers publish that they suspect the member. An observer that this node or two
     /// others doubt does not count: a crashed node's last opinions remain until it returns, and it
@@ -37,10 +41,13 @@ pub struct Member {
 }
 
 impl Member {
-    /// Whether to send this member work: it is running, has no verdict against it, and neither this
-    /// node nor two others suspect it. False for an [unreachable](crate::Event::Unreachable)
-    /// member, and for a neighbour that this node has never heard and no relay reaches. Its
-    /// [`Health`](crate::member::Health) gives the reason, and lists the rarer ones.
+    /// Whether this node considers the member able to receive requests: it is running, is neither
+    /// suspended nor dead, and is suspected neither by this node nor by two others. It is false for
+    /// an [unreachable](crate::Event::Unreachable) member, and for a neighbour that this node has
+    /// never heard and that no relay reaches. The member's [`Health`](crate::member::Health) gives
+    /// the reason.
+    ///
+    /// This ignores readiness, draining and flapping, so use a [pool](crate::pool) to route requests.
     ///
     /// It stays false for a suspended member that has [returned to the
     /// pools](crate::pool::Tracker::update_from).
@@ -64,6 +71,25 @@ impl Member {
         let doubted = self.opinion == Some(Opinion::Suspect) || self.accusers >= ACCUSERS_MIN;
         let unheard = self.opinion.is_some() && self.link.is_none();
         self.record.status == Status::Running && undecided && !doubted && !unheard
+    }
+}
+
+/// What a pool needs to know about a member.
+#[derive(Debug, Clone)]
+pub(crate) struct Candidate {
+    pub(crate) record: Arc<Record>,
+    pub(crate) is_routable: bool,
+    /// Whether it is dead or has left.
+    pub(crate) is_gone: bool,
+}
+
+impl From<Member> for Candidate {
+    fn from(member: Member) -> Self {
+        Self {
+            is_routable: member.takes_work(),
+            is_gone: matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. }),
+            record: member.record,
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::Node;
-use super::member::{Link, Member};
+use super::member::{Candidate, Link, Member};
 use crate::config::Config;
 use crate::core::clocks::{Clock, MemberClock};
 use crate::core::consensus::quorum::{Quorum, QuorumStatus};
@@ -79,19 +79,12 @@ impl Node {
         all
     }
 
-    /// Like [`members`](Self::members), but none is suspected for being partially connected. Each
-    /// pool decides that for itself. Nor does a suspension count that the member has outweighed.
-    pub(crate) fn members_for_pools(&self) -> impl Iterator<Item = Member> {
+    /// All members, each with the health rule's decision on whether to route to it.
+    pub(crate) fn pool_candidates(&self) -> impl Iterator<Item = Candidate> {
         let sources = self.sources();
         self.membership.members.iter_listed().map(move |(key, slot)| {
-            let assessment = self.health.assess(&sources, key, slot);
-            let mut member = self.member_of(key, slot, assessment);
-            if assessment.outweighs_suspension
-                && matches!(member.verdict, Verdict::Suspended { .. })
-            {
-                member.verdict = Verdict::Undecided;
-            }
-            member
+            let Assessment { is_routable, is_gone, .. } = self.health.assess(&sources, key, slot);
+            Candidate { record: slot.record.clone(), is_routable, is_gone }
         })
     }
 

@@ -6,8 +6,9 @@ use std::time::Duration;
 use super::hold::Hold;
 use super::{Filter, Peer, Snapshot};
 use crate::core::node::Node;
+use crate::core::node::member::Candidate;
 use crate::core::types::exclusion::Exclusion;
-use crate::{Member, NodeId, Status, Verdict};
+use crate::{Member, NodeId, Status};
 
 /// A pool as a state machine without I/O, for programs that drive a
 /// [`core::Node`](crate::core::Node) themselves.
@@ -29,7 +30,7 @@ pub struct Tracker {
 #[derive(Debug, Clone)]
 struct Entry {
     peer: Peer,
-    /// When the member is removed, unless it takes work again before.
+    /// When the member is removed, unless it is routable again before.
     deadline: Option<Duration>,
     /// Whether only an earlier incarnation of the local node has listed the member.
     inherited: bool,
@@ -74,10 +75,9 @@ impl Tracker {
     /// unable to restore it.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
         let ended = node.ended_members();
-        let members = node.members_for_pools().map(|member| {
-            // A member that takes work has not ended, which saves hashing its name.
-            let has_ended =
-                !member.takes_work() && ended.contains(&member.record.identity.id.key());
+        let members = node.pool_candidates().map(|member| {
+            // A routable member has not ended, which saves hashing its name.
+            let has_ended = !member.is_routable && ended.contains(&member.record.identity.id.key());
             (member, has_ended)
         });
         self.apply(now, members)
@@ -87,7 +87,7 @@ impl Tracker {
     /// not say why they are suspected. So the hold time always applies, and a partially connected
     /// member is kept out whenever the default pool keeps it out. A suspended one stays out.
     pub fn update(&mut self, now: Duration, members: impl IntoIterator<Item = Member>) -> bool {
-        self.apply(now, members.into_iter().map(|member| (member, false)))
+        self.apply(now, members.into_iter().map(|member| (member.into(), false)))
     }
 
     /// Notes that the local node has begun a new incarnation, which starts without members.
@@ -105,7 +105,7 @@ impl Tracker {
     }
 
     /// Each member comes with whether its process is known to have ended.
-    fn apply(&mut self, now: Duration, members: impl Iterator<Item = (Member, bool)>) -> bool {
+    fn apply(&mut self, now: Duration, members: impl Iterator<Item = (Candidate, bool)>) -> bool {
         let mut changed = false;
         for (member, has_ended) in members {
             changed |= self.on_member(now, member, has_ended);
@@ -129,16 +129,15 @@ impl Tracker {
 
     /// Returns true if the member was added or updated. An entry that is not marked as listed is
     /// removed afterwards.
-    fn on_member(&mut self, now: Duration, member: Member, has_ended: bool) -> bool {
+    fn on_member(&mut self, now: Duration, member: Candidate, has_ended: bool) -> bool {
         let is_wanted =
             member.record.status == Status::Running && self.filter.matches(&member.record.metadata);
-        let is_gone = matches!(member.verdict, Verdict::Dead { .. } | Verdict::Left { .. });
-        let works = member.takes_work();
-        let peer = Peer::from(member.record);
+        let Candidate { record, is_routable, is_gone } = member;
+        let peer = Peer::from(record);
 
         let Some(entry) = self.entries.get_mut(peer.id()) else {
             // The hold time only keeps members in. A suspected one is not added.
-            if !is_wanted || !works {
+            if !is_wanted || !is_routable {
                 return false;
             }
             let id = peer.id().clone();
@@ -146,12 +145,12 @@ impl Tracker {
             return true;
         };
         // Nor does it let in one that was kept out, and stops asking for that while it is suspected.
-        let enters_suspected = !works
+        let enters_suspected = !is_routable
             && self.snapshot.get(peer.id()).is_none()
             && Exclusion::of(peer.metadata(), self.hold.length(false)).is_none();
         entry.listed = is_wanted && !is_gone && !enters_suspected;
         entry.inherited = false;
-        if works {
+        if is_routable {
             entry.deadline = None;
         } else {
             // The hold time counts from the start of the suspicion, so later updates do not extend

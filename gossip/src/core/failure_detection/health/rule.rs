@@ -4,6 +4,7 @@ use crate::core::failure_detection::reachability::ProbeResults;
 use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::types::health::Health;
 use crate::core::types::opinion::Opinion;
+use crate::core::types::view::Cause;
 
 /// For how long an answer counts, and how long one may take. A neighbour acknowledges a heartbeat at
 /// least this often. With the wait for the next tick, level and routing disagree for less than ten.
@@ -24,6 +25,8 @@ pub(super) struct MemberEvidence {
     pub(super) has_ended: bool,
     pub(super) is_suspended: bool,
     pub(super) is_pausing: bool,
+    /// How its incarnation has ended, if it has. Only this node itself stays listed after that.
+    pub(super) end: Option<Cause>,
     /// This node may be cut off, and the member has not answered since.
     pub(super) is_cut_off: bool,
 }
@@ -62,8 +65,10 @@ pub(crate) struct Assessment {
     /// The fields of [`Member`](crate::Member) that express the health.
     pub(crate) opinion: Option<Opinion>,
     pub(crate) accusers: usize,
-    /// Whether pools disregard its suspension, which the voters may be unable to lift.
-    pub(crate) outweighs_suspension: bool,
+    /// Whether this node's pools route to it, unless it asks to be left out.
+    pub(crate) is_routable: bool,
+    /// Whether it is dead or has left. Pools then drop it without a hold time.
+    pub(crate) is_gone: bool,
     /// Whether it seems to have failed. Its level is then at least the threshold.
     pub(super) is_missing: bool,
 }
@@ -86,12 +91,22 @@ impl MemberEvidence {
             Health::Healthy if self.is_pausing => Health::Pausing,
             _ => own,
         };
-        // Only some nodes get answers from a partially connected member, but all pools must agree.
-        let outweighs_suspension = (self.probes.outweighs_suspension
-            && !self.history.has_just_returned)
-            || self.probes.is_partial;
+        let is_routable = match health {
+            // The voters may be unable to lift a suspension, so the member's replies can outweigh it.
+            Health::Suspended => {
+                self.outweighs_suspension() && accusers < ACCUSERS_MIN && self.allows_routing(own)
+            }
+            _ => self.allows_routing(health),
+        };
         let is_missing = self.is_missing(health, opinion);
-        Assessment { health, opinion, accusers, outweighs_suspension, is_missing }
+        Assessment {
+            health,
+            opinion,
+            accusers,
+            is_routable,
+            is_gone: self.end.is_some(),
+            is_missing,
+        }
     }
 
     /// The health by this node's own evidence, its opinion, and the accusers that count beside
@@ -124,6 +139,22 @@ impl MemberEvidence {
         };
         // The accusers of a member that this node reaches only have bad links to it.
         (health, opinion, if is_reached { 0 } else { self.accusers })
+    }
+
+    /// Whether a member that has this health is routable.
+    fn allows_routing(self, health: Health) -> bool {
+        let is_usable = match health {
+            // Whether a partially connected member stays in a pool is for that pool to decide.
+            Health::Healthy | Health::PartiallyConnected => true,
+            // A node that may be cut off keeps its neighbours, but does not rely on hearsay.
+            Health::Unknown => matches!(self.heartbeats, Heartbeats::Judged(_)),
+            _ => false,
+        };
+        is_usable && !self.is_pausing && self.end.is_none()
+    }
+
+    fn outweighs_suspension(self) -> bool {
+        self.probes.outweighs_suspension && !self.history.has_just_returned
     }
 
     fn is_missing(self, health: Health, opinion: Option<Opinion>) -> bool {

@@ -12,6 +12,7 @@ use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
 use crate::core::types::record::Status;
+use crate::core::types::view::Cause;
 
 /// Read access for one query or update.
 pub(crate) struct Sources<'a> {
@@ -50,10 +51,19 @@ impl<'a> Sources<'a> {
                 && self.ended.get_or_init(|| known.ended()).contains(&key),
             is_suspended: known.is_suspended(key),
             is_pausing: matches!(slot.record.status, Status::Pausing { .. }),
+            end: self.end(slot),
             is_cut_off: key != known.own
                 && known.detection.is_cut_off()
                 && !self.reachability.accusations.has_answered(known, key),
         }
+    }
+
+    /// How a member's incarnation has ended, by the voters' decision or else by its own record.
+    fn end(&self, slot: &Slot) -> Option<Cause> {
+        let tombstone = self.known.view.and_then(|view| view.gone.get(&slot.record.identity.id));
+        let decided = tombstone.filter(|gone| slot.incarnation() <= gone.incarnation);
+        let announced = (slot.record.status == Status::Left).then_some(Cause::Left);
+        decided.map(|gone| gone.cause).or(announced)
     }
 
     /// The members that are suspended, or are neighbours without trust.
