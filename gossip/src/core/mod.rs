@@ -102,6 +102,8 @@ macro_rules! mutant {
 
 // `docs/design/architecture.md` maps these folders. Each is a component that changes only its own
 // state, and reads the others through arguments.
+pub(crate) mod budget;
+pub(crate) mod clock_estimation;
 pub(crate) mod clocks;
 pub(crate) mod consensus;
 pub(crate) mod context;

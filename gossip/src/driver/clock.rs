@@ -8,7 +8,7 @@ use tokio::time::Instant;
 
 #[cfg(feature = "faults")]
 use super::net::faults::LinkFaults;
-use crate::core::failure_detection::heartbeats::peer_clock::offset::READ_TIME_MAX_US;
+use crate::core::clock_estimation::offset::READ_TIME_MAX_US;
 use crate::core::types::time::{Moment, Now};
 
 pub(super) use system::thread_cpu_time;

@@ -5,9 +5,7 @@ use std::time::Duration;
 use super::bounds::Bounds;
 use super::local::{wall_raw_offset, was_suspended};
 use super::median::Middle;
-use crate::core::failure_detection::heartbeats::peer_clock::offset::{
-    ClockOffset, max_drift, micros,
-};
+use crate::core::clock_estimation::offset::{ClockOffset, max_drift, micros};
 use crate::core::types::time::{Moment, Now};
 
 /// The cluster time as one node knows it: the median of the voters' wall clocks.

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::own_drift::OwnDrift;
-use crate::core::failure_detection::heartbeats::peer_clock::offset::{
+use crate::core::clock_estimation::offset::{
     ClockOffset, READ_TIME_MAX_US, STEP_MIN_US, max_drift, micros,
 };
 use crate::core::types::time::{Moment, Now};

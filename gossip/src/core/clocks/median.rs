@@ -1,7 +1,7 @@
 //! Bounds on the median of the voters' clocks, of which some are bounded, some unknown, and one may
 //! be this node's own.
 
-use crate::core::failure_detection::heartbeats::peer_clock::offset::ClockOffset;
+use crate::core::clock_estimation::offset::ClockOffset;
 use crate::core::types::view::VOTERS_MAX;
 
 /// The bounds of an unknown clock: negative and positive infinity.

@@ -22,15 +22,13 @@ pub use self::cluster_clock::Clock;
 use self::local::{ClockEvent, LocalClocks, wall_raw_offset};
 use self::median::Middle;
 use super::context::Context;
+use crate::core::clock_estimation::alarm::{AlarmChange, Debounce, OffsetAlarm};
+pub use crate::core::clock_estimation::offset::ClockOffset;
+use crate::core::clock_estimation::send_time::SendTime;
+use crate::core::clock_estimation::{PeerClock, offset};
 use crate::core::events::event::Event;
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::heartbeats::peer_clock::alarm::{
-    AlarmChange, Debounce, OffsetAlarm,
-};
-pub use crate::core::failure_detection::heartbeats::peer_clock::offset::ClockOffset;
-use crate::core::failure_detection::heartbeats::peer_clock::send_time::SendTime;
-use crate::core::failure_detection::heartbeats::peer_clock::{PeerClock, offset};
 use crate::core::membership::Membership;
 use crate::core::types::identity::NodeId;
 use crate::core::types::time::{Moment, Now};

@@ -1,7 +1,7 @@
 //! The drift of this host's wall clock, and when to report it.
 
-use crate::core::failure_detection::heartbeats::peer_clock::drift::WallDrift;
-use crate::core::failure_detection::heartbeats::peer_clock::offset::max_drift;
+use crate::core::clock_estimation::drift::WallDrift;
+use crate::core::clock_estimation::offset::max_drift;
 
 /// A drift is reported once it has added up to so many microseconds, which the jitter of a coarse
 /// clock never does.

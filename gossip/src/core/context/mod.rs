@@ -1,7 +1,6 @@
 //! The state that all modules of a node receive as an argument: identity, time, timers and output
 //! queues.
 
-pub(crate) mod budget;
 pub(crate) mod outbox;
 pub(crate) mod rng;
 pub(crate) mod timers;
@@ -10,7 +9,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::config::Config;
-use crate::core::context::budget::{Budget, Work};
+use crate::core::budget::{Budget, Work};
 use crate::core::context::outbox::{Outbox, Outgoing};
 use crate::core::context::rng::Rng;
 use crate::core::context::timers::Timers;

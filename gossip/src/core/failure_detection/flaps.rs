@@ -12,7 +12,7 @@ use std::time::Duration;
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::UNACKNOWLEDGED_INTERVALS;
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::probing::{Notice, Permit, Prober, Purpose};
 use crate::core::failure_detection::reachability::MEMBERS_MAX;
 use crate::core::types::exclusion::Flapping;
@@ -109,7 +109,7 @@ impl Outage {
     }
 
     /// Extends the proven part, if most neighbours are still lost.
-    fn extend(&mut self, cx: &Context, known: Knowledge<'_>) {
+    fn extend(&mut self, cx: &Context, known: KnownCluster<'_>) {
         let is_heard = |lost: &Lost| {
             let newest = known.detection.peers().get(lost.key).and_then(|it| it.silence.newest());
             lost.was_silent && newest.is_some_and(|(_, arrived)| arrived > lost.since)
@@ -179,7 +179,7 @@ impl Flaps {
 
     /// Once an interval: tells the lost neighbours of an outage that has just ended, a few times, and
     /// the members that have told of theirs.
-    pub(crate) fn send_notices(&self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(crate) fn send_notices(&self, cx: &mut Context, known: KnownCluster<'_>) {
         let repeats = known.detection.schedule.seq().is_multiple_of(OUTAGE_INTERVALS.into());
         if let Some(outage) = self.latest.as_ref().filter(|outage| outage.is_recent(cx))
             && outage.ended.is_some_and(|at| repeats || cx.now.boot <= at + cx.config.interval)
@@ -205,7 +205,7 @@ impl Flaps {
     }
 
     /// Finds out whether an outage has begun. Runs once per interval, and after a local pause.
-    pub(crate) fn judge(&mut self, cx: &Context, known: Knowledge<'_>) {
+    pub(crate) fn judge(&mut self, cx: &Context, known: KnownCluster<'_>) {
         let now = cx.now.boot;
         let is_pause = self.resumed_at == Some(now);
         // Congestion is no fault of this node, and may be noticed only after it has caused outages.
@@ -332,7 +332,7 @@ impl Flaps {
 impl Lost {
     /// `None` unless a neighbour is not heard or, on a network without much loss, does not hear this
     /// node.
-    fn of(cx: &Context, known: Knowledge<'_>, peer: &Peer, earliest: Duration) -> Option<Self> {
+    fn of(cx: &Context, known: KnownCluster<'_>, peer: &Peer, earliest: Duration) -> Option<Self> {
         // The peer may have another profile.
         let (now, interval) = (cx.now.boot, peer.link_interval(cx.config.interval));
         let earliest = earliest.max(peer.silence.added_at());

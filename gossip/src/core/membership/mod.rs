@@ -2,12 +2,13 @@
 //! anti-entropy.
 //!
 //! Its inputs are received items and decided views; its outputs are updates, anti-entropy messages
-//! and member events. Failure detection is in `detection`, and majority decisions are in `quorum`.
-//! See `docs/design/membership.md`.
+//! and member events. Failure detection is in `failure_detection`, and majority decisions are in
+//! `consensus`. See `docs/design/membership.md`.
 
 pub(crate) mod anti_entropy;
 pub(crate) mod anti_entropy_table;
 pub(crate) mod broadcast;
+pub(crate) mod departures;
 mod digest;
 pub(crate) mod dirty_set;
 pub(crate) mod join_messages;
@@ -41,8 +42,8 @@ use self::storage_rollback::Rollbacks;
 use self::void_opinions::VoidOpinions;
 use self::voter_addrs::VoterAddrs;
 use self::withdrawals::Withdrawals;
+use super::budget::{Budget, Work};
 use super::context::Context;
-use super::context::budget::{Budget, Work};
 use crate::config::Config;
 use crate::core::types::identity::{Identity, Key, StorageId};
 use crate::core::types::opinion::Opinions;

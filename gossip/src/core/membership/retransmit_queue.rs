@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 use super::members::Members;
 use crate::config::Config;
-use crate::core::context::budget::Budget;
+use crate::core::budget::Budget;
 use crate::core::types::identity::{Incarnation, Key, Version};
 use crate::wire::{Encoder, Item, More, Reach, Reachability};
 

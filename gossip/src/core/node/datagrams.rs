@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::Node;
 use super::incoming::Incoming;
-use crate::core::context::budget::Work;
+use crate::core::budget::Work;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::lifecycle::End;

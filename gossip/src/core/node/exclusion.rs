@@ -67,7 +67,7 @@ impl Node {
     }
 
     pub(super) fn judge_outage(&mut self) {
-        let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
+        let known = self.voting.known_cluster(&self.cx, &self.membership, &self.detection);
         // No node answers an evicted one, whatever its links are like. But the outage that has
         // caused the eviction may show only just after it.
         let ended = self.lifecycle.rejoin.ended_at();

@@ -1,25 +1,28 @@
 //! Keeps the health record current.
 
 use super::Node;
-use crate::core::failure_detection::health::{HealthRecord, Sources};
+use crate::core::failure_detection::health::{EvidenceReader, HealthRecord};
 
 impl Node {
-    pub(super) fn sources(&self) -> Sources<'_> {
-        Sources::new(&self.cx, self.knowledge(), &self.reachability)
+    pub(super) fn evidence_reader(&self) -> EvidenceReader<'_> {
+        EvidenceReader::new(&self.cx, self.known_cluster(), &self.reachability)
     }
 
     pub(super) fn with_health<T>(
         &mut self,
-        input: impl FnOnce(&mut HealthRecord, &Sources<'_>) -> T,
+        input: impl FnOnce(&mut HealthRecord, &EvidenceReader<'_>) -> T,
     ) -> T {
         let Self { cx, membership, detection, voting, reachability, health, .. } = self;
-        input(health, &Sources::new(cx, voting.knowledge(cx, membership, detection), reachability))
+        input(
+            health,
+            &EvidenceReader::new(cx, voting.known_cluster(cx, membership, detection), reachability),
+        )
     }
 
     /// Gives the record the view that an incarnation starts with.
     pub(super) fn start_health(&mut self) {
         if let Some(view) = self.quorum().view().cloned() {
-            self.with_health(|health, sources| health.on_view(sources, &view));
+            self.with_health(|health, reader| health.on_view(reader, &view));
         }
     }
 

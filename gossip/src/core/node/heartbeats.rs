@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use super::Node;
-use crate::core::context::budget::Work;
+use crate::core::budget::Work;
 use crate::core::context::is_same_addr;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::failure_detection::heartbeats::{TrustChange, written_after};

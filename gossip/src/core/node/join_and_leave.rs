@@ -110,7 +110,7 @@ impl Node {
             // it.
             Some(false)
         } else if self.membership.is_full_mesh() {
-            Some(self.knowledge().is_trusted(key))
+            Some(self.known_cluster().is_trusted(key))
         } else {
             peer.map(Peer::is_trusted)
         };

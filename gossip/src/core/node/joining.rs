@@ -33,10 +33,10 @@ impl Node {
 
     /// Whether a neighbour is missing from the pools only because it has not been heard yet.
     pub(crate) fn awaits_first_heartbeats(&self) -> bool {
-        let sources = self.sources();
+        let reader = self.evidence_reader();
         self.detection.peers().neighbours().filter(|peer| !peer.is_heard()).any(|peer| {
             self.membership.members.listed(peer.key).is_some_and(|slot| {
-                self.health.assess(&sources, peer.key, slot).health == Health::Unconfirmed
+                self.health.assess(&reader, peer.key, slot).health == Health::Unconfirmed
             })
         })
     }

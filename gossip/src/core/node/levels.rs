@@ -16,7 +16,7 @@ impl Node {
     /// The call scans no list of members. Time beyond the next [timeout](Self::poll_timeout) counts
     /// only once that has been handled, as it may be a pause of this process.
     pub fn suspicion_level(&self, id: &NodeId, now: Duration) -> Option<SuspicionLevel> {
-        self.health.level(&self.sources(), id, self.awake_until(now))
+        self.health.level(&self.evidence_reader(), id, self.awake_until(now))
     }
 
     /// The [`suspicion_level`](Self::suspicion_level) of each of the other
@@ -28,7 +28,7 @@ impl Node {
 
     /// The levels that get a metric, sorted by name.
     pub(crate) fn monitored_levels(&self, now: Duration) -> impl Iterator<Item = (&NodeId, f64)> {
-        let names = self.health.monitored(&self.sources());
+        let names = self.health.monitored(&self.evidence_reader());
         names.into_iter().filter_map(move |id| Some((id, self.suspicion_level(id, now)?.value)))
     }
 

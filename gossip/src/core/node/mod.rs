@@ -41,14 +41,14 @@ use self::state::Replication;
 use super::consensus::quorum::Durable;
 use super::context::Context;
 use crate::config::Config;
+use crate::core::budget::Work;
 use crate::core::clocks::Clocks;
-use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::events::event::Event;
 use crate::core::failure_detection::flaps::Flaps;
 use crate::core::failure_detection::health::HealthRecord;
 use crate::core::failure_detection::heartbeats::{Detection, Waiting};
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::mass_failure::MassFailure;
 use crate::core::failure_detection::probing::Prober;
 use crate::core::failure_detection::probing::name_conflict::NameProbes;
@@ -58,7 +58,7 @@ use crate::core::lifecycle::own_address::OwnAddress;
 use crate::core::lifecycle::seeds::Seeds;
 use crate::core::membership::Membership;
 use crate::core::membership::broadcast::Broadcasts;
-use crate::core::state::Departures;
+use crate::core::membership::departures::Departures;
 use crate::core::types::identity::{Identity, Version};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
@@ -414,8 +414,8 @@ impl Node {
         self.voting.view()
     }
 
-    fn knowledge(&self) -> Knowledge<'_> {
-        self.voting.knowledge(&self.cx, &self.membership, &self.detection)
+    fn known_cluster(&self) -> KnownCluster<'_> {
+        self.voting.known_cluster(&self.cx, &self.membership, &self.detection)
     }
 
     fn is_voter(&self) -> bool {

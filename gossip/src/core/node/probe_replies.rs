@@ -67,7 +67,7 @@ impl Node {
             self.health.on_reply(&self.cx, key, reply.relay.is_some());
         } else if self.is_evicted() {
             // An evicted node learns of no restart.
-            key = self.reachability.probed_at(self.knowledge(), from, reply);
+            key = self.reachability.probed_at(self.known_cluster(), from, reply);
         }
         if let Some(key) = key {
             let (tracker, mut env) = self.reachability_and_surroundings();

@@ -69,11 +69,11 @@ impl Node {
 
     /// The health of each of the [`members`](Self::members), which says why one takes no work.
     pub fn member_health(&self) -> BTreeMap<NodeId, Health> {
-        let (sources, mut all) = (self.sources(), BTreeMap::new());
+        let (reader, mut all) = (self.evidence_reader(), BTreeMap::new());
         for (key, slot) in self.membership.members.iter_listed() {
             all.insert(
                 slot.record.identity.id.clone(),
-                self.health.assess(&sources, key, slot).health,
+                self.health.assess(&reader, key, slot).health,
             );
         }
         all
@@ -81,9 +81,9 @@ impl Node {
 
     /// All members, each with the health rule's decision on whether to route to it.
     pub(crate) fn pool_candidates(&self) -> impl Iterator<Item = Candidate> {
-        let sources = self.sources();
+        let reader = self.evidence_reader();
         self.membership.members.iter_listed().map(move |(key, slot)| {
-            let Assessment { is_routable, is_gone, .. } = self.health.assess(&sources, key, slot);
+            let Assessment { is_routable, is_gone, .. } = self.health.assess(&reader, key, slot);
             Candidate { record: slot.record.clone(), is_routable, is_gone }
         })
     }
@@ -92,9 +92,9 @@ impl Node {
         &'a self,
         slots: impl Iterator<Item = (Key, &'a Slot)>,
     ) -> impl Iterator<Item = Member> {
-        let (sources, exclusions) = (self.sources(), OnceCell::new());
+        let (reader, exclusions) = (self.evidence_reader(), OnceCell::new());
         slots.map(move |(key, slot)| {
-            let mut member = self.member_of(key, slot, self.health.assess(&sources, key, slot));
+            let mut member = self.member_of(key, slot, self.health.assess(&reader, key, slot));
             if slot.record.metadata.is_partially_connected()
                 && exclusions
                     .get_or_init(|| self.exclusions())
@@ -119,14 +119,14 @@ impl Node {
 
     /// How many credible observers suspect this node.
     pub(crate) fn own_accusers(&self) -> usize {
-        let known = self.knowledge();
+        let known = self.known_cluster();
         let counts = known.members().suspicion_counts(|observer| known.is_credible(observer));
         counts.get(&self.cx.key).copied().unwrap_or_default()
     }
 
     /// The members whose processes are known to have ended.
     pub(crate) fn ended_members(&self) -> BTreeSet<Key> {
-        self.knowledge().ended()
+        self.known_cluster().ended()
     }
 
     /// The number of [`members`](Self::members).
@@ -211,7 +211,7 @@ impl Node {
     /// key may appear twice.
     fn observers_of(&self, member: Key) -> Vec<Key> {
         let mut observers = self.membership.observers_of(member);
-        let mut voters = self.knowledge().voter_keys();
+        let mut voters = self.known_cluster().voter_keys();
         voters.retain(|key| self.membership.members.of(*key).is_some());
         if voters.contains(&member) {
             observers.extend(voters.into_iter().filter(|key| *key != member));

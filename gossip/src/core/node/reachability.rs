@@ -23,7 +23,7 @@ impl Node {
         &mut self,
     ) -> (&mut ReachabilityTracker, Surroundings<'_>) {
         let Self { cx, membership, detection, voting, reachability, .. } = self;
-        let known = voting.knowledge(cx, membership, detection);
+        let known = voting.known_cluster(cx, membership, detection);
         (reachability, Surroundings { cx, known })
     }
 
@@ -31,7 +31,7 @@ impl Node {
     pub(super) fn tick_links(&mut self) {
         let is_evicted = self.is_evicted();
         self.detection.judge_links(&self.cx);
-        let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
+        let known = self.voting.known_cluster(&self.cx, &self.membership, &self.detection);
         self.reachability.tick(&mut self.cx, known, is_evicted);
         self.flaps.send_notices(&mut self.cx, known);
         let has_other_contacts = self.reachability.choose_contacts(self.cx.key, is_evicted);
@@ -47,7 +47,7 @@ impl Node {
         failed.extend(ReachabilityTracker::ended(env.cx, env.known));
         let has_failed = self.give_up_on(failed);
         let has_unrefuted =
-            self.give_up_on(self.reachability.unrefuted(&self.cx, self.knowledge()));
+            self.give_up_on(self.reachability.unrefuted(&self.cx, self.known_cluster()));
         // The neighbours are chosen once for all of them, since hundreds may fail together.
         if has_failed || has_unrefuted {
             self.update_neighbours();
@@ -161,7 +161,7 @@ impl Node {
     /// neighbours anew.
     fn mark_unreachable(&mut self, key: Key) -> bool {
         let Some(slot) = self.membership.members.of(key) else { return false };
-        let addr = self.knowledge().addr_of(key, &slot.record);
+        let addr = self.known_cluster().addr_of(key, &slot.record);
         self.reachability.cancel_check(key);
         // Its suspicions become void now, and the last test of its link would outweigh the rest.
         self.reachability.drop_link_result(key);

@@ -44,7 +44,7 @@ impl Node {
         let rejoin = self.must_rejoin()?;
         let is_repeated = self.lifecycle.rejoin.is_repeated(&self.cx, now);
         let prospect = match self.is_evicted() {
-            true => self.reachability.prospect(&self.cx, self.knowledge(), is_repeated),
+            true => self.reachability.prospect(&self.cx, self.known_cluster(), is_repeated),
             false => Prospect::Connected,
         };
         self.lifecycle.rejoin.is_due(&mut self.cx, now, rejoin.why, prospect).then_some(rejoin)
@@ -56,7 +56,7 @@ impl Node {
 
     pub(super) fn start_link_test(&mut self) {
         if self.is_evicted() {
-            let known = self.voting.knowledge(&self.cx, &self.membership, &self.detection);
+            let known = self.voting.known_cluster(&self.cx, &self.membership, &self.detection);
             self.reachability.start_test(&mut self.cx, known);
         }
     }

@@ -10,9 +10,10 @@ use crate::core::context::outbox::Transmit;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::membership::Membership;
+use crate::core::membership::departures::Departures;
 use crate::core::state::{
-    Batch, CatchUp, Cluster, Departures, Flushed, Members, Replicator, Snapshot, Stats, Topology,
-    WriteError, Zone, cookie,
+    Batch, CatchUp, Cluster, Flushed, Members, Replicator, Snapshot, Stats, Topology, WriteError,
+    Zone, cookie,
 };
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Node;
+use crate::core::budget::Work;
 use crate::core::consensus::quorum::{Cause, Subject, View};
-use crate::core::context::budget::Work;
 use crate::core::events::event::Event;
 use crate::core::membership::Removal;
 use crate::core::membership::slot::Slot;
@@ -26,7 +26,7 @@ impl Node {
         self.membership.set_cluster_id(view.genesis);
         self.voting.report_decided(&mut self.cx, &self.membership, view, before);
         self.check_lease_owners(view);
-        self.with_health(|health, sources| health.on_view(sources, view));
+        self.with_health(|health, reader| health.on_view(reader, view));
         self.reachability.note_view();
         self.remove_gone(view, before);
         self.forget_outranked(view);

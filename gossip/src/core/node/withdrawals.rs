@@ -14,7 +14,7 @@ impl Node {
             // Without relays, this node would never learn that a silent neighbour is heard elsewhere.
             let is_beyond_probes = self.cx.config.indirect_probes == 0
                 && self.detection.neighbour(key).is_some_and(|it| it.judgement.reason().is_none())
-                && !self.knowledge().is_suspended(key);
+                && !self.known_cluster().is_suspended(key);
             if self.health.is_missing(key) && !is_beyond_probes {
                 self.membership.withdrawals.postpone(key);
             } else {

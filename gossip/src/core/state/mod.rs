@@ -3,15 +3,14 @@
 //!
 //! | files | contents |
 //! | --- | --- |
-//! | `batch`, `snapshot`, `changes`, `stats` | the public types for writers and readers |
-//! | `table`, `replica`, `expiry` | one member's keys, the deltas between their versions, and times to live |
-//! | `store`, `dropped` | all copies, their limits, the log of their changes, and the versions of former ones |
-//! | `departures` | the members whose last writes may still arrive |
-//! | `link`, `return_path` | offers: which neighbour has what; and whether it receives at its address |
+//! | `write_batch`, `snapshot`, `changes`, `stats` | the public types for writers and readers |
+//! | `sorted_map`, `replica`, `key_expiry` | one member's keys, the deltas between their versions, and times to live |
+//! | `copies`, `dropped_versions` | all copies, their limits, the log of their changes, and the versions of former ones |
+//! | `announcements`, `return_path` | offers: which neighbour has what; and whether it receives at its address |
 //! | `flush` | asking whether the neighbours have this node's own state |
 //! | `lag` | which copies are behind, and whether they make progress |
 //! | `caught_up` | whether a node that has joined has the state of the cluster |
-//! | `pull`, `download`, `upload`, `compression`, `flow_control` | transfers |
+//! | `download_scheduler`, `download`, `upload`, `compression`, `flow_control` | transfers |
 //! | `zones` | waiting for a source in the same zone |
 //! | `replicator` | the state machine that `Node` drives |
 
@@ -20,7 +19,6 @@ mod caught_up;
 mod changes;
 mod compression;
 mod copies;
-mod departures;
 mod download;
 mod download_scheduler;
 mod dropped_versions;
@@ -45,7 +43,6 @@ pub(crate) use self::announcements::Zone;
 pub(crate) use self::caught_up::CatchUp;
 pub use self::changes::{Change, Cursor};
 pub(crate) use self::copies::Members;
-pub(crate) use self::departures::Departures;
 pub use self::flush::FlushOutcome;
 pub(crate) use self::flush::Flushed;
 pub(crate) use self::replicator::{Cluster, Replicator};

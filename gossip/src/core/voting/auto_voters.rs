@@ -86,7 +86,7 @@ impl Voting {
         }
         let rank = self.note_unhealthy(env);
         // Without a majority or without the store, this voter could not get a change decided.
-        let decides = self.knowledge(env.cx, env.membership, env.detection).has_majority()
+        let decides = self.known_cluster(env.cx, env.membership, env.detection).has_majority()
             && voter_mark(env.membership, &env.cx.identity.id) != Some(NO_STORE);
         let wanted = if decides { self.wanted_voters(env, view) } else { None };
         let auto = &mut self.auto_voters;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::auto_voters::names_of;
 use super::{Surroundings, Voting};
+use crate::core::budget::Work;
 use crate::core::consensus::quorum::{Envelope, Epoch, Message, Recipient, View};
-use crate::core::context::budget::Work;
 use crate::core::context::{Route, route_to};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::probing::{Permit, Prober, Reply};
@@ -188,7 +188,10 @@ impl Voting {
         (addr, tag): Route,
         name: &NodeId,
     ) {
-        if self.knowledge(env.cx, env.membership, env.detection).voter_keys().contains(&name.key())
+        if self
+            .known_cluster(env.cx, env.membership, env.detection)
+            .voter_keys()
+            .contains(&name.key())
             && let Some(names) = names_of([name])
         {
             self.send_quorum(env, Recipient::Sender(addr, tag), Message::Misfounded { names });

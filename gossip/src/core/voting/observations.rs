@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::restorations::Restorations;
 use super::{Surroundings, Voting};
+use crate::core::budget::Work;
 use crate::core::consensus::quorum::{Observation, Observations, Quorum, Subject};
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::mass_failure::MassFailure;
@@ -40,7 +40,7 @@ impl Voting {
     ) -> (&'a mut Quorum, LocalObservations<'a>) {
         let Surroundings { cx, membership, detection, mass_failure, .. } = env;
         let judges_unreachable = membership.has_unreachable()
-            && self.knowledge(cx, membership, detection).has_majority();
+            && self.known_cluster(cx, membership, detection).has_majority();
         let observations = LocalObservations {
             cx,
             membership,

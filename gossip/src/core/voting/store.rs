@@ -80,7 +80,7 @@ impl Voting {
         env: &mut Surroundings<'_>,
     ) -> Result<(), CommandError> {
         self.quorum.store().ok_or(CommandError::NoStore)?;
-        if self.knowledge(env.cx, env.membership, env.detection).has_majority() {
+        if self.known_cluster(env.cx, env.membership, env.detection).has_majority() {
             return Err(CommandError::VotersAlive);
         }
         if !is_willing(env) {
@@ -110,7 +110,7 @@ impl Voting {
             return;
         }
         // A forced takeover lapses once the conditions under which it was accepted no longer hold.
-        if (self.knowledge(env.cx, env.membership, env.detection).has_majority()
+        if (self.known_cluster(env.cx, env.membership, env.detection).has_majority()
             || !is_willing(env))
             && let Some(store) = self.quorum.store_mut()
         {

@@ -7,7 +7,7 @@ use super::{Surroundings, Voting};
 use crate::core::context::Context;
 use crate::core::events::event::Verdict;
 use crate::core::failure_detection::heartbeats::Detection;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::membership::Membership;
 use crate::core::types::identity::{Key, NodeId};
 use crate::core::types::view::View;
@@ -15,13 +15,13 @@ use crate::wire::Contact;
 
 impl Voting {
     /// What follows from the member list, this node's opinions and the view together.
-    pub(crate) fn knowledge<'a>(
+    pub(crate) fn known_cluster<'a>(
         &'a self,
         cx: &Context,
         membership: &'a Membership,
         detection: &'a Detection,
-    ) -> Knowledge<'a> {
-        Knowledge {
+    ) -> KnownCluster<'a> {
+        KnownCluster {
             own: cx.key,
             membership,
             detection,

@@ -6,7 +6,7 @@ use super::{Surroundings, Voting};
 use crate::core::context::Context;
 use crate::core::events::voter_health::VoterHealth;
 use crate::core::failure_detection::heartbeats::Detection;
-use crate::core::failure_detection::knowledge::voter_keys;
+use crate::core::failure_detection::known_cluster::voter_keys;
 use crate::core::membership::Membership;
 use crate::core::types::identity::{Key, NodeId};
 use crate::core::types::view::View;

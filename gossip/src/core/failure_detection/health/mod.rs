@@ -4,16 +4,16 @@
 //! | file | job |
 //! | --- | --- |
 //! | `rule` | decides a member's health from the evidence |
-//! | `sources` | reads that evidence from the rest of the node |
+//! | `evidence` | reads that evidence from the rest of the node |
 //! | `record` | remembers which members are in doubt, each with its phase, and which are dead |
 //! | `level`, `ramp` | the suspicion level |
 
+mod evidence;
 mod level;
 mod ramp;
 mod record;
 mod rule;
-mod sources;
 
+pub(crate) use self::evidence::EvidenceReader;
 pub(crate) use self::record::HealthRecord;
 pub(crate) use self::rule::Assessment;
-pub(crate) use self::sources::Sources;

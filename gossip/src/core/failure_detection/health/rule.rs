@@ -154,7 +154,9 @@ impl MemberEvidence {
     }
 
     fn outweighs_suspension(self) -> bool {
-        self.probes.outweighs_suspension && !self.history.has_just_returned
+        // Only some nodes get answers from a partially connected member, but all pools must agree.
+        (self.probes.outweighs_suspension && !self.history.has_just_returned)
+            || self.probes.is_partial
     }
 
     fn is_missing(self, health: Health, opinion: Option<Opinion>) -> bool {

@@ -9,7 +9,6 @@ mod links;
 mod local_health;
 mod neighbours;
 pub(crate) mod peer;
-pub(crate) mod peer_clock;
 pub(crate) mod probes;
 mod receipt;
 mod schedule;

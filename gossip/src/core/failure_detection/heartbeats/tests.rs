@@ -2,7 +2,7 @@ use std::net::SocketAddr;
 
 use super::*;
 use crate::config::Config;
-use crate::core::context::budget::Trouble;
+use crate::core::budget::Trouble;
 use crate::core::context::outbox::Outgoing;
 use crate::core::context::tests::{addr, context, identity, record};
 use crate::core::context::timers::Timer;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::MassFailure;
+use crate::core::budget::Work;
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::failure_detection::heartbeats::peer::{Peer, Peers};
 use crate::core::types::identity::Key;

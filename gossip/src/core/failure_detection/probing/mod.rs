@@ -25,7 +25,7 @@ pub(crate) use self::notice::Notice;
 pub(crate) use self::permit::{Permit, Purpose};
 pub(crate) use self::relay::PeerTable;
 use self::relay::RelayedProbes;
-use crate::core::context::budget::Work;
+use crate::core::budget::Work;
 use crate::core::context::{Context, Route};
 use crate::core::membership::members::Members;
 use crate::core::types::identity::{InstanceId, Key};

@@ -3,8 +3,8 @@
 //! The caller gets it before it starts a round, since a probe that is postponed must not count as
 //! unanswered.
 
+use crate::core::budget::Work;
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
 
 /// What a probe is to find out.
 #[derive(Debug, Clone, Copy)]

@@ -14,7 +14,7 @@ use super::MEMBERS_MAX;
 use super::entry::{FRESH_INTERVALS, ROUND_INTERVALS};
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::probing::{Permit, Prober, Purpose, Reply};
 use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::membership::slot::Slot;
@@ -74,7 +74,7 @@ struct Accused {
 }
 
 impl Arrived {
-    fn against(slot: &Slot, known: Knowledge<'_>) -> Self {
+    fn against(slot: &Slot, known: KnownCluster<'_>) -> Self {
         let id = &slot.record.identity.id;
         let suspension = known.view.and_then(|view| view.suspension(id, slot.incarnation()));
         Self { accusations: slot.accusations, suspension: suspension.map(|it| it.since) }
@@ -84,7 +84,7 @@ impl Arrived {
 /// Inputs.
 impl Accusations {
     /// After each input: probes the members against which something new has arrived.
-    pub(super) fn update(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(super) fn update(&mut self, cx: &mut Context, known: KnownCluster<'_>) {
         if self.reviewed_at != cx.revision()
             && (known.has_few_doubts() || cx.now.boot >= self.review_time + REVIEW_GAP_MAX)
         {
@@ -93,7 +93,7 @@ impl Accusations {
     }
 
     /// Once an interval: repeats the probes that are due.
-    pub(super) fn tick(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(super) fn tick(&mut self, cx: &mut Context, known: KnownCluster<'_>) {
         self.tick += 1;
         self.debt -= self.debt.signum();
         for accused in self.accused.values_mut() {
@@ -134,7 +134,7 @@ impl Accusations {
         self.reviewed_at = 0;
     }
 
-    fn review(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+    fn review(&mut self, cx: &mut Context, known: KnownCluster<'_>) {
         let asks_all = !known.membership.is_full_mesh()
             && (self.tick < self.asks_all_until || known.detection.is_cut_off());
         self.accused.retain(|&key, accused| {
@@ -175,7 +175,7 @@ impl Accusations {
     }
 
     /// The members to probe, each with the tick since which that is due, or zero for news.
-    fn due(&self, known: Knowledge<'_>, asks_all: bool) -> BTreeSet<(u64, Key)> {
+    fn due(&self, known: KnownCluster<'_>, asks_all: bool) -> BTreeSet<(u64, Key)> {
         let members = known.members();
         let reported = members.reported().map(|(key, _)| key);
         let sample = asks_all.then(|| members.iter().take(MEMBERS_MAX).map(|(key, _)| key));
@@ -196,7 +196,7 @@ impl Accusations {
         all
     }
 
-    fn probe(&mut self, cx: &mut Context, known: Knowledge<'_>, permit: Permit, key: Key) {
+    fn probe(&mut self, cx: &mut Context, known: KnownCluster<'_>, permit: Permit, key: Key) {
         let Some(slot) = known.members().of(key) else { return };
         let instance = slot.record.identity.instance_id();
         let accused = self.accused.entry(key).or_insert(Accused::new(instance));
@@ -231,7 +231,7 @@ impl Accusations {
 impl Accusations {
     /// For each member, how many credible observers suspect it and are not outweighed. Zero counts
     /// are omitted.
-    pub(crate) fn counts(&self, known: Knowledge<'_>) -> BTreeMap<Key, usize> {
+    pub(crate) fn counts(&self, known: KnownCluster<'_>) -> BTreeMap<Key, usize> {
         let mut counts = known.members().suspicion_counts(|it| known.is_credible(it));
         counts.retain(|&key, count| {
             *count = self.unanswered(known, key).min(*count);
@@ -241,7 +241,7 @@ impl Accusations {
     }
 
     /// Whether two such observers suspect another member.
-    pub(super) fn is_accused(&self, known: Knowledge<'_>, key: Key) -> bool {
+    pub(super) fn is_accused(&self, known: KnownCluster<'_>, key: Key) -> bool {
         self.unanswered(known, key) >= ACCUSERS_MIN
             && known.members().is_accused(key, |it| known.is_credible(it))
     }
@@ -253,13 +253,13 @@ impl Accusations {
             .is_some_and(|accused| accused.unanswered == 1 && self.tick <= accused.due)
     }
 
-    pub(crate) fn has_answered(&self, known: Knowledge<'_>, key: Key) -> bool {
+    pub(crate) fn has_answered(&self, known: KnownCluster<'_>, key: Key) -> bool {
         self.outweighed(known, key).is_some()
     }
 
     /// Whether a member has answered since its suspension. The voters may be unable to lift that, for
     /// lack of a majority, of working disks or of links.
-    pub(super) fn outweighs_suspension(&self, known: Knowledge<'_>, key: Key) -> bool {
+    pub(super) fn outweighs_suspension(&self, known: KnownCluster<'_>, key: Key) -> bool {
         let has_answered = self.outweighed(known, key).is_some_and(|(slot, outweighed)| {
             outweighed.suspension == Arrived::against(slot, known).suspension
         });
@@ -268,7 +268,7 @@ impl Accusations {
 
     /// At most so many accusations have arrived since the last probe that the member has answered.
     /// None counts against this node, which knows that it runs.
-    pub(crate) fn unanswered(&self, known: Knowledge<'_>, key: Key) -> usize {
+    pub(crate) fn unanswered(&self, known: KnownCluster<'_>, key: Key) -> usize {
         if key == known.own {
             return 0;
         }
@@ -277,7 +277,7 @@ impl Accusations {
         })
     }
 
-    fn outweighed<'a>(&self, known: Knowledge<'a>, key: Key) -> Option<(&'a Slot, Arrived)> {
+    fn outweighed<'a>(&self, known: KnownCluster<'a>, key: Key) -> Option<(&'a Slot, Arrived)> {
         if mutant!(IgnoresAnswers) {
             return None;
         }
@@ -305,13 +305,13 @@ impl Accused {
         self.outweighed.is_none() && tick <= self.probed_at + 1
     }
 
-    fn has_failed(&self, known: Knowledge<'_>) -> bool {
+    fn has_failed(&self, known: KnownCluster<'_>) -> bool {
         self.unanswered >= known.detection.probes_needed().max(PROBES_MIN)
     }
 }
 
 /// Whether only the word of others keeps a member out of the pools, and an answer would outweigh it.
-fn needs_answer(known: Knowledge<'_>, key: Key, asks_all: bool) -> bool {
+fn needs_answer(known: KnownCluster<'_>, key: Key, asks_all: bool) -> bool {
     let members = known.members();
     if key == known.own
         || members.of(key).is_none()

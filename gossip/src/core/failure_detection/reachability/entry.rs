@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::core::context::{Route, route_to};
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
@@ -50,7 +50,7 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    pub(super) fn route(&self, known: Knowledge<'_>, key: Key) -> Option<Route> {
+    pub(super) fn route(&self, known: KnownCluster<'_>, key: Key) -> Option<Route> {
         known.route_to(key).or(self.record.as_deref().map(route_to))
     }
 

@@ -45,7 +45,7 @@ use self::scheduler::{Cause, Check, Target};
 pub(crate) use self::suspects::CHECK_AFTER_INTERVALS;
 use crate::core::context::{Context, is_same_addr};
 use crate::core::failure_detection::heartbeats::Detection;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::probing::Reply;
 use crate::core::types::identity::Key;
 
@@ -77,7 +77,7 @@ pub(crate) struct ReachabilityTracker {
 /// What the tracker uses of the node.
 pub(crate) struct Surroundings<'a> {
     pub(crate) cx: &'a mut Context,
-    pub(crate) known: Knowledge<'a>,
+    pub(crate) known: KnownCluster<'a>,
 }
 
 /// A member that this node has found to be unreachable.
@@ -105,7 +105,7 @@ pub(crate) enum Change {
 
 impl ReachabilityTracker {
     /// Once an interval: drops old entries, and probes the links that are in doubt.
-    pub(crate) fn tick(&mut self, cx: &mut Context, known: Knowledge<'_>, is_evicted: bool) {
+    pub(crate) fn tick(&mut self, cx: &mut Context, known: KnownCluster<'_>, is_evicted: bool) {
         self.tick += 1;
         if self.table.values().any(|entry| entry.expires(self.tick)) {
             cx.note_change();
@@ -153,7 +153,7 @@ impl ReachabilityTracker {
 
     /// The members that are unreachable by their reports. Their observers would have heard a live
     /// one, so this node makes no check.
-    pub(crate) fn unrefuted(&self, cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
+    pub(crate) fn unrefuted(&self, cx: &Context, known: KnownCluster<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         if !known.members().reports().is_empty() && !known.has_majority() {
             let intervals = cx.budget.limits().unrefuted_intervals;
@@ -170,7 +170,7 @@ impl ReachabilityTracker {
 
     /// The neighbours whose processes have ended, by an exit notice or by refusals that no relay
     /// and no heartbeat has contradicted.
-    pub(crate) fn ended(cx: &Context, known: Knowledge<'_>) -> Vec<Failure> {
+    pub(crate) fn ended(cx: &Context, known: KnownCluster<'_>) -> Vec<Failure> {
         let mut failures = Vec::new();
         for peer in known.detection.peers().neighbours() {
             if let Some(since) = peer.judgement.has_reason_since()
@@ -271,7 +271,7 @@ impl ReachabilityTracker {
     /// The member whose probe a reply `from` this address answers, whichever process has sent it.
     pub(crate) fn probed_at(
         &self,
-        known: Knowledge<'_>,
+        known: KnownCluster<'_>,
         from: SocketAddr,
         reply: Reply,
     ) -> Option<Key> {

@@ -12,7 +12,7 @@ use super::entry::{Entry, FRESH_INTERVALS, RELAYED_INTERVALS, ROUND_INTERVALS};
 use super::notice::Notices;
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::BAD_LINKS_MIN;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::probing::Notice;
 use crate::core::membership::reports::ACCUSERS_MIN;
 use crate::core::types::identity::{Key, StorageId};
@@ -61,7 +61,12 @@ pub(crate) enum Prospect {
 /// Inputs.
 impl ReachabilityTracker {
     /// Once an interval: starts, continues or ends the test.
-    pub(super) fn test_links(&mut self, cx: &mut Context, known: Knowledge<'_>, is_evicted: bool) {
+    pub(super) fn test_links(
+        &mut self,
+        cx: &mut Context,
+        known: KnownCluster<'_>,
+        is_evicted: bool,
+    ) {
         let now = self.tick;
         let is_out = is_evicted || known.membership.own().metadata.is_partially_connected();
         if known.detection.is_cut_off() || known.detection.working_links(cx).next().is_none() {
@@ -124,7 +129,7 @@ impl ReachabilityTracker {
 
     /// Sends the first probes of a node that has just learnt of its eviction. It would otherwise
     /// rejoin up to an interval later.
-    pub(crate) fn start_test(&mut self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(crate) fn start_test(&mut self, cx: &mut Context, known: KnownCluster<'_>) {
         self.set_tested(known, &self.members_to_test(known));
         self.probe_soon(|_| true);
         self.probe_directly(cx, known, false);
@@ -152,7 +157,7 @@ impl ReachabilityTracker {
         std::mem::replace(&mut self.partition.contacts, contacts) != self.partition.contacts
     }
 
-    fn members_to_test(&self, known: Knowledge<'_>) -> BTreeSet<Key> {
+    fn members_to_test(&self, known: KnownCluster<'_>) -> BTreeSet<Key> {
         let sample = known.members().iter_listed().take(MEMBERS_MAX).map(|(key, _)| key);
         // A voter whose incarnation has ended may run again, which no node tells an evicted one.
         let voters = known.voter_keys().into_iter().filter(|key| {
@@ -162,7 +167,7 @@ impl ReachabilityTracker {
         sample.chain(voters).filter(|&key| key != known.own).collect()
     }
 
-    fn set_tested(&mut self, known: Knowledge<'_>, keys: &BTreeSet<Key>) {
+    fn set_tested(&mut self, known: KnownCluster<'_>, keys: &BTreeSet<Key>) {
         for &key in keys {
             let entry = self.table.entry(key).or_default();
             if let Some(slot) = known.members().listed(key) {
@@ -200,7 +205,7 @@ impl ReachabilityTracker {
 
     /// A partially connected node hears of a crash only from others, which later withdraw their
     /// doubts. An earlier reply must not bring the member back then.
-    fn drop_outdated_replies(&mut self, known: Knowledge<'_>) {
+    fn drop_outdated_replies(&mut self, known: KnownCluster<'_>) {
         if known.membership.own().metadata.is_partially_connected() {
             let ended = known.ended();
             let accusers = self.accusations.counts(known);
@@ -242,7 +247,7 @@ impl ReachabilityTracker {
 
     /// Whether this node does not reach most members that take work, although each one that it
     /// reaches has a path to them. One without a path would show that the fault is that of a zone.
-    fn is_own_fault(&self, known: Knowledge<'_>) -> bool {
+    fn is_own_fault(&self, known: KnownCluster<'_>) -> bool {
         if self.count(|entry| entry.is_reached() && !entry.is_silent()) == 0 {
             // A node that reaches nobody learns nothing new.
             return self.is_partially_connected();
@@ -265,7 +270,7 @@ impl ReachabilityTracker {
     pub(crate) fn prospect(
         &self,
         cx: &Context,
-        known: Knowledge<'_>,
+        known: KnownCluster<'_>,
         is_repeated: bool,
     ) -> Prospect {
         if known.members().iter_listed().nth(1).is_none() {
@@ -296,7 +301,7 @@ impl ReachabilityTracker {
     pub(super) fn has_voters(
         &self,
         cx: &Context,
-        known: Knowledge<'_>,
+        known: KnownCluster<'_>,
         condition: impl Fn(&Entry) -> bool,
     ) -> bool {
         let counts = |voter: &StorageId| {

@@ -3,7 +3,7 @@
 use super::ReachabilityTracker;
 use super::accusations::PROBES_MIN;
 use super::entry::{Entry, FRESH_INTERVALS};
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::types::identity::Key;
 use crate::core::types::record::Record;
 
@@ -31,7 +31,12 @@ impl ProbeResults {
 }
 
 impl ReachabilityTracker {
-    pub(crate) fn results(&self, known: Knowledge<'_>, key: Key, record: &Record) -> ProbeResults {
+    pub(crate) fn results(
+        &self,
+        known: KnownCluster<'_>,
+        key: Key,
+        record: &Record,
+    ) -> ProbeResults {
         let blank = Entry::default();
         let entry = self.table.get(&key).unwrap_or(&blank);
         let link_works = if entry.is_tested { entry.link_works } else { Some(key == known.own) };
@@ -54,7 +59,7 @@ impl ReachabilityTracker {
     }
 
     /// Whether a missing member has had its chance to answer: in a check, or as a neighbour.
-    pub(crate) fn is_probed_in_vain(&self, known: Knowledge<'_>, key: Key) -> bool {
+    pub(crate) fn is_probed_in_vain(&self, known: KnownCluster<'_>, key: Key) -> bool {
         self.checks.get(&key).is_some_and(|check| check.rounds >= PROBES_MIN)
             || known.membership.is_unreachable(key)
             || known.detection.neighbour(key).is_some_and(|peer| peer.is_heard())

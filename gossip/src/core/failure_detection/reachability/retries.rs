@@ -2,8 +2,8 @@
 
 use super::scheduler::{Cause, Target};
 use super::{ReachabilityTracker, Surroundings};
+use crate::core::budget::Work;
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
 use crate::core::membership::members::Members;
 use crate::core::membership::unreachable::Mark;
 use crate::wire::{Head, Item};

@@ -18,7 +18,7 @@ use super::entry::{Entry, ROUND_INTERVALS};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::probing::{NO_NONCE, Notice, Permit, Prober, Purpose};
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
@@ -210,7 +210,7 @@ impl ReachabilityTracker {
     pub(super) fn probe_directly(
         &mut self,
         cx: &mut Context,
-        known: Knowledge<'_>,
+        known: KnownCluster<'_>,
         lacks_capacity: bool,
     ) {
         let is_due = |entry: &Entry| entry.is_tested && self.tick >= entry.next_probe;
@@ -248,7 +248,7 @@ impl ReachabilityTracker {
     pub(super) fn probe_indirectly(
         &mut self,
         cx: &mut Context,
-        known: Knowledge<'_>,
+        known: KnownCluster<'_>,
         is_evicted: bool,
     ) {
         let silent = self.table.iter().filter(|(_, entry)| entry.is_silent());
@@ -287,7 +287,7 @@ impl ReachabilityTracker {
 
     /// A partially connected node takes back only the members that a relay has reached. It asks
     /// about each of the others once in a round, so that this takes no longer in a large cluster.
-    pub(super) fn probe_unconfirmed(&self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(super) fn probe_unconfirmed(&self, cx: &mut Context, known: KnownCluster<'_>) {
         let reached = self.table.iter().filter(|(_, entry)| entry.is_reached());
         let relays = Vec::from_iter(reached.filter_map(|(&key, _)| known.route_to(key)));
         if relays.is_empty() {
@@ -307,7 +307,7 @@ impl ReachabilityTracker {
 
     /// Probes the next neighbour without a round trip through a peer that has one. A single one
     /// that is suspected has probably crashed.
-    pub(super) fn probe_broken_link(&self, cx: &mut Context, known: Knowledge<'_>) {
+    pub(super) fn probe_broken_link(&self, cx: &mut Context, known: KnownCluster<'_>) {
         let broken = known
             .detection
             .broken_links(cx)

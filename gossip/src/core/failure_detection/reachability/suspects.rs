@@ -5,8 +5,8 @@
 
 use super::scheduler::{Cause, Target};
 use super::{MEMBERS_MAX, ReachabilityTracker, Surroundings};
-use crate::core::context::budget::Work;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::budget::Work;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::mass_failure::thresholds::observers_may_be_lost;
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
@@ -143,7 +143,7 @@ impl ReachabilityTracker {
         }
     }
 
-    fn is_suspected(&self, known: Knowledge<'_>, key: Key) -> bool {
+    fn is_suspected(&self, known: KnownCluster<'_>, key: Key) -> bool {
         match known.detection.neighbour(key) {
             Some(peer) => peer.opinion() == Opinion::Suspect,
             None => self.accusations.is_accused(known, key),
@@ -188,7 +188,7 @@ impl ReachabilityTracker {
 }
 
 /// Whether a member says that it runs, and is no neighbour of this node.
-fn runs_unobserved(known: Knowledge<'_>, key: Key) -> bool {
+fn runs_unobserved(known: KnownCluster<'_>, key: Key) -> bool {
     known.detection.neighbour(key).is_none()
         && known.members().of(key).is_some_and(|slot| slot.record.status == Status::Running)
 }

@@ -8,6 +8,7 @@
 mod bounded_map;
 mod delta;
 mod epoch;
+mod fencing_tokens;
 mod in_touch;
 mod initial_voters;
 mod lease_length;

@@ -347,38 +347,6 @@ impl View {
         );
     }
 
-    fn grant(
-        &mut self,
-        lease: &LeaseName,
-        owner: &Identity,
-        request: u64,
-    ) -> Result<(), Inapplicable> {
-        if !self.is_good(&owner.id, owner.incarnation) {
-            return Err(Inapplicable::Barred);
-        }
-        if self.leases.contains(lease) {
-            return Err(Inapplicable::Held);
-        }
-        let grant = Grant { owner: owner.clone(), request, token: self.epoch };
-        let fits = self.leases.insert(lease.clone(), grant);
-        if fits { Ok(()) } else { Err(Inapplicable::Full) }
-    }
-
-    fn release(
-        &mut self,
-        lease: &LeaseName,
-        owner: &Identity,
-        token: Epoch,
-    ) -> Result<(), Inapplicable> {
-        // The token keeps a late duplicate from releasing a later grant to the same process (T1).
-        if self.leases.get(lease).is_none_or(|grant| grant.owner != *owner || grant.token != token)
-        {
-            return Err(Inapplicable::Moot);
-        }
-        self.leases.remove(lease);
-        Ok(())
-    }
-
     fn enter_joint(&mut self, voters: &Voters) -> Result<(), Inapplicable> {
         if self.electorate.next.is_some() || *voters == self.electorate.voters || voters.is_empty()
         {

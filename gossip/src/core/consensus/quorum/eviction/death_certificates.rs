@@ -10,7 +10,7 @@ use crate::core::consensus::quorum::message::Message;
 use crate::core::consensus::quorum::vouchers::Vouchers;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
-use crate::core::types::view::{Delta, Epoch, Subject, View, majority};
+use crate::core::types::view::{Delta, Epoch, Subject, View};
 
 /// How long after the expiry of a voucher the voter checks it. A voucher has expired only once both
 /// clocks are past its end, so a timer for that very moment would be too early. Any more would
@@ -131,14 +131,9 @@ impl Eviction {
         let mut dead = Vec::new();
         for (subject, since) in suspended(view) {
             let Some(round) = self.rounds.get(&subject) else { continue };
-            // Silences at different times do not add up: a voter that has heard the subject since
-            // does not count (D7).
-            let counts = |id: &StorageId| {
-                round.certificates.get(id) == Some(&since) && !round.is_heard_by(id)
-            };
             // A voter that hears the subject leaves its eviction to others.
             if evidence.allows(cx, view, &subject, Opinion::Suspect)
-                && majority(&view.electorate.voters, counts)
+                && round.is_certified(view, since)
             {
                 dead.push(subject);
             }

@@ -6,9 +6,9 @@
 
 use std::time::Duration;
 
+use super::observer_replies::ObserverPoll;
 use super::opinion::VoterEvidence;
 use super::rounds::{Eviction, FEW_SUBJECTS, ROUNDS_MAX, is_urgent};
-use super::tally::ObserverPoll;
 use crate::core::consensus::quorum::message::{Message, Recipient};
 use crate::core::consensus::quorum::{context::Context, output::Output, vouchers::Vouchers};
 use crate::core::types::identity::{Incarnation, NodeId};

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-use super::tally::ObserverPoll;
+use super::observer_replies::ObserverPoll;
 use crate::core::consensus::quorum::context::Context;
 use crate::core::types::identity::StorageId;
 use crate::core::types::opinion::Opinion;
-use crate::core::types::view::{Epoch, SUSPENDED_MAX, Subject, Subjects, View, majority};
+use crate::core::types::view::{Epoch, SUSPENDED_MAX, Subject, Subjects, View};
 
 /// The maximum number of rounds, and of polls. Suspended subjects always have a round and take a
 /// quarter at most, so the voter can measure the silence of the next subjects while it decides on
@@ -208,22 +208,4 @@ impl Eviction {
 pub(super) fn is_urgent(view: &View, subject: &Subject) -> bool {
     view.leases.iter().any(|(_, grant)| grant.owner.id == subject.id)
         || view.electorate.voters.iter().any(|(_, name)| *name == subject.id)
-}
-
-impl SuspicionRound {
-    /// Whether a majority of the voters gave this answer to queries that are still fresh (D1).
-    pub(super) fn has_majority(&self, cx: &Context, view: &View, opinion: Opinion) -> bool {
-        let since = cx.now.boot.saturating_sub(cx.settings.answer_max);
-        majority(&view.electorate.voters, |voter| {
-            self.answers
-                .get(voter)
-                .is_some_and(|(answer, asked)| *answer == opinion && *asked >= since)
-        })
-    }
-
-    /// Whether a voter's last answer is anything but *suspect*. Its age does not matter: a voter
-    /// that has not answered since may be down, and the others can then certify without it.
-    pub(super) fn is_heard_by(&self, voter: &StorageId) -> bool {
-        self.answers.get(voter).is_some_and(|(answer, _)| *answer != Opinion::Suspect)
-    }
 }

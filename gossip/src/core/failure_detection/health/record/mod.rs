@@ -27,8 +27,8 @@ use std::time::Duration;
 
 pub(super) use self::doubt::Absence;
 use self::doubt::{Doubt, Phase, Timers};
+use super::evidence::EvidenceReader;
 use super::rule::Assessment;
-use super::sources::Sources;
 use crate::core::context::Context;
 use crate::core::failure_detection::reachability::FRESH_INTERVALS;
 use crate::core::membership::slot::Slot;
@@ -69,9 +69,9 @@ impl HealthRecord {
         Self { joins_until: cx.now.boot + cx.config.seed_retry_max, ..Self::default() }
     }
 
-    pub(crate) fn assess(&self, sources: &Sources<'_>, key: Key, slot: &Slot) -> Assessment {
+    pub(crate) fn assess(&self, reader: &EvidenceReader<'_>, key: Key, slot: &Slot) -> Assessment {
         let history = self.doubts.get(&key).map(Doubt::history).unwrap_or_default();
-        sources.evidence(key, slot, history).assess()
+        reader.evidence(key, slot, history).assess()
     }
 
     /// Whether a member is in any phase but the first.
@@ -153,13 +153,13 @@ impl HealthRecord {
     }
 
     /// Follows the tombstones of a view, before their members are removed from the list.
-    pub(crate) fn on_view(&mut self, sources: &Sources<'_>, view: &Arc<View>) {
+    pub(crate) fn on_view(&mut self, reader: &EvidenceReader<'_>, view: &Arc<View>) {
         // A new incarnation without a disk may get an older view first.
         if !view.is_new_since(view.epoch, self.view.as_deref()) {
             return;
         }
         let before = self.view.replace(view.clone());
-        let (cx, clock) = (sources.cx, self.clock(sources.cx.now.boot));
+        let (cx, clock) = (reader.cx, self.clock(reader.cx.now.boot));
         self.dead.retain(|_, dead| {
             view.gone.get(&dead.id).is_some_and(|gone| gone.incarnation == dead.incarnation)
         });
@@ -168,7 +168,7 @@ impl HealthRecord {
                 continue;
             }
             let key = id.key();
-            let listed = sources.known.membership.identity(key).map(|known| known.incarnation);
+            let listed = reader.known.membership.identity(key).map(|known| known.incarnation);
             let newest = listed.max(self.absence(key).map(|absence| absence.incarnation));
             if key == cx.key || newest > Some(gone.incarnation) {
                 continue;

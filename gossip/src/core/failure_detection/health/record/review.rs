@@ -11,8 +11,8 @@ use std::iter::Peekable;
 
 use super::HealthRecord;
 use super::doubt::{Absence, Doubt, Phase};
+use crate::core::failure_detection::health::evidence::EvidenceReader;
 use crate::core::failure_detection::health::rule::{ANSWER_INTERVALS, Assessment};
-use crate::core::failure_detection::health::sources::Sources;
 use crate::core::membership::slot::Slot;
 use crate::core::types::health::Health;
 use crate::core::types::identity::Key;
@@ -22,41 +22,47 @@ use crate::core::types::suspicion_level::LevelSource;
 impl HealthRecord {
     /// Assesses a member, and begins, continues or ends its absence. Returns `None` for this node, and
     /// for one that is not listed.
-    fn review(&mut self, sources: &Sources<'_>, key: Key) -> Option<Assessment> {
-        let slot = sources.known.members().listed(key).filter(|_| key != sources.cx.key)?;
-        let found = self.assess(sources, key, slot);
+    fn review(&mut self, reader: &EvidenceReader<'_>, key: Key) -> Option<Assessment> {
+        let slot = reader.known.members().listed(key).filter(|_| key != reader.cx.key)?;
+        let found = self.assess(reader, key, slot);
         if found.is_missing && !self.is_missing(key) {
-            self.begin_absence(sources, key, slot, found);
+            self.begin_absence(reader, key, slot, found);
         }
-        self.raise_level(sources, key, found);
-        if self.is_back(sources, key, found) {
+        self.raise_level(reader, key, found);
+        if self.is_back(reader, key, found) {
             self.end_absence(key);
         }
         Some(found)
     }
 
-    fn begin_absence(&mut self, sources: &Sources<'_>, key: Key, slot: &Slot, found: Assessment) {
-        let (cx, id) = (sources.cx, slot.record.identity.id.clone());
+    fn begin_absence(
+        &mut self,
+        reader: &EvidenceReader<'_>,
+        key: Key,
+        slot: &Slot,
+        found: Assessment,
+    ) {
+        let (cx, id) = (reader.cx, slot.record.identity.id.clone());
         let absence = Absence::new(cx, id, slot.incarnation(), self.clock(cx.now.boot));
         self.doubts.entry(key).or_default().phase = Phase::Missing(absence);
-        if sources.known.has_few_doubts() && found.health != Health::Unreachable {
+        if reader.known.has_few_doubts() && found.health != Health::Unreachable {
             self.newly_missing.push(key);
         }
     }
 
     /// Brings the level of an absent member up to date.
-    fn raise_level(&mut self, sources: &Sources<'_>, key: Key, found: Assessment) {
-        let (cx, clock) = (sources.cx, self.clock(sources.cx.now.boot));
+    fn raise_level(&mut self, reader: &EvidenceReader<'_>, key: Key, found: Assessment) {
+        let (cx, clock) = (reader.cx, self.clock(reader.cx.now.boot));
         let Some(doubt) = self.doubts.get_mut(&key) else { return };
         let Some(absence) = doubt.phase.absence_mut() else { return };
-        let detection = sources.known.detection;
+        let detection = reader.known.detection;
         let suspect =
             detection.neighbour(key).filter(|peer| peer.is_suspected() && peer.is_heard());
         absence.source = match found.health {
             Health::Accused | Health::Suspended if suspect.is_none() => LevelSource::Reports,
             _ => LevelSource::Extrapolated,
         };
-        absence.ramp.set_held(sources.tolerates_pause(key), clock, cx.config.interval);
+        absence.ramp.set_held(reader.tolerates_pause(key), clock, cx.config.interval);
         // φ soon outruns the ramp. It counts only if the silence cannot be this node's own fault.
         if let Some(peer) = suspect.filter(|peer| peer.silence.paused_until().is_none())
             && (detection.has_stayed_in_touch(absence.since) || mutant!(HeedsPhiWhileCutOff))
@@ -66,11 +72,11 @@ impl HealthRecord {
     }
 
     /// Whether a member's absence is over.
-    fn is_back(&self, sources: &Sources<'_>, key: Key, found: Assessment) -> bool {
+    fn is_back(&self, reader: &EvidenceReader<'_>, key: Key, found: Assessment) -> bool {
         let Some(Doubt { phase, timers }) = self.doubts.get(&key) else { return false };
         let Some(&Absence { since, .. }) = phase.absence() else { return false };
         // Heartbeats alone make a neighbour routable again, even over a one-way link.
-        let neighbour = sources.known.detection.neighbour(key);
+        let neighbour = reader.known.detection.neighbour(key);
         let is_heard = timers.has_replied_since(since)
             || neighbour.is_some_and(|it| it.is_trusted() && it.silence.last_contact() > since);
         if found.is_missing {
@@ -79,12 +85,12 @@ impl HealthRecord {
             return is_heard && has_failed_check && found.health == Health::Unconfirmed;
         }
         // After a local pause, an old accusation and its withdrawal are read together.
-        let is_same_batch = since == sources.cx.now.boot && self.batch_ended_at != Some(since);
+        let is_same_batch = since == reader.cx.now.boot && self.batch_ended_at != Some(since);
         is_heard || is_same_batch
     }
 
     /// Lets an interval pass for a listed member. Returns whether to check it.
-    fn advance(&mut self, sources: &Sources<'_>, key: Key, found: Assessment) -> bool {
+    fn advance(&mut self, reader: &EvidenceReader<'_>, key: Key, found: Assessment) -> bool {
         let Some(doubt) = self.doubts.get_mut(&key) else { return false };
         let is_missing = found.is_missing || mutant!(ChecksNoClearedMember);
         let (absence, intervals, was_probed) = match std::mem::take(&mut doubt.phase) {
@@ -102,7 +108,7 @@ impl HealthRecord {
                 (absence, intervals + 1, was_probed)
             }
         };
-        let was_probed = was_probed || sources.reachability.is_probed_in_vain(sources.known, key);
+        let was_probed = was_probed || reader.reachability.is_probed_in_vain(reader.known, key);
         if intervals < ANSWER_INTERVALS {
             doubt.phase = Phase::Cleared { absence, intervals, was_probed };
         } else {
@@ -114,13 +120,13 @@ impl HealthRecord {
                 return false;
             }
         }
-        has_room_for_checks(sources)
+        has_room_for_checks(reader)
     }
 
     /// Ends the absence of a node that is no longer listed. After a rejoin the list starts empty, so
     /// an inherited absence lasts for `forget_after`.
-    fn drop_unlisted(&mut self, sources: &Sources<'_>, key: Key) {
-        let cx = sources.cx;
+    fn drop_unlisted(&mut self, reader: &EvidenceReader<'_>, key: Key) {
+        let cx = reader.cx;
         let inherited_at = self.absence(key).and_then(|absence| absence.inherited_at);
         if inherited_at.is_none_or(|at| cx.now.boot.saturating_sub(at) >= cx.config.forget_after) {
             self.end_absence(key);
@@ -128,21 +134,21 @@ impl HealthRecord {
     }
 }
 
-fn has_room_for_checks(sources: &Sources<'_>) -> bool {
-    !sources.cx.budget.is_overloaded()
-        && !sources.known.detection.local_health.is_starved()
-        && !sources.known.is_large_cluster()
+fn has_room_for_checks(reader: &EvidenceReader<'_>) -> bool {
+    !reader.cx.budget.is_overloaded()
+        && !reader.known.detection.local_health.is_starved()
+        && !reader.known.is_large_cluster()
 }
 
 /// Which members to review, and when.
 impl HealthRecord {
     /// After each input: reviews the members about which there may be new evidence. Returns whether
     /// this record has made any member routable, or the opposite.
-    pub(crate) fn update(&mut self, sources: &Sources<'_>) -> bool {
-        let revision = Some(sources.cx.revision());
+    pub(crate) fn update(&mut self, reader: &EvidenceReader<'_>) -> bool {
+        let revision = Some(reader.cx.revision());
         if self.updated_at != revision {
-            for key in self.take_changed(sources) {
-                self.review(sources, key);
+            for key in self.take_changed(reader) {
+                self.review(reader, key);
             }
             self.updated_at = revision;
         }
@@ -150,16 +156,16 @@ impl HealthRecord {
     }
 
     /// The members whose evidence may have changed since the last update.
-    fn take_changed(&mut self, sources: &Sources<'_>) -> Vec<Key> {
+    fn take_changed(&mut self, reader: &EvidenceReader<'_>) -> Vec<Key> {
         // With many doubts, a review takes long, and most wait for the next tick.
-        let has_few_doubts = sources.known.has_few_doubts();
+        let has_few_doubts = reader.known.has_few_doubts();
         let mut keys = Vec::new();
         if has_few_doubts {
-            keys.extend(sources.doubted().filter(|&key| !self.is_missing(key)));
-            let others = sources.doubted_by_others().filter(|&key| !self.is_missing(key));
-            keys.extend(others.filter(|&key| sources.has_accusers(key)));
+            keys.extend(reader.doubted().filter(|&key| !self.is_missing(key)));
+            let others = reader.doubted_by_others().filter(|&key| !self.is_missing(key));
+            keys.extend(others.filter(|&key| reader.has_accusers(key)));
         }
-        for peer in sources.known.detection.peers().neighbours() {
+        for peer in reader.known.detection.peers().neighbours() {
             match (peer.is_suspected(), self.is_missing(peer.key)) {
                 (true, false) => keys.push(peer.key),
                 (false, true) if has_few_doubts || self.has_replied(peer.key) => {
@@ -171,37 +177,37 @@ impl HealthRecord {
         keys.append(&mut self.newly_unreachable);
         self.newly_missing.retain(|key| {
             let absence = self.doubts.get(key).and_then(|doubt| doubt.phase.absence());
-            absence.is_some_and(|absence| absence.since == sources.cx.now.boot)
+            absence.is_some_and(|absence| absence.since == reader.cx.now.boot)
         });
         keys.extend(&self.newly_missing);
         keys
     }
 
     /// Once an interval: reviews all members in doubt. Returns those that are to be checked.
-    pub(crate) fn tick(&mut self, sources: &Sources<'_>) -> Vec<Key> {
-        self.tick_timers(sources);
-        let revision = sources.cx.revision();
+    pub(crate) fn tick(&mut self, reader: &EvidenceReader<'_>) -> Vec<Key> {
+        self.tick_timers(reader);
+        let revision = reader.cx.revision();
         let mut to_check = Vec::new();
         if self.ticked_at == Some(revision) {
             return to_check;
         }
-        let keys = self.in_doubt(sources);
+        let keys = self.in_doubt(reader);
         self.ticked_at = keys.is_empty().then_some(revision);
         for key in self.timed.difference(&keys) {
             self.doubts.entry(*key).and_modify(|doubt| doubt.timers.unhealthy_for = 0);
         }
         for key in keys {
-            if self.is_still_reported(sources, key) {
+            if self.is_still_reported(reader, key) {
                 self.count_interval(key, true);
                 continue;
             }
-            let found = self.review(sources, key);
+            let found = self.review(reader, key);
             self.count_interval(key, found.is_some_and(|it| it.health != Health::Healthy));
             let Some(found) = found else {
-                self.drop_unlisted(sources, key);
+                self.drop_unlisted(reader, key);
                 continue;
             };
-            let needs_check = self.advance(sources, key, found);
+            let needs_check = self.advance(reader, key, found);
             if needs_check {
                 to_check.push(key);
             }
@@ -210,12 +216,12 @@ impl HealthRecord {
     }
 
     /// Advances the timers, and deletes the records that have nothing left to remember.
-    fn tick_timers(&mut self, sources: &Sources<'_>) {
-        let cx = sources.cx;
+    fn tick_timers(&mut self, reader: &EvidenceReader<'_>) {
+        let cx = reader.cx;
         self.timed.retain(|key| {
             let Some(doubt) = self.doubts.get_mut(key) else { return false };
             let has_settled = doubt.timers.tick(cx.now.boot, cx.config.interval);
-            self.has_changed_routing |= has_settled && sources.known.is_suspended(*key);
+            self.has_changed_routing |= has_settled && reader.known.is_suspended(*key);
             let are_running = doubt.timers.are_running();
             if !are_running && doubt.phase.absence().is_none() {
                 self.doubts.remove(key);
@@ -236,20 +242,20 @@ impl HealthRecord {
 
     /// Whether a member is missing by two reports, and stays so until it answers or they end. In a
     /// mass failure, reviewing all such members would take a quarter of a node's CPU time.
-    fn is_still_reported(&self, sources: &Sources<'_>, key: Key) -> bool {
+    fn is_still_reported(&self, reader: &EvidenceReader<'_>, key: Key) -> bool {
         let is_accused = |doubt: &Doubt| matches!(&doubt.phase, Phase::Missing(it) if it.source == LevelSource::Reports);
-        sources.known.members().reports().is_reported_twice(key)
+        reader.known.members().reports().is_reported_twice(key)
             && self.doubts.get(&key).is_some_and(is_accused)
-            && sources.known.detection.neighbour(key).is_none()
+            && reader.known.detection.neighbour(key).is_none()
     }
 
     /// The members whose phase may have to change. There may be thousands of unreachable ones, which
     /// cost no lookup once they are missing.
-    fn in_doubt(&self, sources: &Sources<'_>) -> BTreeSet<Key> {
-        let mut keys = Vec::from_iter(sources.doubted().chain(sources.reachability.probed()));
-        let doubted = sources.doubted_by_others();
-        keys.extend(doubted.filter(|&key| !self.is_missing(key) && sources.has_accusers(key)));
-        let unreachable = || sources.known.members().unreachable().keys();
+    fn in_doubt(&self, reader: &EvidenceReader<'_>) -> BTreeSet<Key> {
+        let mut keys = Vec::from_iter(reader.doubted().chain(reader.reachability.probed()));
+        let doubted = reader.doubted_by_others();
+        keys.extend(doubted.filter(|&key| !self.is_missing(key) && reader.has_accusers(key)));
+        let unreachable = || reader.known.members().unreachable().keys();
         let missing = || self.absences().map(|(key, _)| key);
         let mut others = SortedKeys::new(missing());
         keys.extend(unreachable().filter(|&key| !others.advance_to(key)));

@@ -6,8 +6,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::core::budget::Work;
 use crate::core::context::Context;
-use crate::core::context::budget::Work;
 use crate::core::context::timers::Timer;
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::local_health::read_delay_max;

@@ -5,8 +5,8 @@
 
 use std::time::Duration;
 
+use crate::core::budget::{Signs, Trouble};
 use crate::core::context::Context;
-use crate::core::context::budget::{Signs, Trouble};
 use crate::core::failure_detection::heartbeats::Detection;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::heartbeats::probes::schedule::missed_at;

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::core::failure_detection::heartbeats::peer_clock::PeerClock;
+use crate::core::clock_estimation::PeerClock;
 use crate::core::types::view::Epoch;
 
 #[derive(Debug, Clone, Default)]

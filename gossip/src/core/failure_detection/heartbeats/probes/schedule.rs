@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use crate::core::budget::Limits;
 use crate::core::context::Context;
-use crate::core::context::budget::Limits;
 use crate::core::failure_detection::heartbeats::local_health::read_delay_max;
 use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::heartbeats::peer::probe_rounds::ProbeRounds;

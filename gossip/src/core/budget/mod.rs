@@ -2,7 +2,7 @@
 //!
 //! It drops nothing: a component asks before it starts [`Work`] that can wait. The budget is
 //! generous until the node sends much more than usual and sees congestion, during an [`alarm`]. The
-//! node is then *overloaded*. `docs/design/overload.md` has the reasons.
+//! node is then *overloaded*, as [`overload`] decides. `docs/design/overload.md` has the reasons.
 //!
 //! Costs are in plain heartbeats, and rates are per interval. *Idle* is the rate of heartbeats in a
 //! healthy cluster.
@@ -10,6 +10,7 @@
 mod alarm;
 mod congestion;
 mod limits;
+mod overload;
 #[cfg(test)]
 mod tests;
 mod weak_links;
@@ -20,6 +21,7 @@ pub(crate) use self::alarm::Trouble;
 use self::congestion::Congestion;
 pub(crate) use self::congestion::Signs;
 pub(crate) use self::limits::Limits;
+use self::overload::Overload;
 pub(crate) use self::work::Work;
 use crate::core::types::identity::Key;
 
@@ -55,28 +57,6 @@ const EXCESS_FROM: f64 = 2.0;
 const EXCESS_INTERVALS_MAX: f64 = 12.0;
 /// The longest gap between the probes of a sweep.
 const SWEEP_GAP_INTERVALS: u32 = 3;
-/// The sum of the squared levels of congestion, during an excess, at which an overload begins.
-/// Severe congestion reaches it at once, and 10 % loss stays below the leak.
-const EVIDENCE_NEEDED: f64 = 0.4;
-const EVIDENCE_LEAK: f64 = 0.05;
-
-/// In an overload: the level that counts as congestion, and the rate for work per idle heartbeat
-/// while there is any. That leaves room for replies within twice the idle traffic.
-const CONGESTED_LEVEL: f64 = 0.15;
-const CONGESTED_PER_IDLE: f64 = 0.5;
-/// For how long congestion counts as present after its last sign.
-const CONGESTED_INTERVALS: u32 = 10;
-/// Without congestion the rate grows while work waits. It doubles in 14 intervals, which is slow
-/// next to the time that signs take.
-const RATE_GROWTH: f64 = 1.05;
-/// An overload ends after this long without congestion or waiting work. With 10, clusters of 50
-/// relapse.
-const CALM_INTERVALS: u32 = 30;
-/// The same for one that a single stall of the link explains.
-const CALM_AFTER_STALL_INTERVALS: u32 = 5;
-/// A stall explains no overload that lasts longer. With 30, one stall in twelve leaves more work than
-/// that, and its overload then lasts for six seconds.
-const STALL_INTERVALS_MAX: u32 = 40;
 /// The burst of urgent work in an overload, in intervals of idle traffic: enough for one crash.
 const URGENT_BURST_INTERVALS: f64 = 8.0;
 /// What the sweep gets on top of its share. It grows with the cluster, and only voters sweep.
@@ -119,26 +99,8 @@ pub(crate) struct Budget {
     may_be_stall_for: u32,
 }
 
-#[derive(Debug, Clone, Copy)]
-struct Overload {
-    /// The rate for all work.
-    rate: f64,
-    /// The intervals since the last congestion, and those of them in which no work has waited.
-    uncongested_for: u32,
-    calm_for: u32,
-}
-
 /// Queries.
 impl Budget {
-    pub(crate) fn is_overloaded(&self) -> bool {
-        self.overload.is_some()
-    }
-
-    /// Whether the node is overloaded, and still sees congestion.
-    pub(crate) fn is_congested(&self) -> bool {
-        self.overload.is_some_and(|overload| overload.uncongested_for < CONGESTED_INTERVALS)
-    }
-
     /// Whether the node has just swept, which makes it the likeliest cause of any loss.
     pub(crate) fn is_sweeping(&self) -> bool {
         self.sweeps_for > 0
@@ -217,7 +179,7 @@ impl Budget {
     }
 
     /// A short datagram costs as much as a heartbeat, since the bottleneck may be a packet rate.
-    pub(super) fn meter_datagram(&mut self, len: usize) {
+    pub(crate) fn meter_datagram(&mut self, len: usize) {
         self.meter(((len + HEADER_BYTES) as f64 / HEARTBEAT_BYTES).max(1.0));
     }
 
@@ -275,11 +237,7 @@ impl Budget {
         }
         let level =
             self.congestion.tick(trouble, self.alarm.has_high_load(), self.bottleneck_for > 0);
-        self.may_be_stall_for = self.may_be_stall_for.saturating_sub(1);
-        match self.overload {
-            Some(overload) => self.overload = self.continued(overload, level),
-            None => self.look_for_overload(level),
-        }
+        self.judge_overload(level);
         self.slow_for =
             if self.is_overloaded() { SLOW_INTERVALS } else { self.slow_for.saturating_sub(1) };
         let is_queue_full = self.is_congested() && self.congestion.has_full_queue();
@@ -292,43 +250,6 @@ impl Budget {
         self.sweeps_for =
             if has_swept { SWEEP_GAP_INTERVALS } else { self.sweeps_for.saturating_sub(1) };
         self.repay();
-    }
-
-    fn look_for_overload(&mut self, level: f64) {
-        self.evidence = (self.evidence + level * level - EVIDENCE_LEAK).max(0.0);
-        if self.excess == 0.0 {
-            self.evidence = 0.0;
-        }
-        self.alarm.note_excess(self.excess > 0.0);
-        if self.evidence >= EVIDENCE_NEEDED && self.alarm.allows_overload() {
-            let is_trial_or_relapse = !self.alarm.is_raised() || self.slow_for > 0;
-            self.may_be_stall_for = if is_trial_or_relapse { 0 } else { STALL_INTERVALS_MAX };
-            self.alarm.on_overload();
-            self.evidence = 0.0;
-            self.overload = Some(self.congested());
-            // No burst is left, and what was sent at the normal rate is not owed at this one.
-            self.debts = Work::ALL.map(|work| self.burst(work));
-        }
-    }
-
-    fn congested(&self) -> Overload {
-        Overload { rate: CONGESTED_PER_IDLE * self.idle, uncongested_for: 0, calm_for: 0 }
-    }
-
-    fn continued(&self, mut overload: Overload, level: f64) -> Option<Overload> {
-        if level >= CONGESTED_LEVEL && self.alarm.is_raised() {
-            return Some(self.congested());
-        }
-        overload.uncongested_for += 1;
-        let is_work_waiting = Work::ALL.into_iter().any(|work| !self.allows(work));
-        if is_work_waiting && overload.rate < self.normal_rate() {
-            overload.rate *= RATE_GROWTH;
-        } else {
-            overload.calm_for += 1;
-        }
-        let was_stall = self.may_be_stall_for > 0 && !self.alarm.is_raised();
-        let needed = if was_stall { CALM_AFTER_STALL_INTERVALS } else { CALM_INTERVALS };
-        (overload.calm_for < needed).then_some(overload)
     }
 
     fn repay(&mut self) {

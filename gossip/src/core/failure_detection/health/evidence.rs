@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::rule::{ANSWER_INTERVALS, Heartbeats, History, MemberEvidence};
 use crate::core::context::Context;
 use crate::core::failure_detection::heartbeats::peer::Peer;
-use crate::core::failure_detection::knowledge::Knowledge;
+use crate::core::failure_detection::known_cluster::KnownCluster;
 use crate::core::failure_detection::reachability::ReachabilityTracker;
 use crate::core::membership::slot::Slot;
 use crate::core::types::identity::Key;
@@ -15,19 +15,19 @@ use crate::core::types::record::Status;
 use crate::core::types::view::Cause;
 
 /// Read access for one query or update.
-pub(crate) struct Sources<'a> {
+pub(crate) struct EvidenceReader<'a> {
     pub(super) cx: &'a Context,
-    pub(super) known: Knowledge<'a>,
+    pub(super) known: KnownCluster<'a>,
     pub(super) reachability: &'a ReachabilityTracker,
     /// These take a scan of all doubts, and are seldom needed.
     published: OnceCell<BTreeMap<Key, usize>>,
     ended: OnceCell<BTreeSet<Key>>,
 }
 
-impl<'a> Sources<'a> {
+impl<'a> EvidenceReader<'a> {
     pub(crate) fn new(
         cx: &'a Context,
-        known: Knowledge<'a>,
+        known: KnownCluster<'a>,
         reachability: &'a ReachabilityTracker,
     ) -> Self {
         Self { cx, known, reachability, published: OnceCell::new(), ended: OnceCell::new() }

@@ -18,7 +18,7 @@ const REVIEWED_AT_ONCE_MAX: usize = 64;
 
 /// Read access to what this node knows about the others.
 #[derive(Clone, Copy)]
-pub(crate) struct Knowledge<'a> {
+pub(crate) struct KnownCluster<'a> {
     pub(crate) own: Key,
     pub(crate) membership: &'a Membership,
     pub(crate) detection: &'a Detection,
@@ -26,7 +26,7 @@ pub(crate) struct Knowledge<'a> {
     pub(crate) in_touch: InTouch,
 }
 
-impl<'a> Knowledge<'a> {
+impl<'a> KnownCluster<'a> {
     pub(crate) fn members(self) -> &'a Members {
         &self.membership.members
     }

@@ -1,4 +1,7 @@
-//! Measures one neighbour's clocks from its heartbeats.
+//! Estimates one neighbour's clocks from the timestamps in its heartbeats.
+//!
+//! `failure_detection::heartbeats` keeps one estimate for each peer, and `clocks` combines them. This
+//! module depends on neither.
 
 pub(crate) mod alarm;
 pub(crate) mod drift;
