@@ -32,7 +32,6 @@ mod store;
 mod transmit;
 mod views;
 mod voting;
-mod withdrawals;
 
 use std::net::SocketAddr;
 use std::time::Duration;

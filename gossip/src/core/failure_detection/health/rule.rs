@@ -176,3 +176,181 @@ impl MemberEvidence {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// One way to change the evidence.
+    type Fact = fn(&mut MemberEvidence);
+
+    const STRANGER: Fact = |it| it.heartbeats = Heartbeats::NotExpected;
+    const NEW: Fact = |it| it.heartbeats = Heartbeats::Awaited;
+    const SILENT: Fact = |it| it.heartbeats = Heartbeats::Judged(Opinion::Suspect);
+    const CUT_OFF: Fact = |it| it.is_cut_off = true;
+    const PAUSING: Fact = |it| it.is_pausing = true;
+    const SUSPENDED: Fact = |it| it.is_suspended = true;
+    const UNREACHABLE: Fact = |it| it.is_unreachable = true;
+    const ONE_ACCUSER: Fact = |it| it.accusers = 1;
+    const ACCUSED: Fact = |it| it.accusers = 2;
+    const EXITED: Fact = |it| it.has_ended = true;
+    const PARTIAL: Fact = |it| it.probes.is_partial = true;
+    const EXCUSED: Fact = |it| it.probes.is_excused = true;
+    const LINK_WORKS: Fact = |it| it.probes.link_works = Some(true);
+    const LINK_BROKEN: Fact = |it| it.probes.link_works = Some(false);
+    const RELAYED: Fact = |it| it.probes.is_relayed = true;
+    const NEEDS_REPLY: Fact = |it| it.probes.needs_reply = true;
+    const KEEPS_REPLYING: Fact = |it| it.probes.outweighs_suspension = true;
+    const REPLIED: Fact = |it| it.history.has_replied = true;
+    const REPLIED_INDIRECTLY: Fact = |it| it.history.answers_indirectly = true;
+    const OVERDUE: Fact = |it| it.history.is_overdue = true;
+    const JUST_RETURNED: Fact = |it| it.history.has_just_returned = true;
+    const WAS_MISSING: Fact = |it| it.history.was_missing = true;
+    const FAILED_CHECK: Fact = |it| it.history.has_failed_check = true;
+
+    /// A trusted neighbour, but for these facts.
+    fn evidence(facts: &[Fact]) -> MemberEvidence {
+        let mut evidence = MemberEvidence {
+            history: History::default(),
+            acknowledges: false,
+            probes: ProbeResults {
+                is_partial: false,
+                is_excused: false,
+                link_works: None,
+                is_relayed: false,
+                needs_reply: false,
+                outweighs_suspension: false,
+            },
+            is_unreachable: false,
+            heartbeats: Heartbeats::Judged(Opinion::Trust),
+            accusers: 0,
+            has_ended: false,
+            is_suspended: false,
+            is_pausing: false,
+            end: None,
+            is_cut_off: false,
+        };
+        for fact in facts {
+            fact(&mut evidence);
+        }
+        evidence
+    }
+
+    #[derive(Debug, PartialEq, Eq)]
+    enum Effect {
+        Routable,
+        /// Not routable, but its level stays low.
+        Withheld,
+        /// Not routable, and its level is raised.
+        Missing,
+        /// Routable, although its level is raised.
+        RoutableButMissing,
+    }
+
+    #[test]
+    fn each_outcome_has_its_effect_on_routing_and_on_the_level() {
+        use Effect::{Missing, Routable, RoutableButMissing, Withheld};
+        let cases: &[(&[Fact], Health, Effect)] = &[
+            (&[], Health::Healthy, Routable),
+            (&[STRANGER], Health::Healthy, Routable),
+            (&[ONE_ACCUSER], Health::Healthy, Routable),
+            (&[WAS_MISSING], Health::Healthy, Routable),
+            (&[NEW, RELAYED], Health::Healthy, Routable),
+            (&[CUT_OFF], Health::Unknown, RoutableButMissing),
+            (&[CUT_OFF, STRANGER], Health::Unknown, Withheld),
+            (&[PAUSING], Health::Pausing, Withheld),
+            (&[PARTIAL], Health::PartiallyConnected, RoutableButMissing),
+            (&[PARTIAL, REPLIED_INDIRECTLY], Health::PartiallyConnected, Routable),
+            (&[NEW], Health::Unconfirmed, Withheld),
+            (&[NEW, OVERDUE], Health::Unconfirmed, Missing),
+            (&[STRANGER, NEEDS_REPLY, RELAYED], Health::Unconfirmed, Withheld),
+            (&[FAILED_CHECK, WAS_MISSING], Health::Unconfirmed, Missing),
+            (&[ACCUSED], Health::Accused, Missing),
+            (&[ACCUSED, REPLIED], Health::Accused, Withheld),
+            (&[SILENT], Health::Suspected, Missing),
+            (&[SILENT, REPLIED], Health::Suspected, Missing),
+            (&[SUSPENDED], Health::Suspended, Missing),
+            (&[SUSPENDED, KEEPS_REPLYING], Health::Suspended, Routable),
+            (&[SUSPENDED, KEEPS_REPLYING, JUST_RETURNED], Health::Suspended, Withheld),
+            (&[SUSPENDED, KEEPS_REPLYING, ACCUSED], Health::Suspended, Withheld),
+            (&[SUSPENDED, KEEPS_REPLYING, SILENT], Health::Suspended, Missing),
+            (&[LINK_BROKEN], Health::Partitioned, Withheld),
+            (&[LINK_BROKEN, OVERDUE], Health::Partitioned, Missing),
+            (&[LINK_BROKEN, OVERDUE, REPLIED_INDIRECTLY], Health::Partitioned, Withheld),
+            (&[STRANGER, UNREACHABLE], Health::Unreachable, Missing),
+            // Probes that reach the member outweigh other evidence, unless its process has exited.
+            (&[LINK_WORKS, ACCUSED, UNREACHABLE], Health::Healthy, Routable),
+            (&[LINK_WORKS, ACCUSED, EXITED], Health::Accused, Missing),
+            (&[EXCUSED, SILENT], Health::Healthy, Routable),
+            (&[EXCUSED, SILENT, EXITED], Health::Suspected, Missing),
+            (&[PARTIAL, ACCUSED, EXITED], Health::Accused, Missing),
+        ];
+        for (number, (facts, health, effect)) in cases.iter().enumerate() {
+            let found = evidence(facts).assess();
+            let found_effect = match (found.is_routable, found.is_missing) {
+                (true, false) => Routable,
+                (false, false) => Withheld,
+                (false, true) => Missing,
+                (true, true) => RoutableButMissing,
+            };
+            assert_eq!((&found.health, &found_effect), (health, effect), "case {number}");
+        }
+    }
+
+    #[test]
+    fn of_any_two_reasons_the_stronger_is_reported() {
+        let strongest_first = [
+            (PARTIAL, Health::PartiallyConnected),
+            (UNREACHABLE, Health::Unreachable),
+            (LINK_BROKEN, Health::Partitioned),
+            (SUSPENDED, Health::Suspended),
+            (SILENT, Health::Suspected),
+            (ACCUSED, Health::Accused),
+            (NEW, Health::Unconfirmed),
+            (CUT_OFF, Health::Unknown),
+            (PAUSING, Health::Pausing),
+        ];
+        for (place, &(stronger, health)) in strongest_first.iter().enumerate() {
+            for &(weaker, other) in &strongest_first[place..] {
+                assert_eq!(evidence(&[weaker, stronger]).assess().health, health, "{other:?}");
+            }
+        }
+    }
+
+    /// Pools follow the rule, and programs may follow `Member::takes_work`.
+    #[test]
+    fn routing_agrees_with_the_fields_of_a_member_except_for_an_outweighed_suspension() {
+        let facts = [
+            STRANGER,
+            NEW,
+            SILENT,
+            CUT_OFF,
+            PAUSING,
+            SUSPENDED,
+            UNREACHABLE,
+            ACCUSED,
+            EXITED,
+            PARTIAL,
+            EXCUSED,
+            LINK_WORKS,
+            LINK_BROKEN,
+            RELAYED,
+            NEEDS_REPLY,
+            KEEPS_REPLYING,
+            FAILED_CHECK,
+        ];
+        for choice in 0..1_u32 << facts.len() {
+            let mut evidence = evidence(&[]);
+            for (_, fact) in facts.iter().enumerate().filter(|(bit, _)| choice >> bit & 1 == 1) {
+                fact(&mut evidence);
+            }
+            let found = evidence.assess();
+            let has_link = matches!(evidence.heartbeats, Heartbeats::Judged(_));
+            let fields_allow = found.opinion.is_none_or(|it| has_link && it != Opinion::Suspect)
+                && found.accusers < ACCUSERS_MIN
+                && !evidence.is_pausing;
+            let is_barred = evidence.is_suspended && !evidence.outweighs_suspension();
+            assert_eq!(found.is_routable, fields_allow && !is_barred, "{evidence:?}");
+        }
+    }
+}

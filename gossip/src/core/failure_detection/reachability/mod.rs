@@ -30,6 +30,9 @@ mod results;
 mod retries;
 mod scheduler;
 mod suspects;
+#[cfg(test)]
+#[allow(clippy::expect_used, reason = "helpers of tests are tests")]
+mod tests;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
