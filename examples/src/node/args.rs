@@ -21,7 +21,7 @@ use gossip_options::NodeOptions;
     mut_arg("fast", |fast| fast.conflicts_with("economy")),
     after_help = "Commands on standard input, one per line:\n  \
     members, suspicions, counters    print the members, all opinions, or traffic counts\n  \
-    workers                          print the members that may be sent work\n  \
+    workers                          print the other routable members\n  \
     view, standing                   print what the voters have decided, or whether this node may \
     use leases\n  \
     votes                            print the health of the voters, and how many more may fail\n  \

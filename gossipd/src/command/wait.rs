@@ -80,7 +80,7 @@ impl Until {
                 "there are no voters, or no majority is in reach: see `gossipd voters`".to_owned()
             }
             Self::Member { name } => {
-                format!("{name} is no member that may be sent work: see `gossipd why`")
+                format!("{name} is not a member that can receive requests: see `gossipd why`")
             }
             Self::Gone { name } => format!("{name} is still a member: see `gossipd why`"),
         }

@@ -47,7 +47,7 @@ fn describe(about: &About) -> String {
             .to_owned());
     }
     if about.addr.is_some() && !about.usable {
-        say(format!("It gets no work: {}.", why_unusable(about)));
+        say(format!("It is not routable: {}.", why_unusable(about)));
     }
     if let Some(pause) = about.pause {
         say(format!("It has announced to be silent for up to {pause} s."));
@@ -88,7 +88,7 @@ fn verdict(about: &About) -> String {
     }
     match about.addr {
         Some(addr) => add(format!(", at {addr}.")),
-        None => add(". It is no member.".to_owned()),
+        None => add(". It is not a member.".to_owned()),
     }
     text
 }
@@ -185,7 +185,7 @@ mod tests {
         };
         let text = describe(&about);
         assert!(text.starts_with(
-            r"<b>db</b>\u{202e} is dead, as the voters have decided in view 0. It is no member."
+            r"<b>db</b>\u{202e} is dead, as the voters have decided in view 0. It is not a member."
         ));
         let (suspects, trusts) =
             (text.find("b         suspect  5.2"), text.find("a         trust    0.0"));

@@ -14,10 +14,10 @@ fn a_member_is_forgotten_everywhere_on_request() {
         wait_for(agent, "member", "n3");
     }
     drop(n3);
-    eventually("n3 gets no work", || !n1.ask(&["members", "--usable"]).contains("n3"));
+    eventually("n3 is not routable", || !n1.ask(&["members", "--usable"]).contains("n3"));
     n1.until(&["members"], "n3    undecided  unreachable");
     n1.until(&["why", "n3", "--json"], r#""event":"unreachable""#);
-    assert!(n1.ask(&["why", "n3"]).contains("It gets no work: it is unreachable."));
+    assert!(n1.ask(&["why", "n3"]).contains("It is not routable: it is unreachable."));
     assert_eq!(n1.status("GET", "/readyz").0, 200);
 
     n1.ask(&["forget", "n3"]);

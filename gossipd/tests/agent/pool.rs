@@ -26,7 +26,7 @@ fn a_member_gets_work_only_while_it_is_ready_and_not_draining() {
     eventually("n2 is heard", || names(&n1.json(&["pool", "--include-unready"])) == ["n1", "n2"]);
     offered(&["n1"]);
     assert_eq!([&n1, &n2].map(|agent| agent.status("GET", "/readyz").1), ["", "not_ready"]);
-    assert!(n1.ask(&["why", "n2"]).contains("It gets no work: it is not ready."));
+    assert!(n1.ask(&["why", "n2"]).contains("It is not routable: it is not ready."));
 
     assert_eq!(n2.ask(&["set-ready", "true"]), "changed\n");
     assert_eq!(n2.json(&["pool"])["rank"], 1, "its own pool shows that at once");

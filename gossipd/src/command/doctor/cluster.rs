@@ -27,7 +27,8 @@ fn quorum_status(state: &AgentState) -> Finding {
     match state.own.standing {
         QuorumStatus::Isolated => Finding::wrong(
             CHECK,
-            "no majority of the voters vouches for this member: see its network, and the voters",
+            "this member is not in contact with a majority of the voters: check its network, and \
+             the voters",
         ),
         QuorumStatus::Evicted => Finding::wrong(
             CHECK,
@@ -41,7 +42,7 @@ fn quorum_status(state: &AgentState) -> Finding {
             )
         }
         QuorumStatus::InQuorum => {
-            Finding::good(CHECK, "a majority of the voters vouches for this member")
+            Finding::good(CHECK, "this member is in contact with a majority of the voters")
         }
         _ => Finding::good(CHECK, "this member knows the cluster"),
     }
@@ -63,9 +64,9 @@ fn storage(state: &AgentState) -> Option<Finding> {
 
 fn readiness(state: &AgentState) -> Option<Finding> {
     let message = match (state.own.draining, state.own.not_ready) {
-        (true, _) => "this member is draining, and gets no work until `gossipd undrain`",
+        (true, _) => "this member is draining, so pools exclude it until `gossipd undrain`",
         (false, true) => {
-            "this member is not ready, and gets no work until `gossipd set-ready true`"
+            "this member is not ready, so pools exclude it until `gossipd set-ready true`"
         }
         (false, false) => return None,
     };
