@@ -2,8 +2,6 @@
 //!
 //! - `adversity`: what real processes report about each other while they and their network are
 //!   being broken (Linux only, as it reads `/proc`).
-//! - [`scale`]: what a node costs, and how fast updates spread, in simulated clusters of many
-//!   nodes.
 //! - [`simulate`]: the simulator's scenarios, at any size.
 //! - [`cost`]: the CPU time and the throughput of real nodes, compared with a bare loop.
 //!
@@ -13,6 +11,4 @@
 #[cfg(target_os = "linux")]
 pub mod adversity;
 pub mod cost;
-mod out;
-pub mod scale;
 pub mod simulate;

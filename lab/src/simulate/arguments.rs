@@ -83,6 +83,14 @@ pub(super) enum Command {
         #[arg(long)]
         economy: bool,
     },
+    /// What a node costs in a large cluster, and how fast updates reach all nodes, as CSV
+    ///
+    /// On one core, 1,000 nodes take about 15 seconds, 10,000 nodes 2 to 6 minutes and 3 GB of
+    /// memory, and 100,000 nodes 14 minutes and 8 GB. --bootstrap, --halves and --rack are more
+    /// expensive, since nodes that have learnt different things share no memory: a bootstrap of 300
+    /// and halves of 200 take 10 seconds, halves of 1,000 4 minutes, a rack of 1,000 3 minutes, and
+    /// a bootstrap of 1,000 1 minute.
+    Scale(Scale),
     /// The time and the traffic after a zone has failed, by kind of message
     Zone(Zone),
     /// How soon a cluster behind a full link, a packet rate or a shared CPU recovers from a fault
@@ -183,6 +191,29 @@ pub(super) struct Overload {
     /// Runs of each case
     #[arg(long, default_value_t = 1, value_parser = value_parser!(u64).range(1..=10_000))]
     pub(super) seeds: u64,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct Scale {
+    /// Measure traffic, the first view, a join and a crash in clusters of these sizes, separated by
+    /// commas, 100 to 100,000
+    #[arg(long, default_value = "100,1000", value_delimiter = ',', value_parser = value_parser!(u32).range(100..=100_000))]
+    pub(super) nodes: Vec<u32>,
+    /// Start this many nodes at once that know only three addresses, and measure until all know
+    /// each other, 100 to 2,000
+    #[arg(long, value_name = "NODES", default_value = "100,300", value_delimiter = ',', value_parser = value_parser!(u32).range(100..=2_000))]
+    pub(super) bootstrap: Vec<u32>,
+    /// Split clusters of these sizes into halves for two minutes, and measure until they are whole
+    /// again, 100 to 2,000
+    #[arg(long, value_name = "NODES", default_value = "100,200", value_delimiter = ',', value_parser = value_parser!(u32).range(100..=2_000))]
+    pub(super) halves: Vec<u32>,
+    /// Cut 100 nodes off from clusters of these sizes for two minutes, and measure until they are
+    /// whole again, 200 to 1,000
+    #[arg(long, value_name = "NODES", default_value = "500", value_delimiter = ',', value_parser = value_parser!(u32).range(200..=1_000))]
+    pub(super) rack: Vec<u32>,
+    /// The seed for all random draws
+    #[arg(long, default_value_t = 1)]
+    pub(super) seed: u64,
 }
 
 #[derive(Debug, Args)]

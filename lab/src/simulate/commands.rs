@@ -22,7 +22,7 @@ use gossip_sim::scenarios::refusals::Kills;
 use gossip_sim::scenarios::{broadcasts, pools, regions, switch};
 
 use super::arguments::{self, Arguments, Command, Schedules, Seeds};
-use super::output::print;
+use super::print;
 
 /// Runs the scenario that the arguments name.
 ///
@@ -55,6 +55,7 @@ fn run_command(command: &Command) -> Result<()> {
             failed_switch(*nodes as usize, *single_crashes)
         }
         Command::MassFailure { nodes, economy } => mass_failure(*nodes as usize, *economy),
+        Command::Scale(options) => super::scale::run(options),
         Command::Zone(options) => zone(options),
         Command::Overload(options) => super::load::overload(options),
         Command::LossyPools { loss, seeds } => super::load::lossy_pools(loss, *seeds),

@@ -10,7 +10,7 @@ use gossip_sim::scenarios::overload::{Bottleneck, IdleCluster, Recovery, Shape, 
 use rayon::prelude::*;
 
 use super::arguments::{Networks, Overload};
-use super::output::print;
+use super::print;
 
 const VOTERS: [usize; 2] = [0, 3];
 

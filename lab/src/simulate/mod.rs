@@ -6,8 +6,16 @@
 mod arguments;
 mod commands;
 mod load;
-mod output;
 mod replay;
+mod scale;
+
+use std::fmt::Display;
+use std::io::{self, Write as _};
 
 pub use arguments::Arguments;
 pub use commands::run;
+
+/// Prints a line. Unlike `println!`, it does not panic if standard output is closed.
+fn print(line: impl Display) -> anyhow::Result<()> {
+    Ok(writeln!(io::stdout(), "{line}")?)
+}

@@ -15,12 +15,12 @@ mod timeline;
 
 pub(crate) use redraw::redraw;
 
+use std::fs;
 use std::path::Path;
 
-use anyhow::anyhow;
+use anyhow::{Context as _, anyhow};
 
 use super::run::{End, Outcome};
-use crate::out::write;
 
 /// What the reader must know about the run beyond its outcomes.
 #[derive(Debug, Clone)]
@@ -55,4 +55,12 @@ pub(crate) fn summary(outcomes: &[Outcome], context: &Context, out: &Path) -> an
     let figures = csv::figures(outcomes);
     write(out, "figures.csv", &figures)?;
     redraw::chart(&figures, out)
+}
+
+/// Writes a file below the directory `out`, which is created if necessary.
+fn write(out: &Path, name: &str, content: &[u8]) -> anyhow::Result<()> {
+    let path = out.join(name);
+    let advice = || format!("{}; give a directory that can be written with --out", path.display());
+    fs::create_dir_all(path.parent().unwrap_or(out)).with_context(advice)?;
+    fs::write(&path, content).with_context(advice)
 }

@@ -8,8 +8,8 @@ use anyhow::{Context as _, anyhow, bail, ensure};
 use csv::{Position, ReaderBuilder, Terminator};
 
 use super::frontier::{self, Figures};
+use super::write;
 use crate::adversity::claim::median;
-use crate::out::write;
 
 /// Draws the comparison chart of a report again, from its figures.csv. To combine several reports,
 /// append the lines of one figures.csv to another.

@@ -3,7 +3,7 @@
 //!
 //! Each measurement takes the number of nodes, a seed, and a progress callback. Its result has a
 //! `check` method for the bounds that must hold. `tests/simulation/scale.rs` asserts them for sizes
-//! that take seconds; the `scale` program of `lab` measures and plots larger sizes.
+//! that take seconds; `simulate scale` measures larger sizes.
 
 pub mod acquainted;
 pub mod bootstrap;

@@ -1,7 +1,6 @@
 //! Cost and speed against the size of a cluster, up to 1,000 nodes.
 //!
-//! `testing/sim/src/scale` defines what is measured. The program `scale` of `lab` measures ten
-//! thousand nodes, and draws charts.
+//! `testing/sim/src/scale` defines what is measured. `simulate scale` measures ten thousand nodes.
 
 use std::time::Duration;
 

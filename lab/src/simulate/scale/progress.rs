@@ -77,7 +77,12 @@ impl Progress {
         self.bar.set_position(self.after);
         let line =
             format!("{:>4} s         {}: measured", self.began.elapsed().as_secs(), self.what);
-        self.bar.suspend(|| eprintln!("{line}"));
+        self.suspend(|| eprintln!("{line}"));
+    }
+
+    /// Hides the bar while `print` writes to the terminal.
+    pub(super) fn suspend<T>(&self, print: impl FnOnce() -> T) -> T {
+        self.bar.suspend(print)
     }
 
     pub(super) fn finish(&self) {
