@@ -90,7 +90,7 @@ fn sentence(text: &str) -> String {
 
 /// The columns of the comparison: name of the figure, head of the column, factor.
 const COMPARED: [(&str, &str, f64); 13] = [
-    ("no work median", "failed, gets work from no node: median s", 1.0),
+    ("no work median", "failed, all nodes stop routing to it: median s", 1.0),
     ("still takes work", "never", 1.0),
     ("detection first", "killed, suspected: first s", 1.0),
     ("detection median", "median s", 1.0),
