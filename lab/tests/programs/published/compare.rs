@@ -146,11 +146,13 @@ fn the_machine_was_as_quiet_as_the_page_says() {
     publish("compare.md", "load", &table(&names, [line(cells)]));
 }
 
-/// Reads the count from the `run.txt` beside a file of figures.
+/// Reads the count from the line in `runs.txt` that belongs to a file of figures.
 fn discarded_runs(figures: &str) -> usize {
-    let text = fs::read_to_string(results().join(figures).with_file_name("run.txt")).unwrap();
-    let (_, count) = text.split_once("Runs discarded for high load: ").unwrap();
-    count.trim_end_matches(['.', '\n']).parse().unwrap()
+    let label = figures.replace("/figures.csv", ": ");
+    let text = fs::read_to_string(results().join("runs.txt")).unwrap();
+    let run = text.lines().find(|line| line.starts_with(&label)).unwrap();
+    let (_, count) = run.split_once("Runs discarded for high load: ").unwrap();
+    count.trim_end_matches('.').parse().unwrap()
 }
 
 #[test]
