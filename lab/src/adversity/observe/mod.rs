@@ -6,7 +6,6 @@
 
 mod belief;
 mod exclusion;
-mod lease;
 mod line;
 mod log;
 mod lossy_join;
@@ -23,7 +22,6 @@ mod traffic;
 
 pub(crate) use belief::{Beliefs, Held};
 pub(crate) use exclusion::{List, exclusions};
-pub(crate) use lease::holder;
 pub(crate) use line::{LeaseState, Line, View, parse, parse_of_peer, parse_write};
 pub(crate) use log::{
     Action, BareLoops, Fault, LINKS_ARE_SET, LINKS_CHANGE, LONG_PAUSE_S, Log, Sample, Sent, What,
@@ -35,7 +33,7 @@ pub(crate) use metrics::{
 };
 pub(crate) use pools::{COUNTING_BEGINS, COUNTING_ENDS, POOLS_WATCHED, Pools};
 pub(crate) use presence::Presence;
-pub(crate) use quorum::{Quorum, deaths, survivors_declared_dead};
+pub(crate) use quorum::{Quorum, deaths, holder, survivors_declared_dead};
 pub(crate) use recovery::{known_by_all, recoveries};
 pub(crate) use removals::Removals;
 pub(crate) use sick_member::SickMember;

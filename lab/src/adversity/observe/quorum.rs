@@ -1,8 +1,9 @@
-//! Tells what the quorum decided and who was able to decide, as far as lines and actions show.
+//! Tells what the quorum decided, who holds the lease, and who was able to decide, as far as lines
+//! and actions show.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Action, LINKS_ARE_SET, LINKS_CHANGE, Line, Log, Presence, View, What};
+use super::{Action, LINKS_ARE_SET, LINKS_CHANGE, LeaseState, Line, Log, Presence, View, What};
 
 /// A decision that a node is dead.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -183,4 +184,17 @@ fn apart(log: &Log, a: usize, b: usize, at: f64) -> bool {
         && faults
             .iter()
             .any(|fault| fault.excused.contains(&(a, b)) && fault.excused.contains(&(b, a)))
+}
+
+/// The node that was granted the lease last, if it still runs and has not said that it lost it.
+pub(crate) fn holder(log: &Log) -> Option<usize> {
+    let mut holder = None;
+    for (_, by, line) in log.said() {
+        match line {
+            Line::Lease { state: LeaseState::Granted, .. } => holder = Some(by),
+            Line::Lease { .. } if holder == Some(by) => holder = None,
+            _ => {}
+        }
+    }
+    holder.filter(|&by| Presence::of(log).runs(by, log.end()))
 }

@@ -82,12 +82,25 @@ pub(super) fn scenarios() -> Vec<Scenario> {
                 timed_kills(stage, FULL_RATE_S.max(stage.young_s() - 2.0), Stage::kill)
             },
         ),
+        // `adversity::failover` measures how soon leases pass on after an exit notice.
+        timed(
+            "kill-notice",
+            "as kill, but the host then starts `gossipd notify-exit`, as a supervisor would",
+            Claim::all_know_within_ms(15.0, 40.0),
+            |stage| {
+                timed_kills(stage, 0.0, |stage, victim| {
+                    stage.kill(victim).and_then(|()| stage.fleet().notify_exit(victim))
+                })
+            },
+        )
+        .ours_only()
+        .launched(|launch| launch.exit_notices = true),
     ]
 }
 
 /// A scenario that measures how soon all nodes know of a crash. On loopback, the kernel would not
 /// limit the rate of ICMP.
-pub(super) fn timed(
+fn timed(
     name: &'static str,
     about: &'static str,
     claim: Claim,
@@ -108,7 +121,7 @@ pub(super) fn kill_count() -> anyhow::Result<usize> {
 
 /// Ends one node after the other with `kill`. Each is started again once all have noticed, and the
 /// cluster then rests for `rest_s`.
-pub(super) fn timed_kills(
+fn timed_kills(
     stage: &mut Stage,
     rest_s: f64,
     kill: fn(&mut Stage, usize) -> anyhow::Result<()>,

@@ -9,13 +9,11 @@ mod contest;
 mod crash;
 mod delay;
 mod economy;
-mod exit;
 mod firewall;
 mod frontier;
 mod idle;
 mod join;
 mod loss;
-mod lossy_join;
 mod partition;
 mod pause;
 mod pressure;
@@ -189,7 +187,6 @@ impl Scenario {
 pub(crate) fn all() -> Vec<Scenario> {
     [
         crash::scenarios(),
-        exit::scenarios(),
         pause::scenarios(),
         loss::scenarios(),
         partition::scenarios(),
@@ -201,7 +198,7 @@ pub(crate) fn all() -> Vec<Scenario> {
         join::scenarios(),
         churn::scenarios(),
         sick_member::scenarios(),
-        lossy_join::scenarios(),
+        join::lossy_scenarios(),
         quorum::scenarios(),
         firewall::scenarios(),
         idle::scenarios(),

@@ -4,14 +4,9 @@
 //! them.
 
 mod compare;
-mod failover;
 mod faults;
 mod manual;
-mod many_peers;
+mod measured;
 mod raw;
 mod readme;
-mod replay;
-mod scale;
-mod state;
 mod thresholds;
-mod zone;

@@ -9,7 +9,6 @@
 mod pump;
 mod switch;
 mod tap;
-mod wanted;
 
 use std::io::PipeWriter;
 use std::os::fd::OwnedFd;
@@ -22,9 +21,8 @@ use fleet::netns::feed;
 use super::Links;
 use super::hosts::{self, Hosts};
 use super::mac::Mac;
-use pump::Lost;
+use pump::{Lost, Wanted};
 use tap::Tap;
-use wanted::Wanted;
 
 /// The MTU of the interfaces, the largest possible: 65,535 bytes less the Ethernet header. So
 /// datagrams are not fragmented, and each fault hits a datagram once, as in a node's own link

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::io::PipeReader;
 use std::os::fd::OwnedFd;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use anyhow::Context;
@@ -10,8 +11,7 @@ use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::io::Errno;
 
 use super::switch::Switch;
-use super::wanted::Wanted;
-use super::{ETHERNET_HEADER, MTU, Mac};
+use super::{ETHERNET_HEADER, Links, MTU, Mac};
 
 /// How many frames of one node are read before the others get their turn.
 const TURN: usize = 64;
@@ -141,6 +141,39 @@ fn send(nodes: &[OwnedFd], to: usize, frame: &[u8]) -> bool {
             Err(Errno::INTR) => {}
             written => return written.is_ok(),
         }
+    }
+}
+
+/// The wanted state of all links, which the scenario sets and the thread that carries frames reads.
+#[derive(Debug)]
+pub(super) struct Wanted {
+    /// The links with a version number, which shows whether they have changed.
+    links: Mutex<(u64, Links)>,
+}
+
+impl Wanted {
+    pub(super) fn new(links: Links) -> Self {
+        Self { links: Mutex::new((0, links)) }
+    }
+
+    pub(super) fn set(&self, links: Links) {
+        let mut guard = self.lock();
+        *guard = (guard.0 + 1, links);
+    }
+
+    pub(super) fn now(&self) -> (u64, Links) {
+        self.lock().clone()
+    }
+
+    /// The links, if their version differs from this one.
+    pub(super) fn newer_than(&self, version: u64) -> Option<(u64, Links)> {
+        let guard = self.lock();
+        (guard.0 != version).then(|| guard.clone())
+    }
+
+    fn lock(&self) -> MutexGuard<'_, (u64, Links)> {
+        // The value is always replaced as a whole, so a panic cannot leave it half changed.
+        self.links.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

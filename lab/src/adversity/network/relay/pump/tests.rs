@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-use super::super::super::{Impairment, Links};
+use super::super::super::Impairment;
 use super::*;
 
 /// A relay whose nodes are sockets in this process.

@@ -1,0 +1,137 @@
+//! The tables of `docs/measured.md`. The one on faults is in `faults`.
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use crate::published::manual::{line, publish, table};
+use crate::published::raw::{Figures, figures, printed_table, results, rows, version_note};
+
+#[test]
+fn many_peers() {
+    let table = printed_table("../../benches/results/accuracy/many-peers.md");
+    publish("measured.md", "many-peers", &table);
+}
+
+#[test]
+fn replay() {
+    publish("measured.md", "replay", &printed_table("simulations/replay.txt"));
+}
+
+#[test]
+fn replay_with_advice() {
+    publish("measured.md", "replay-advised", &printed_table("simulations/replay-advised.txt"));
+}
+
+fn cells(row: &str) -> Vec<&str> {
+    row.split('|').map(str::trim).filter(|cell| !cell.is_empty()).collect()
+}
+
+#[test]
+fn failover() {
+    let printed = printed_table("crashes/failover.txt");
+    let rows = printed.lines().map(cells).filter(|cells| cells[1] == "the next holder runs");
+    let rows = rows.map(|cells| line([cells[0], cells[2], cells[3], cells[4]]));
+    let names = ["what is killed", "kills", "median, ms", "worst, ms"];
+    publish("measured.md", "failover", &table(&names, rows));
+}
+
+#[test]
+fn pods() {
+    const SILENT: &str = ": the holder's host goes silent, 3 pods";
+    let printed = printed_table("crashes/pods.txt");
+    let row = |cells: Vec<&str>| Some(line([cells[0].strip_suffix(SILENT)?, cells[1]]));
+    let rows = printed.lines().map(cells).filter_map(row);
+    publish("measured.md", "pods", &table(&["lock", "time until the next holder writes"], rows));
+}
+
+#[test]
+fn zone() {
+    let runs = figures("zone/200/figures.csv");
+    let row = |(scenario, victims): (&str, &str)| {
+        let run = &runs[&(scenario.to_owned(), "gossip".to_owned())];
+        assert_eq!(run.sum("dead reports missing"), 0.0);
+        line([
+            victims.to_owned(),
+            run.seconds("dead last"),
+            format!("{:.1} ×", run.sum("busiest second")),
+            format!("{:.0} kB", run.sum("traffic of the failure") / 1e3),
+        ])
+    };
+    let rows = [("zone", "killed processes"), ("zone-silent", "unresponsive hosts")].map(row);
+    let names = [
+        "failure of 66 of 200 nodes",
+        "time until all are declared dead",
+        "peak rate ÷ idle rate",
+        "sent by a surviving node",
+    ];
+    publish("measured.md", "zone", &table(&names, rows));
+}
+
+#[test]
+fn large_clusters() {
+    let mut sizes: BTreeMap<u32, (String, Figures)> = BTreeMap::new();
+    for path in ["scale/scale.csv", "scale/large.csv"] {
+        for row in rows(path) {
+            let new = || (version_note(path, "scale/scale.csv"), Figures::default());
+            sizes.entry(row["nodes"].parse().unwrap()).or_insert_with(new).1.add(&row);
+        }
+    }
+    let row = |(nodes, (note, run)): (u32, (String, Figures))| {
+        let nodes = if nodes < 1_000 {
+            nodes.to_string()
+        } else {
+            format!("{},{:03}", nodes / 1_000, nodes % 1_000)
+        };
+        Some(line([
+            nodes + &note,
+            format!(
+                "{:.1} kB/s, {:.0} datagrams/s",
+                run.most("bytes")? / 1e3,
+                run.most("datagrams")?
+            ),
+            run.seconds("death_known_to_all"),
+            run.seconds("join_known_to_all"),
+        ]))
+    };
+    let names = [
+        "nodes",
+        "sent by a node",
+        "time until all know that a node is dead",
+        "time until all know a new node",
+    ];
+    publish("measured.md", "scale", &table(&names, sizes.into_iter().filter_map(row)));
+}
+
+/// The rows of the table on key/value state: their labels in the raw output, and in the manual.
+const STATE_ROWS: [(&str, &str); 7] = [
+    ("figure", "measurement"),
+    ("---", "---"),
+    ("a newcomer has 10 MB from 30 members", "time until a new node has 10 MB from 30 members"),
+    (
+        "the same at 5 % loss and 100 ms round trip",
+        "the same with 5 % loss and round trips of 100 ms",
+    ),
+    ("its peak memory for 10 MB", "peak memory of that new node"),
+    (
+        "a write reaches all of 100 nodes, 99th percentile",
+        "time until a write reaches all 100 nodes, 99th percentile",
+    ),
+    ("traffic of one of these nodes", "traffic of one of those 100 nodes"),
+];
+
+#[test]
+fn state() {
+    let summary = fs::read_to_string(results().join("state/summary.md")).unwrap();
+    let tables: Vec<_> =
+        summary.split("\n\n").map(|table| format!("{}\n", table.trim_end())).collect();
+    let [_requirements, figures] = tables.as_slice() else {
+        panic!("expected two tables:\n{summary}")
+    };
+    let published = |row: &str| {
+        let cells: Vec<&str> = row.split('|').map(str::trim).collect();
+        let &(_, label) = STATE_ROWS.iter().find(|(raw, _)| *raw == cells[1])?;
+        Some(line([label, cells[2], cells[4], cells[6]]))
+    };
+    let table: String = figures.lines().filter_map(published).collect();
+    publish("measured.md", "state-figures", &table);
+}
