@@ -10,10 +10,10 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::{Value, json};
+use servers::kubelet::{self, list, text, texts};
 use servers::{output, wait_until};
 use tempfile::TempDir;
 
-use crate::container::{Container, list, text};
 use crate::control_plane::ControlPlane;
 use crate::gate::{Gate, Term};
 use crate::pod::{Pod, Template};
@@ -73,18 +73,16 @@ impl Deployment {
             .find(|item| item["kind"] == "Deployment")
             .context("no Deployment")?;
         let spec = &deployment["spec"]["template"]["spec"];
-        let containers: Vec<&Value> =
-            list(&spec["initContainers"]).chain(list(&spec["containers"])).collect();
+        let containers = kubelet::containers(spec)?;
 
         let volumes = dir.path().join("volumes");
-        for mount in containers.iter().flat_map(|container| list(&container["volumeMounts"])) {
+        for mount in containers.iter().flat_map(|container| &container.mounts) {
             // `/var/run` is a link to `/run`.
-            let path = text(&mount["mountPath"])?;
-            let folder =
-                volumes.join(Path::new(path.trim_start_matches("/var")).strip_prefix("/run")?);
+            let path = Path::new(mount.path.trim_start_matches("/var"));
+            let folder = volumes.join(path.strip_prefix("/run")?);
             fs::create_dir_all(&folder)?;
             let volume = list(&spec["volumes"])
-                .find(|volume| volume["name"] == mount["name"])
+                .find(|volume| volume["name"] == mount.volume)
                 .context("no volume")?;
             if volume.get("projected").is_some() {
                 plane.api.mount_account(
@@ -106,7 +104,7 @@ impl Deployment {
         }
         let server = plane.api.addr();
         let template = Template {
-            containers: containers.into_iter().map(Container::parse).collect::<Result<_>>()?,
+            containers,
             variables: vec![
                 ("KUBERNETES_SERVICE_HOST".to_owned(), server.ip().to_string()),
                 ("KUBERNETES_SERVICE_PORT".to_owned(), server.port().to_string()),
@@ -213,7 +211,7 @@ impl Deployment {
         };
         let seen_by = |pod: &Pod| {
             let (view, votes) = (pod.ask("/v1/view")?, pod.ask("/v1/votes")?);
-            let names = list(&view["voters"]).map(text).collect::<Result<Vec<_>>>()?;
+            let names = texts(&view["voters"])?;
             let exist = names.iter().all(|name| self.pods.iter().any(|pod| pod.name == *name));
             let healthy = list(&votes["voters"]).all(|voter| voter["condition"] == "well");
             ensure!(

@@ -8,8 +8,6 @@
 #[cfg(target_os = "linux")]
 mod cli;
 #[cfg(target_os = "linux")]
-mod container;
-#[cfg(target_os = "linux")]
 mod control_plane;
 #[cfg(target_os = "linux")]
 mod deployment;

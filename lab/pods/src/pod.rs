@@ -13,10 +13,10 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use fleet::Process;
 use serde_json::Value;
+use servers::kubelet::{Container, Fields, Probe};
 use servers::{output, wait_until};
 use tempfile::TempDir;
 
-use crate::container::{Container, Fields, Probe};
 use crate::network::Host;
 
 /// How long a pod may take to start, to get ready or to answer.
@@ -65,7 +65,7 @@ impl Pod {
             Command::new("cp").arg("-a").arg(&template.volumes).arg(dir.path().join("run")),
             "",
         )?;
-        let fields = Fields { name: &name, ip: host.ip.to_string(), zone };
+        let fields = Fields { name: &name, ip: host.ip.into(), zone };
         let launch = |container: &Container| {
             let mut variables = template.variables.clone();
             variables.push(("HOSTNAME".to_owned(), name.clone()));

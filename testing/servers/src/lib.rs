@@ -2,11 +2,14 @@
 //!
 //! The programs must be on `PATH`; `.ci/tools` installs them. Each server keeps its files in a
 //! temporary folder, and is killed when its value is dropped or the thread that started it ends.
+//!
+//! No real kubelet is started. [`kubelet`] reads what one would run for a pod.
 #![cfg(target_os = "linux")]
 
 mod api_server;
 mod certificates;
 mod etcd;
+pub mod kubelet;
 mod postgres;
 mod program;
 

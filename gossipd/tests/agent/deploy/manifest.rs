@@ -1,32 +1,11 @@
-//! Reads from deployment files what an engine would do with them.
+//! Finds the containers of gossipd in the deployment files.
 
 use std::time::Duration;
 
 use serde::Deserialize as _;
-use serde_norway::{Deserializer, Value};
-
-/// A container with gossipd in it.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct Container {
-    /// The arguments of the program.
-    pub(crate) args: Vec<String>,
-    /// The environment. A value may refer to those before it, as `$(NAME)`.
-    pub(crate) env: Vec<(String, Source)>,
-    /// Where there are folders of its own.
-    pub(crate) mounts: Vec<String>,
-    /// What Kubernetes asks to find out whether it is ready.
-    pub(crate) probe: Option<String>,
-    /// What Docker runs to find that out.
-    pub(crate) check: Vec<String>,
-}
-
-/// Where a value of the environment comes from.
-#[derive(Debug, Clone)]
-pub(crate) enum Source {
-    Text(String),
-    /// A field of the pod.
-    Field(String),
-}
+use serde_json::Value;
+use serde_norway::Deserializer;
+use servers::kubelet::{self, Container, Mount, Source, text, texts};
 
 /// Pods that are all alike.
 #[derive(Debug)]
@@ -39,72 +18,55 @@ pub(crate) struct Pods {
     pub(crate) rest: Duration,
 }
 
-fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_else(|| panic!("{value:?} is no text")).to_owned()
-}
-
-fn list(value: &Value) -> impl Iterator<Item = &Value> {
-    value.as_sequence().into_iter().flatten()
+/// A service of a compose file.
+#[derive(Debug)]
+pub(crate) struct Service {
+    pub(crate) container: Container,
+    /// The arguments with which Docker runs gossipd to find out whether it is healthy.
+    pub(crate) check: Vec<String>,
 }
 
 /// The pods of the `StatefulSet` or `Deployment` in a manifest of Kubernetes.
 pub(crate) fn kubernetes(manifest: &str) -> Pods {
-    let documents =
+    let mut documents =
         Deserializer::from_str(manifest).map(|document| Value::deserialize(document).unwrap());
     let is_pods =
         |document: &Value| matches!(document["kind"].as_str(), Some("StatefulSet" | "Deployment"));
-    let document = documents.into_iter().find(is_pods).expect("the manifest has pods");
-    let (name, spec) = (text(&document["metadata"]["name"]), &document["spec"]);
-    let pod = &spec["template"]["spec"];
-    let mut containers = list(&pod["initContainers"]).chain(list(&pod["containers"]));
-    let container =
-        containers.find(|container| container["name"] == "gossipd").expect("gossipd is in it");
-    let env = list(&container["env"]).map(|variable| {
-        let source = match &variable["valueFrom"]["fieldRef"]["fieldPath"] {
-            Value::Null => Source::Text(text(&variable["value"])),
-            field => Source::Field(text(field)),
-        };
-        (text(&variable["name"]), source)
-    });
-    let probe = ["readinessProbe", "startupProbe"]
-        .map(|probe| container[probe]["httpGet"]["path"].as_str());
+    let document = documents.find(is_pods).expect("the manifest has pods");
+    let (name, spec) = (text(&document["metadata"]["name"]).unwrap(), &document["spec"]);
+    let mut containers = kubelet::containers(&spec["template"]["spec"]).unwrap().into_iter();
     Pods {
         names: (0..spec["replicas"].as_u64().unwrap()).map(|at| format!("{name}-{at}")).collect(),
         service: spec["serviceName"].as_str().unwrap_or_default().to_owned(),
+        container: containers.find(|of| of.name == "gossipd").expect("gossipd is in it"),
         rest: Duration::from_secs(spec["minReadySeconds"].as_u64().unwrap_or_default()),
-        container: Container {
-            args: list(&container["args"]).map(text).collect(),
-            env: env.collect(),
-            mounts: list(&container["volumeMounts"])
-                .map(|mount| text(&mount["mountPath"]))
-                .collect(),
-            probe: probe.into_iter().flatten().next().map(str::to_owned),
-            check: Vec::new(),
-        },
     }
 }
 
-/// The services of a compose file, with their names.
-pub(crate) fn compose(file: &str) -> Vec<(String, Container)> {
-    let mut file: Value = serde_norway::from_str(file).unwrap();
+/// The services of a compose file.
+pub(crate) fn compose(file: &str) -> Vec<Service> {
+    let mut file: serde_norway::Value = serde_norway::from_str(file).unwrap();
     file.apply_merge().unwrap();
-    let services = file["services"].as_mapping().unwrap().iter();
-    let service = |(name, service): (&Value, &Value)| {
-        let env = service["environment"].as_mapping().unwrap().iter();
-        let volumes = list(&service["volumes"])
-            .map(|volume| text(volume).split_once(':').unwrap().1.to_owned());
+    let file = serde_json::to_value(file).unwrap();
+    let mount = |(volume, path): (&str, &str)| Mount { volume: volume.into(), path: path.into() };
+    let service = |(name, service): (&String, &Value)| {
+        let env = service["environment"].as_object().unwrap().iter();
+        let env = env.map(|(name, value)| (name.clone(), Source::Text(text(value).unwrap())));
+        let [volumes, tmpfs] = ["volumes", "tmpfs"].map(|field| texts(&service[field]).unwrap());
+        let mounts = volumes
+            .iter()
+            .map(|volume| volume.split_once(':').unwrap())
+            .chain(tmpfs.iter().map(|path| ("tmpfs", path.as_str())))
+            .chain([("secrets", "/run/secrets")]);
         let container = Container {
-            args: list(&service["command"]).map(text).collect(),
-            env: env.map(|(name, value)| (text(name), Source::Text(text(value)))).collect(),
-            mounts: volumes
-                .chain(list(&service["tmpfs"]).map(text))
-                .chain(["/run/secrets".to_owned()])
-                .collect(),
-            probe: None,
-            // Without `CMD` and the program.
-            check: list(&service["healthcheck"]["test"]).skip(2).map(text).collect(),
+            name: name.clone(),
+            args: texts(&service["command"]).unwrap(),
+            env: env.collect(),
+            mounts: mounts.map(mount).collect(),
+            ..Container::default()
         };
-        (text(name), container)
+        // Without `CMD` and the program.
+        Service { container, check: texts(&service["healthcheck"]["test"]).unwrap().split_off(2) }
     };
-    services.map(service).collect()
+    file["services"].as_object().unwrap().iter().map(service).collect()
 }

@@ -9,7 +9,8 @@
 //!
 //! What only a real engine shows is not tested: images, the order of containers in a pod, volumes
 //! that arrive late. `.ci/manifests` applies the files to a Kubernetes control plane, and
-//! `lab/pods` runs the pods of kubernetes.yaml.
+//! `lab/pods` runs the pods of kubernetes.yaml. Like these tests, it reads their containers with
+//! `servers::kubelet`.
 
 mod manifest;
 mod net;
@@ -23,7 +24,7 @@ use std::process::{Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use manifest::{Container, Pods};
+use manifest::{Pods, Service};
 use net::Net;
 use pod::{PROGRAM, Pod};
 use tempfile::TempDir;
@@ -62,7 +63,7 @@ fn pods(Pods { names, service, container, .. }: &Pods, dir: &Path, ring: &Path) 
 fn cluster_ids(net: &Net, pods: &[Pod]) -> BTreeSet<String> {
     let cluster_id = |pod: &Pod| {
         pod.ask(&["wait", "quorum", "--timeout", "20s"]);
-        let metrics = pod.get(net, "/metrics");
+        let metrics = pod.get(net, 7002, "/metrics");
         let line = metrics.lines().find(|line| line.starts_with("gossip_view_info"));
         line.unwrap_or_else(|| panic!("{} knows no cluster id: {metrics}", pod.name)).to_owned()
     };
@@ -137,13 +138,15 @@ fn services_of_the_compose_file_form_a_cluster() {
     let (dir, ring) = disk();
     let mut net = Net::loopback();
     let services = manifest::compose(COMPOSE);
-    let pod = |(name, container): &(String, Container)| {
-        Pod::new(name, vec![name.clone()], container, dir.path(), &ring)
+    let pod = |Service { container, .. }: &Service| {
+        Pod::new(&container.name, vec![container.name.clone()], container, dir.path(), &ring)
     };
     let mut pods: Vec<Pod> = services.iter().map(pod).collect();
     pods.iter_mut().for_each(|pod| pod.place(&mut net));
     pods.iter_mut().for_each(|pod| pod.start(&net));
-    pods.iter().for_each(|pod| pod.await_ready(&net));
+    for (pod, service) in pods.iter().zip(&services) {
+        pod.await_healthy(&service.check);
+    }
     pods[0].ask(&["wait", "quorum", "--timeout", "20s"]);
 }
 

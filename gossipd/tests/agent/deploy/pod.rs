@@ -8,8 +8,8 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
+use servers::kubelet::{Container, Fields};
 
-use crate::deploy::manifest::{Container, Source};
 use crate::deploy::net::Net;
 use crate::process::{Process, signal};
 
@@ -41,7 +41,7 @@ impl Pod {
     ) -> Self {
         let (container, dir) = (container.clone(), dir.join(name));
         for mount in &container.mounts {
-            fs::create_dir_all(dir.join(&mount[1..])).unwrap();
+            fs::create_dir_all(dir.join(&mount.path[1..])).unwrap();
         }
         Self {
             name: name.to_owned(),
@@ -70,35 +70,23 @@ impl Pod {
 
     /// The environment, in which paths lead to its volumes.
     fn env(&self, net: &Net) -> Vec<(String, String)> {
-        let mut env: Vec<(String, String)> = Vec::new();
-        for (name, source) in &self.container.env {
-            let mut value = match source {
-                Source::Text(text) => text.clone(),
-                Source::Field(field) => match &**field {
-                    "metadata.name" => self.name.clone(),
-                    "status.podIP" => self.addr.expect("it has a place").to_string(),
-                    other => panic!("unknown field {other}"),
-                },
-            };
-            for (earlier, of) in &env {
-                value = value.replace(&format!("$({earlier})"), of);
-            }
+        let ip = self.addr.expect("it has a place");
+        let mut env = self.container.variables(&Fields { name: &self.name, ip, zone: "" }).unwrap();
+        for (name, value) in &mut env {
             if name == "GOSSIP_SEEDS" {
-                value = net.resolvable(&value);
+                *value = net.resolvable(value);
             }
             if name == "GOSSIP_BIND" {
                 // On loopback all pods share the host's ports.
-                value = value.replace("0.0.0.0", &self.addr.expect("it has a place").to_string());
+                *value = value.replace("0.0.0.0", &ip.to_string());
             }
-            if let Some(mount) =
-                self.container.mounts.iter().find(|mount| value.starts_with(*mount))
+            if let Some(mount) = self.container.mounts.iter().find(|of| value.starts_with(&of.path))
             {
-                value = match &**mount {
+                *value = match &*mount.path {
                     "/keys" | "/run/secrets" => self.ring.display().to_string(),
                     _ => self.dir.join(&value[1..]).display().to_string(),
                 };
             }
-            env.push((name.clone(), value));
         }
         env.push(("GOSSIP_SOCKET".to_owned(), self.socket().display().to_string()));
         env
@@ -106,7 +94,7 @@ impl Pod {
 
     fn socket(&self) -> PathBuf {
         assert!(
-            self.container.mounts.iter().any(|mount| mount == "/run/gossipd"),
+            self.container.mounts.iter().any(|mount| mount.path == "/run/gossipd"),
             "the socket needs a folder"
         );
         self.dir.join("run/gossipd/api.sock")
@@ -126,11 +114,21 @@ impl Pod {
         String::from_utf8(output.stdout).unwrap()
     }
 
-    /// Waits until its engine would take it for ready: Kubernetes by its probe, Docker by its
-    /// check.
+    /// Waits until Kubernetes would take it for ready.
     pub(crate) fn await_ready(&self, net: &Net) {
+        let Container { readiness_probe, startup_probe, .. } = &self.container;
+        let probe = readiness_probe.as_ref().or(startup_probe.as_ref()).expect("it has a probe");
+        self.await_passing(|| self.get(net, probe.port, &probe.path).starts_with("HTTP/1.1 200"));
+    }
+
+    /// Waits until Docker would take it for healthy, by a command with these arguments.
+    pub(crate) fn await_healthy(&self, check: &[String]) {
+        self.await_passing(|| self.exec(&[]).args(check).output().unwrap().status.success());
+    }
+
+    fn await_passing(&self, passes: impl Fn() -> bool) {
         let until = Instant::now() + TIMEOUT;
-        while !self.is_ready(net) {
+        while !passes() {
             assert!(
                 Instant::now() < until,
                 "{} is not ready within {TIMEOUT:?}:\n{}",
@@ -141,19 +139,11 @@ impl Pod {
         }
     }
 
-    fn is_ready(&self, net: &Net) -> bool {
-        if let Some(path) = &self.container.probe {
-            return self.get(net, path).starts_with("HTTP/1.1 200");
-        }
-        let check: Vec<&str> = self.container.check.iter().map(String::as_str).collect();
-        self.exec(&check).stderr(Stdio::null()).stdout(Stdio::null()).status().unwrap().success()
-    }
-
     /// Its HTTP response to a client in its own network namespace. Nothing if it does not listen.
-    pub(crate) fn get(&self, net: &Net, path: &str) -> String {
+    pub(crate) fn get(&self, net: &Net, port: u16, path: &str) -> String {
         let addr = self.addr.expect("it has a place");
         let script = format!(
-            "exec 3<>/dev/tcp/{addr}/7002 && printf 'GET {path} HTTP/1.1\\r\\nHost: \
+            "exec 3<>/dev/tcp/{addr}/{port} && printf 'GET {path} HTTP/1.1\\r\\nHost: \
              {addr}\\r\\nConnection: close\\r\\n\\r\\n' >&3 && cat <&3"
         );
         let output = net.command(&self.name, "bash").args(["-c", &script]).output().unwrap();

@@ -7,10 +7,10 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::Value;
+use servers::kubelet::list;
 use servers::wait_until;
 
 use super::subject::{Row, Subject, summary};
-use crate::container::list;
 use crate::control_plane::ControlPlane;
 use crate::deployment::Deployment;
 
