@@ -7,7 +7,6 @@
 //! A [`Trace`] that was read is well formed: sequence numbers and send times increase, and nothing
 //! arrives before it was sent.
 
-mod calendar;
 mod error;
 mod formats;
 mod hints;
@@ -25,9 +24,8 @@ mod tests;
 mod text;
 mod trace;
 
-pub use calendar::Calendar;
 pub use error::{Fault, TraceError};
 pub use hints::Hints;
 pub use load::{directory, file, from_bytes, read, recording, recordings};
 pub use number::Unit;
-pub use trace::{ARRIVALS_MIN, Nature, Recording, Row, Trace};
+pub use trace::{ARRIVALS_MIN, Calendar, Nature, Recording, Row, Trace};

@@ -2,7 +2,7 @@
 //!
 //! Nothing here waits, so no other view can come between the test of a shard and its start.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::task::Poll;
 use std::time::Duration;
@@ -16,12 +16,11 @@ use super::context::Context;
 use super::drain::Drain;
 use super::failures::Failures;
 use super::preparations::Preparations;
-use super::ranks::Ranks;
 use super::tasks::{Call, Tasks};
 use crate::handler::{Deadlines, Handler};
 use crate::placement::ShardId;
 use crate::record::Record;
-use crate::roster::Roster;
+use crate::roster::{Member, Roster};
 use crate::safety::may_start;
 use crate::shard::Shard;
 use crate::shard_set::ShardSet;
@@ -304,5 +303,38 @@ impl<H: Handler> Assignment<'_, H> {
     /// Waits until a call of the handler has ended. Cancel safe.
     pub(super) fn call_ended(&self) -> Notified<'_> {
         self.tasks.ended()
+    }
+}
+
+/// The shards for which a participant ranks first. Finding them takes a look at every shard, so
+/// they are kept until the members change.
+#[derive(Default)]
+struct Ranks {
+    /// The token of each member, and whether it drains.
+    members: Vec<(Epoch, bool)>,
+    /// The shards for which this participant ranks first.
+    first: BTreeSet<ShardId>,
+    /// The same among the members that do not drain.
+    next: BTreeSet<ShardId>,
+}
+
+impl Ranks {
+    fn update(&mut self, roster: &Roster, count: usize, own: Epoch, is_draining: bool) {
+        let drains =
+            |member: &Member| if member.token == own { is_draining } else { member.is_draining() };
+        let members: Vec<_> = roster.members().iter().map(|it| (it.token, drains(it))).collect();
+        if members == self.members {
+            return;
+        }
+        *self = Self { members, ..Self::default() };
+        let is_own = |member: Option<&Member>| member.is_some_and(|member| member.token == own);
+        for id in (0..count).map(ShardId::new) {
+            if is_own(roster.ranked(id).next()) {
+                self.first.insert(id);
+            }
+            if is_own(roster.ranked(id).find(|member| !drains(member))) {
+                self.next.insert(id);
+            }
+        }
     }
 }

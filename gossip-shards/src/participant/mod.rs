@@ -6,7 +6,7 @@
 //! | `count`, `slot` | whether it may join, and acquiring the lease of a slot |
 //! | `arrivals`, `hint` | joining together with others |
 //! | `term` | the loop under one lease, and when to give that up |
-//! | `assignment`, `ranks`, `preparations`, `drain` | which shards to prepare, start and stop |
+//! | `assignment`, `preparations`, `drain` | which shards to prepare, start and stop |
 //! | `failures`, `new_view` | restarting a handler with a higher token |
 //! | `tasks` | the tasks that run the handler |
 
@@ -19,7 +19,6 @@ mod failures;
 pub(crate) mod hint;
 mod new_view;
 mod preparations;
-mod ranks;
 mod slot;
 mod tasks;
 mod term;

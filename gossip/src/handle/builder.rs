@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use super::metadata::{ready_value, weight_value};
-use crate::driver::exit::options::ExitOptions;
+use crate::driver::exit::writer::ExitOptions;
 use crate::driver::net::socket::SocketOptions;
 use crate::driver::net::transport::{SharedTransport, Transport};
 use crate::driver::platform::Platform;

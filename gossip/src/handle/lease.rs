@@ -1,14 +1,17 @@
-//! Acquiring, holding and releasing a lease.
+//! Acquiring, holding and releasing a lease, and following who holds it.
 
 use std::fmt;
 use std::time::Duration;
 
-use super::{HolderWatch, Node, NodeError};
+use tokio::sync::watch;
+
+use super::{Node, NodeError};
 use crate::core::quorum::LEASES_MAX;
 use crate::driver::Command;
 use crate::driver::command::{AcquireError, OwnedLease};
 use crate::driver::feeds::Request;
 use crate::driver::shared_status::LeaseCell;
+use crate::error::Stopped;
 use crate::lease::{ClusterId, Epoch, Holder, LeaseName, LeaseWait};
 
 /// # Leases
@@ -358,5 +361,41 @@ impl fmt::Display for Permit<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ms = self.good_for().as_millis();
         write!(f, "lease \"{}\" with token {}, good for {ms} ms", self.lease(), self.token())
+    }
+}
+
+/// The [`Holder`] of one lease, kept current by the node. Created by [`Node::watch_holder`].
+///
+/// Like a [`Node`], it keeps the node running. A clone continues from what the original has seen.
+#[derive(Debug, Clone)]
+pub struct HolderWatch {
+    node: Node,
+    holders: watch::Receiver<Option<Holder>>,
+}
+
+impl HolderWatch {
+    fn new(node: Node, mut holders: watch::Receiver<Option<Holder>>) -> Self {
+        // The first call of `next` must return the present holder without waiting.
+        holders.mark_changed();
+        Self { node, holders }
+    }
+
+    /// The holder at this moment. `None` if the lease is free, if the node has no view yet, or if
+    /// it has stopped.
+    pub fn current(&self) -> Option<Holder> {
+        self.holders.borrow().clone()
+    }
+
+    /// Returns the holder: at once the first time, and afterwards when the holder, its token, its
+    /// address or its metadata has changed. A slow reader misses only the states in between.
+    ///
+    /// # Cancel safety
+    ///
+    /// Cancel safe: a change that was not returned is returned by the next call.
+    pub async fn next(&mut self) -> Result<Option<Holder>, Stopped> {
+        match self.holders.changed().await {
+            Ok(()) => Ok(self.holders.borrow_and_update().clone()),
+            Err(_) => Err(Stopped(self.node.stopped().await)),
+        }
     }
 }

@@ -27,7 +27,6 @@ pub(crate) mod state;
 
 mod lease;
 
-mod view;
 mod voters;
 
 mod handover;
@@ -44,7 +43,6 @@ mod tasks;
 
 // These add no methods to `Node` or `Builder`.
 mod error;
-mod holder;
 mod identify;
 mod listen;
 mod pool;
@@ -63,8 +61,7 @@ pub use diagnostics::HeldOpinion;
 pub use discover::Discover;
 pub use error::NodeError;
 pub use events::Events;
-pub use holder::HolderWatch;
-pub use lease::{Expired, Lease, Permit};
+pub use lease::{Expired, HolderWatch, Lease, Permit};
 pub use lifecycle::LeaveOutcome;
 pub use members::Watch;
 pub use pool::{Changes, Pool, PoolBuilder};
@@ -72,7 +69,7 @@ pub use pool::{Changes, Pool, PoolBuilder};
 pub use reconnect::{Endpoint, Reconnecting};
 #[cfg(feature = "stream")]
 pub use stream::{ChangeStream, EventStream, MemberStream};
-pub use view::ViewWatch;
+pub use voters::ViewWatch;
 
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};

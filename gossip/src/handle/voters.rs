@@ -3,7 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::{Node, NodeError, ViewWatch};
+use tokio::sync::watch;
+
+use super::{Node, NodeError};
 use crate::driver::Command;
 use crate::driver::feeds::Request;
 use crate::error::{IdError, Stopped};
@@ -175,5 +177,43 @@ impl Node {
     /// leaving or has stopped.
     pub async fn force_takeover(&self) -> Result<(), NodeError> {
         Ok(self.ask(move |core, now| core.force_takeover(now)).await??)
+    }
+}
+
+/// A node's newest [`View`], kept current by the node. Created by [`Node::watch_view`].
+///
+/// Its views of one cluster never go back, also when the node rejoins. Like a [`Node`], it keeps
+/// the node running. A clone continues from what the original has seen.
+#[derive(Debug, Clone)]
+pub struct ViewWatch {
+    node: Node,
+    views: watch::Receiver<Option<Arc<View>>>,
+}
+
+impl ViewWatch {
+    fn new(node: Node, mut views: watch::Receiver<Option<Arc<View>>>) -> Self {
+        // The first call of `next` must return the present view without waiting.
+        views.mark_changed();
+        Self { node, views }
+    }
+
+    /// The view at this moment, or the last one if the node has stopped. `None` before the first.
+    pub fn current(&self) -> Option<Arc<View>> {
+        self.views.borrow().clone()
+    }
+
+    /// Waits for a view that this watch has not returned yet. A slow reader misses the views in
+    /// between.
+    ///
+    /// # Cancel safety
+    ///
+    /// Cancel safe: a view that was not returned, or a later one, is returned by the next call.
+    pub async fn next(&mut self) -> Result<Arc<View>, Stopped> {
+        while self.views.changed().await.is_ok() {
+            if let Some(view) = self.views.borrow_and_update().clone() {
+                return Ok(view);
+            }
+        }
+        Err(Stopped(self.node.stopped().await))
     }
 }

@@ -2,8 +2,7 @@
 
 use std::time::{Duration, UNIX_EPOCH};
 
-use super::collector::{Collector, flag};
-use super::{Kind, Metrics};
+use super::{Kind, Metric, Metrics};
 use crate::core::Node;
 use crate::core::events::counters::Counters;
 use crate::core::events::voter_health::VoterCondition;
@@ -13,6 +12,7 @@ use crate::core::types::exclusion::Exclusion;
 use crate::core::types::quorum_status::QuorumStatus;
 use crate::core::types::time::Now;
 use crate::report;
+use crate::store::StoreStatus;
 use crate::wire::Reject;
 
 /// The name, help text and source of a counter without labels.
@@ -121,7 +121,7 @@ impl Node {
         self.collect_detectors(&mut all, now);
         self.collect_quorum(&mut all, now);
         if let Some(status) = self.store_status(now) {
-            super::store::collect(&mut all, &status);
+            collect_store(&mut all, &status);
         }
         self.collect_state(&mut all);
         if let Some(ahead) = self.clock().ahead(now) {
@@ -313,4 +313,74 @@ pub(super) fn collect_counters(all: &mut Collector, counters: &Counters) {
         let refused: u64 = reasons.iter().map(|&reason| counters.rejected(reason)).sum();
         all.add(Kind::Counter, REJECTED, &[("reason", label)], refused as f64);
     }
+}
+
+const REQUESTS: (&str, &str) = ("gossip_store_requests_total", "Requests to the store");
+
+/// The metrics of a node that has an external store.
+fn collect_store(all: &mut Collector, status: &StoreStatus) {
+    all.gauge(
+        "gossip_store_up",
+        "0 while this node's requests to the store fail",
+        flag(status.error.is_none()),
+    );
+    if let Some(left) = status.vouches_for {
+        let help = "How long this voter can still give vouchers without reaching the store";
+        all.gauge("gossip_store_vouching_left_seconds", help, left.as_secs_f64());
+    }
+    let help = "1 while the record in the store announces a takeover";
+    all.gauge("gossip_store_takeover_pending", help, flag(status.takeover.is_some()));
+    all.gauge(
+        "gossip_store_record_bytes",
+        "The size of the record in the store",
+        status.record_len as f64,
+    );
+    let counters = &status.counters;
+    all.add(Kind::Counter, REQUESTS, &[("kind", "read")], counters.reads as f64);
+    all.add(Kind::Counter, REQUESTS, &[("kind", "write")], counters.writes as f64);
+    all.counter(
+        "gossip_store_conflicts_total",
+        "Writes that found another version of the record",
+        counters.conflicts,
+    );
+    all.counter("gossip_store_errors_total", "Requests to the store that failed", counters.errors);
+    all.counter(
+        "gossip_store_claims_removed_total",
+        "Takeovers that this voter has cancelled",
+        counters.claims_removed,
+    );
+    all.counter("gossip_store_takeovers_total", "Takeovers by this node", counters.takeovers);
+}
+
+/// Builds a list of metrics.
+#[derive(Default)]
+pub(super) struct Collector(Vec<Metric>);
+
+impl Collector {
+    fn add(
+        &mut self,
+        kind: Kind,
+        (name, help): (&'static str, &'static str),
+        labels: &[(&'static str, &str)],
+        value: f64,
+    ) {
+        let labels = labels.iter().map(|(label, of)| (*label, (*of).to_owned())).collect();
+        self.0.push(Metric { name, help, kind, labels, value });
+    }
+
+    fn gauge(&mut self, name: &'static str, help: &'static str, value: f64) {
+        self.add(Kind::Gauge, (name, help), &[], value);
+    }
+
+    fn counter(&mut self, name: &'static str, help: &'static str, count: u64) {
+        self.add(Kind::Counter, (name, help), &[], count as f64);
+    }
+
+    pub(super) fn finish(self) -> Metrics {
+        Metrics(self.0)
+    }
+}
+
+fn flag(is: bool) -> f64 {
+    f64::from(u8::from(is))
 }

@@ -61,9 +61,7 @@
 //!
 //! `docs/reference/metrics.md` in the repository explains each metric.
 
-mod collector;
 mod gather;
-mod store;
 #[cfg(test)]
 mod tests;
 

@@ -53,7 +53,7 @@ fn the_text_is_what_prometheus_reads() {
 #[test]
 fn every_counter_is_exported() {
     let counted = |counters: &Counters| {
-        let mut all = super::collector::Collector::default();
+        let mut all = super::gather::Collector::default();
         super::gather::collect_counters(&mut all, counters);
         all.finish()
     };

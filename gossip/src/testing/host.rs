@@ -17,7 +17,6 @@ use super::lock::lock;
 use super::mistakes::text_of;
 use super::moments::Moment;
 use super::net::Socket;
-use super::outcome::Outcome;
 use super::ports::PORT;
 use super::scheduler::HostState;
 use super::sockets::{TcpListener, TcpStream, UdpSocket};
@@ -31,6 +30,9 @@ use crate::driver::storage::directory::Directory;
 use crate::lease::LeaseState;
 use crate::transport::Transport;
 use crate::{Builder, Event, Node, NodeId};
+
+/// The result of a test or a program, in which `?` takes any error.
+pub type Outcome = Result<(), Box<dyn std::error::Error + Send + Sync>>;
 
 /// The wall clock at the start of every run: 1 January 2030.
 const WALL_AT_START: Duration = Duration::from_secs(1_893_456_000);

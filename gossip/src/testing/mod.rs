@@ -49,14 +49,12 @@
 mod clock;
 mod disk;
 mod fault;
-mod holders;
 mod host;
 mod lock;
 mod mistakes;
 mod moments;
 mod net;
 mod network;
-mod outcome;
 mod player;
 mod ports;
 mod random_faults;
@@ -72,10 +70,9 @@ pub mod turmoil;
 mod world;
 
 pub use self::fault::{Fault, Target};
-pub use self::host::{Host, TaskHandle};
+pub use self::host::{Host, Outcome, TaskHandle};
 pub use self::moments::Moment;
 pub use self::network::Network;
-pub use self::outcome::Outcome;
 pub use self::ports::PORT;
 pub use self::random_faults::FaultKind;
 pub use self::search::search;

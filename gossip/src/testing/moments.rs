@@ -1,11 +1,10 @@
 //! The moments at which a fault can be aimed, and who waits for them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use super::holders::Holders;
 use crate::NodeId;
-use crate::core::types::view::{ClusterId, View};
+use crate::core::types::view::{ClusterId, Epoch, View};
 use crate::lease::LeaseName;
 
 /// Something that a host does, for [`Fault::after`](super::Fault::after).
@@ -156,5 +155,30 @@ impl Moments {
             }
         }
         must_stop
+    }
+}
+
+/// Which hosts have leases, by the newest view of a cluster.
+#[derive(Debug, Default)]
+struct Holders {
+    /// A node need not have the name of its host.
+    hosts: BTreeMap<NodeId, IpAddr>,
+    epoch: Option<Epoch>,
+    with_leases: BTreeSet<IpAddr>,
+}
+
+impl Holders {
+    /// Takes the view of a node on `host`. Returns the hosts whose last lease it has freed.
+    fn update(&mut self, host: IpAddr, node: &NodeId, view: &View) -> Vec<IpAddr> {
+        if self.hosts.get(node) != Some(&host) {
+            self.hosts.insert(node.clone(), host);
+        }
+        if self.epoch >= Some(view.epoch) {
+            return Vec::new();
+        }
+        self.epoch = Some(view.epoch);
+        let hosts = view.leases.iter().filter_map(|(_, grant)| self.hosts.get(&grant.owner.id));
+        let before = std::mem::replace(&mut self.with_leases, hosts.copied().collect());
+        before.difference(&self.with_leases).copied().collect()
     }
 }

@@ -2,8 +2,8 @@
 
 use std::env;
 
+use super::host::Outcome;
 use super::network::Network;
-use super::outcome::Outcome;
 use super::timeline::{Failure, SEED_VARIABLE};
 
 /// Runs `test` on a new network for each seed, until it fails. If the environment variable

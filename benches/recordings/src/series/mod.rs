@@ -10,14 +10,13 @@ mod send_times;
 mod steadiness;
 
 use self::send_times::Timed;
-use crate::calendar::Calendar;
 use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
 use crate::notes::Notes;
 use crate::number::is_unix_time;
 use crate::readable::quoted;
 use crate::records::{Contents, HEARTBEATS_MAX, Host, Numbers, Timing};
-use crate::trace::{ARRIVALS_MIN, Nature, Recording, Trace};
+use crate::trace::{ARRIVALS_MIN, Calendar, Nature, Recording, Trace};
 
 /// A recording for each host that replied. There is at least one.
 pub(crate) fn recordings(

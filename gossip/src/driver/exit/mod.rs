@@ -6,7 +6,6 @@
 mod file_system;
 mod format;
 pub(crate) mod notify;
-pub(crate) mod options;
 pub(crate) mod writer;
 
 #[cfg(test)]

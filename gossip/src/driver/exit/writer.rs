@@ -1,4 +1,5 @@
-//! Keeps a node's exit files locked and current while its process runs.
+//! Chooses the directories of a node's exit files, and keeps the files locked and current while its
+//! process runs.
 //!
 //! The files are never fsynced, because they are of no use after a reboot. A late write is
 //! harmless, except where it withdraws something: the caller then waits for it.
@@ -8,8 +9,8 @@ use std::io::{self, Seek as _, Write as _};
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::thread;
 use std::time::Duration;
+use std::{env, thread};
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
@@ -20,6 +21,35 @@ use crate::Identity;
 use crate::core::Node as Core;
 use crate::driver::disk_thread::Worker;
 use crate::wire::ExitNotice;
+
+/// The environment variable that names the [exit directory](crate::Builder::exit_dir) of a node
+/// whose program names none.
+pub const DIR_VARIABLE: &str = "GOSSIP_EXIT_DIR";
+
+/// The options about exit notices.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ExitOptions {
+    pub(crate) dir: Option<PathBuf>,
+    pub(crate) release: bool,
+}
+
+impl ExitOptions {
+    /// The directories that get an exit file.
+    pub(crate) fn dirs(&self, data_dir: Option<&PathBuf>) -> Vec<PathBuf> {
+        let from_env =
+            || env::var_os(DIR_VARIABLE).filter(|dir| !dir.is_empty()).map(PathBuf::from);
+        let mut dirs = Vec::from_iter(self.dir.clone().or_else(from_env));
+        if self.release {
+            dirs.extend(data_dir.cloned());
+        }
+        dirs.dedup();
+        // Only on Linux can a file prove that its process has ended.
+        if !cfg!(target_os = "linux") {
+            dirs.clear();
+        }
+        dirs
+    }
+}
 
 /// How many files of ended processes a start leaves in a directory. If node names change at each
 /// start, nothing replaces them. With fewer, a file could be removed before its notice is sent, and
