@@ -4,7 +4,6 @@
 //! none.
 
 mod about;
-mod exclusion;
 mod lease;
 mod own;
 mod pool;
@@ -28,10 +27,9 @@ use gossip::state::WriteError;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 pub(crate) use about::{About, DescribedEvent, ObserverOpinion};
-pub(crate) use exclusion::Exclusion;
 pub(crate) use lease::{Held, HeldState, Lease, Leases, Released};
 pub(crate) use own::Own;
-pub(crate) use pool::{LeaseHolder, Peer, Peers};
+pub(crate) use pool::{Exclusion, LeaseHolder, Peer, Peers};
 pub(crate) use state::{Entries, Entry, StateChange, StateSize, StateSizes, Value, Written};
 pub(crate) use store::{Store, Takeover};
 

@@ -1,11 +1,15 @@
-//! Pools, the placement of keys, and the holders of leases.
+//! Pools, exclusions from them, the placement of keys, and the holders of leases.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
+use std::time::UNIX_EPOCH;
 
 use gossip::lease::{Epoch, LeaseName};
 use gossip::{Incarnation, NodeId};
 use serde::{Deserialize, Serialize};
+
+use crate::escape::plain;
+use crate::time;
 
 /// A member that requests can be sent to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,6 +76,52 @@ impl From<gossip::lease::Holder> for Holder {
             genesis: holder.genesis.to_string(),
             addr,
             metadata,
+        }
+    }
+}
+
+/// Why the default pool keeps out a member that is running and ready.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Exclusion {
+    /// `partially_connected` or `flapping`.
+    pub(crate) reason: String,
+    /// When it returns unless it fails again, in seconds since the Unix epoch on its own host.
+    pub(crate) until: Option<f64>,
+}
+
+impl From<gossip::pool::Exclusion> for Exclusion {
+    fn from(exclusion: gossip::pool::Exclusion) -> Self {
+        let until = exclusion.until().and_then(|until| until.duration_since(UNIX_EPOCH).ok());
+        Self { reason: exclusion.reason().to_owned(), until: until.map(|it| it.as_secs_f64()) }
+    }
+}
+
+impl Exclusion {
+    pub(crate) fn is_partially_connected(&self) -> bool {
+        self.reason == "partially_connected"
+    }
+
+    /// A few words for a table.
+    pub(crate) fn summary(&self) -> String {
+        format!("{} until {}", plain(&self.reason).replace('_', " "), self.end())
+    }
+
+    /// A clause about the member.
+    pub(crate) fn explanation(&self) -> String {
+        let cause = match &*self.reason {
+            "partially_connected" => "it reaches most of its neighbours only through others",
+            "flapping" => "it is flapping (it was paused or cut off twice in a short time)",
+            // The agent may be of a later release.
+            _ => return format!("it is excluded as {}", self.summary()),
+        };
+        format!("{cause}, and stays out until {}", self.end())
+    }
+
+    fn end(&self) -> String {
+        match self.until {
+            Some(until) => time::show(until),
+            None if self.is_partially_connected() => "its links are repaired".to_owned(),
+            None => "it has settled".to_owned(),
         }
     }
 }

@@ -11,7 +11,6 @@ mod key_values;
 pub(crate) mod leases;
 mod limits;
 mod members;
-mod openapi;
 mod overview;
 mod parts;
 mod pool;

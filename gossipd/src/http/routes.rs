@@ -2,16 +2,15 @@
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
-use axum::http::{StatusCode, Uri};
+use axum::http::{StatusCode, Uri, header};
+use axum::response::IntoResponse;
 use axum::routing::{MethodRouter, get, post, put};
 use gossip_page::{FILES, STREAM};
 
 use super::overview::{self, Overviews};
 use super::request::REQUEST_MAX;
 use super::watch::Watcher;
-use super::{
-    about, changes, events, health, key_values, leases, members, openapi, pool, status, store,
-};
+use super::{about, changes, events, health, key_values, leases, members, pool, status, store};
 use crate::access::{AppState, ToRead};
 use crate::answer::Problem;
 
@@ -63,7 +62,7 @@ fn table() -> Vec<(String, MethodRouter<AppState>)> {
         ("v1/pause", post(changes::pause).delete(changes::resume)),
         ("v1/leave", post(changes::leave)),
         ("v1/handover", post(leases::hand_over)),
-        ("v1/openapi.json", get(openapi::document)),
+        ("v1/openapi.json", get(openapi)),
         ("metrics", get(health::metrics)),
         ("livez", get(health::live)),
         ("readyz", get(health::ready)),
@@ -88,4 +87,9 @@ pub(crate) fn router(state: AppState) -> Router {
         })
         .layer(DefaultBodyLimit::max(REQUEST_MAX))
         .with_state(state)
+}
+
+/// The OpenAPI document. `.ci/openapi` checks it against a running agent.
+async fn openapi(_: ToRead) -> impl IntoResponse {
+    ([(header::CONTENT_TYPE, "application/json")], include_str!("openapi.json"))
 }

@@ -1,10 +1,33 @@
-//! Tables whose columns are as wide as their cells.
+//! Output for people.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Display};
+use std::io::{self, ErrorKind, Write as _};
 
-use super::plain;
+pub(crate) use crate::escape::plain;
+use crate::failure::Failure;
 
-/// Rows of cells below their headings.
+/// Metadata as `KEY=VALUE KEY=VALUE`.
+pub(crate) fn pairs(metadata: &BTreeMap<String, String>) -> String {
+    metadata.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ")
+}
+
+/// Writes on standard output, with a line break.
+pub(crate) fn line(text: impl AsRef<[u8]>) -> Result<(), Failure> {
+    bytes(&[text.as_ref(), b"\n"].concat())
+}
+
+/// Writes on standard output.
+pub(crate) fn bytes(bytes: &[u8]) -> Result<(), Failure> {
+    let mut out = io::stdout().lock();
+    let written = out.write_all(bytes).and_then(|()| out.flush());
+    written.map_err(|error| match error.kind() {
+        ErrorKind::BrokenPipe => Failure::Unread,
+        _ => Failure::system("cannot write to standard output")(error),
+    })
+}
+
+/// Rows of cells below their headings. Columns are as wide as their cells.
 #[derive(Debug)]
 pub(crate) struct Table {
     rows: Vec<Vec<String>>,
