@@ -12,9 +12,8 @@ use gossip::voters::View;
 use gossip::wire::{InstanceId, Minor, Tag};
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId, Record};
 
+use crate::announced::{AnnouncedSuspicions, AnnouncedVerdicts};
 use crate::rng::Rng;
-use crate::suspicions::AnnouncedSuspicions;
-use crate::verdicts::AnnouncedVerdicts;
 use crate::{MS, Nanos};
 
 /// A datagram in flight, or waiting in a socket buffer.

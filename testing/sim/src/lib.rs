@@ -17,6 +17,7 @@
 )]
 #![allow(clippy::expect_used, reason = "a simulation that cannot be set up has to stop")]
 
+pub mod announced;
 pub mod answers;
 mod bugs;
 pub mod campaign;
@@ -45,10 +46,7 @@ pub mod scale;
 #[cfg(feature = "scenarios")]
 pub mod scenarios;
 pub mod seeds;
-pub mod suspicions;
-mod tamper;
 pub mod traffic;
-pub mod verdicts;
 pub mod world;
 pub mod writers;
 

@@ -3,6 +3,7 @@
 use gossip::Event;
 
 use crate::Nanos;
+use crate::announced::AnnouncedVerdicts;
 use crate::fault::{Fault, Scenario, Scheduled};
 use crate::fingerprint::Fingerprint;
 use crate::invariants::Check as _;
@@ -11,7 +12,6 @@ use crate::invariants::liveness::settled;
 use crate::invariants::membership::{converged, misses_end_of_flapping, suspicions_are_withdrawn};
 use crate::invariants::pools::pools_are_exact;
 use crate::invariants::state::state_has_converged;
-use crate::verdicts::AnnouncedVerdicts;
 use crate::world::{Next, Step, World, scenario_config};
 
 /// An update reaches all nodes of a healthy cluster within this time.

@@ -5,5 +5,4 @@ pub mod clocks;
 pub mod membership;
 pub mod quorum;
 
-pub use crate::bugs::{Kept, Mutants, PoolBug};
-pub use crate::tamper::{Tamper, Tampering, forge};
+pub use crate::bugs::{Kept, Mutants, PoolBug, Tamper, Tampering, forge};

@@ -17,7 +17,6 @@ pub mod refusals;
 mod run_queue;
 mod settings;
 pub mod snapshot;
-mod tombstones;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;

@@ -1,8 +1,8 @@
-//! What a subscriber to a node's events knows about that node's suspicions.
+//! What a subscriber to a node's events knows about that node's suspicions and verdicts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gossip::{Event, Incarnation, NodeId, Opinion};
+use gossip::{Event, Incarnation, NodeId, Opinion, Verdict};
 
 /// The members that a node suspects or is unsure of, as far as a subscriber to its events can tell.
 #[derive(Debug, Clone, Default)]
@@ -49,6 +49,24 @@ impl AnnouncedSuspicions {
             }
             // After lost events, a subscriber has to query the node.
             Event::Started { .. } | Event::Lagged { .. } => *self = Self::default(),
+            _ => {}
+        }
+    }
+}
+
+/// The table of verdicts that a subscriber keeps from the events of one process.
+#[derive(Debug, Clone, Default)]
+pub struct AnnouncedVerdicts(BTreeMap<NodeId, Verdict>);
+
+impl AnnouncedVerdicts {
+    pub fn iter(&self) -> impl Iterator<Item = (&NodeId, Verdict)> {
+        self.0.iter().map(|(id, verdict)| (id, *verdict))
+    }
+
+    pub fn apply(&mut self, event: &Event) {
+        match event {
+            Event::Verdict { id, verdict, .. } => _ = self.0.insert(id.clone(), *verdict),
+            Event::Lagged { .. } => self.0.clear(),
             _ => {}
         }
     }
