@@ -26,7 +26,6 @@ mod process;
 mod proxies;
 mod recipes;
 mod released;
-mod resolver;
 mod seeds;
 mod state;
 mod store;

@@ -4,8 +4,7 @@ use gossip::testing::{Network, Outcome};
 use gossip::{Config, Node};
 use tokio::time::sleep;
 
-use super::SECOND;
-use super::own_process::output_of_own_process;
+use super::{SECOND, output_of_own_process};
 
 #[tokio::test(start_paused = true)]
 async fn a_wrong_seed_and_a_name_in_use_are_logged_every_ten_minutes() -> Outcome {

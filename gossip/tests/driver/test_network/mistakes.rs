@@ -4,8 +4,7 @@ use gossip::Node;
 use gossip::testing::{FaultKind, Network, Outcome, search};
 use tokio::time::sleep;
 
-use super::SECOND;
-use super::own_process::output_of_own_process;
+use super::{SECOND, output_of_own_process};
 
 async fn reason(test: impl AsyncFn(&Network) -> Outcome) -> String {
     search([1], test).await.expect_err("it fails").reason

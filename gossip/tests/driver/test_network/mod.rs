@@ -2,7 +2,6 @@
 
 mod join_warnings;
 mod mistakes;
-mod own_process;
 mod planted_bugs;
 mod repeatability;
 mod schedules;
@@ -13,6 +12,7 @@ mod stream_quirks;
 #[cfg(feature = "turmoil")]
 mod under_turmoil;
 
+use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -25,6 +25,20 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep};
 
 const SECOND: Duration = Duration::from_secs(1);
+
+/// Runs the calling test in a process of its own, and returns what that prints to its standard
+/// error. `None` in that process.
+fn output_of_own_process() -> Option<String> {
+    const SECOND_PROCESS: &str = "GOSSIP_TEST_SECOND_PROCESS";
+    if std::env::var_os(SECOND_PROCESS).is_some() {
+        return None;
+    }
+    let name = std::thread::current().name().expect("the name of the test").to_owned();
+    let mut second = Command::new(std::env::current_exe().expect("this program"));
+    let output = second.args(["--exact", &name]).env(SECOND_PROCESS, "1").output().expect("starts");
+    assert!(output.status.success(), "{output:?}");
+    Some(String::from_utf8_lossy(&output.stderr).into_owned())
+}
 
 /// The datagrams that a node receives in ten seconds.
 async fn received(node: &Node) -> u64 {

@@ -6,7 +6,7 @@ use gossip::core::DATAGRAM_MAX;
 use gossip::crypto::Sealer;
 use gossip::wire::{Head, Reject, Tag, reseal};
 
-use crate::seal::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed, sealer};
+use super::{KEYS, PLAIN, config, identity, keys, plain, sealed, sealer};
 
 /// A datagram from n1 to the first incarnation of n2.
 fn said(by: &mut Sealer) -> Vec<u8> {

@@ -2,7 +2,7 @@
 
 use gossip::crypto::{Keys, KeysError};
 
-use crate::seal::cast::{KEYS, PLAIN};
+use super::{KEYS, PLAIN};
 
 fn parse(text: impl AsRef<[u8]>) -> Result<String, KeysError> {
     Keys::parse(text.as_ref(), "golden").map(|keys| format!("{keys:?}"))

@@ -3,7 +3,7 @@
 use gossip::crypto::{Entry, Sealer};
 use gossip::wire::{Head, InstanceId, Tag, decode, looks_like_heartbeat, reseal};
 
-use crate::seal::cast::{KEYS, config, keys, plain, sealed, sealer};
+use super::{KEYS, config, keys, plain, sealed, sealer};
 
 fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
@@ -31,7 +31,7 @@ fn a_sealed_datagram_is_what_it_always_was() {
 #[test]
 fn a_name_of_a_key_is_skipped() {
     let (mut a, mut b) = (sealer(1, &[KEYS[0], "plain"]), sealer(2, &["plain"]));
-    let instance = |number| crate::seal::cast::identity(number, 1).instance_id();
+    let instance = |number| super::identity(number, 1).instance_id();
     let (from_b, from_a) = (
         plain(instance(2), instance(1).tag(), &Head::Who),
         plain(instance(1), instance(2).tag(), &Head::Who),

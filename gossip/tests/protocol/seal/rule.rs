@@ -6,7 +6,7 @@ use crate::rng::Rng;
 use gossip::crypto::{Entry, Sealer};
 use gossip::wire::{Head, Reject};
 
-use crate::seal::cast::{KEYS, PLAIN, config, identity, keys, plain, sealed};
+use super::{KEYS, PLAIN, config, identity, keys, plain, sealed};
 
 const NODES: usize = 5;
 const SEEDS: u64 = 50;

@@ -10,7 +10,6 @@ mod handover;
 mod http;
 mod leaders;
 mod process_tree;
-mod round;
 mod rounds;
 mod systemd;
 mod terminal;

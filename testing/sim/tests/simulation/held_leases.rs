@@ -3,6 +3,7 @@
 use gossip_sim::fault::{Fault, Scenario};
 use gossip_sim::network::Rule;
 use gossip_sim::run::{Run, run};
+use gossip_sim::scenarios::regions::{FAILOVER_MAX_MS, failover_ms};
 use gossip_sim::world::{World, config};
 use gossip_sim::{MS, SECOND};
 
@@ -242,5 +243,17 @@ fn the_lease_of_a_process_that_crashes_again_and_again_becomes_free() {
             world.run_for(std::time::Duration::from_millis(1300));
         }
         assert_eq!(granted(&world).as_deref(), Some("n4"), "seed {seed}: after sixteen seconds");
+    }
+}
+
+/// A cluster in three distant regions, with one voter in each and default settings.
+///
+/// Without region 0, the two remaining voters are 230 ms apart, which is more than the default
+/// ballot timeout.
+#[test]
+fn the_lease_passes_on_when_the_holder_s_region_is_lost() {
+    for region in 0..3 {
+        let took = Vec::from_iter((0..3).map(|seed| failover_ms(seed, region)));
+        assert!(took.iter().all(|&ms| ms <= FAILOVER_MAX_MS), "region {region}: {took:?} ms");
     }
 }

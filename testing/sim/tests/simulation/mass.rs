@@ -8,6 +8,7 @@ use gossip_sim::rng::Rng;
 use gossip_sim::run::Mutation;
 use gossip_sim::scale::acquainted::acquainted;
 use gossip_sim::scenarios::mass_failure::{MassFailure, evicted_within};
+use gossip_sim::scenarios::switch::{RACK, crash_together};
 use gossip_sim::seeds::seed_range;
 use gossip_sim::world::World;
 use gossip_sim::{SECOND, mutants};
@@ -88,4 +89,13 @@ fn voters_that_evict_no_node_or_a_running_one_are_caught() {
     };
     assert!(caught(&mutants::quorum::certifies_nothing).starts_with("0 of 40"));
     assert!(caught(&mutants::quorum::hears_no_answer).contains("is alive"));
+}
+
+/// A switch fails, and all nodes behind it are gone at once: how soon all others know, and what
+/// they send meanwhile.
+#[test]
+fn when_a_switch_fails_all_know_who_is_gone_within_half_a_second() {
+    for count in [1, RACK] {
+        assert_eq!(crash_together(300, count, 1).check(), Ok(()));
+    }
 }

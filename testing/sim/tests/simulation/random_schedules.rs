@@ -1,7 +1,8 @@
 //! Random schedules of faults, and their replay and shrinking.
 
-use gossip_sim::campaign::{Batch, Outcome, run_seeds, shrink};
+use gossip_sim::campaign::{Batch, Outcome, fingerprints, run_seeds, shrink};
 use gossip_sim::fault::{Fault, Scenario};
+use gossip_sim::fingerprint::Fingerprint;
 use gossip_sim::mutants;
 use gossip_sim::power_failures::{choose, crash_at_writes};
 use gossip_sim::run::{Run, run};
@@ -177,4 +178,18 @@ fn nonsense_with_good_checksums_is_survived() {
             world.hosts.iter().filter_map(|h| h.node.as_ref()).all(|n| n.members().count() < 1000)
         );
     }
+}
+
+/// The fingerprint, with which `simulate fingerprint` shows whether a change alters behaviour.
+///
+/// A run has the same fingerprint on any thread, and a different run has a different one.
+#[test]
+fn a_fingerprint_replays() {
+    let (once, again) = (fingerprints(1, 4, 1), fingerprints(1, 4, 3));
+    assert_eq!(once, again);
+    assert!((1..4).all(|n| once[n] != once[0]), "{once:?}");
+    assert_ne!(
+        Fingerprint::joined(once.iter().copied()),
+        Fingerprint::joined(once.into_iter().rev())
+    );
 }
