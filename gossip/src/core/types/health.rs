@@ -43,4 +43,9 @@ pub enum Health {
     /// The member has not replied to several rounds of probes, so this node has stopped exchanging
     /// heartbeats with it.
     Unreachable,
+    /// The voters have declared the member dead. Only this node itself can have this health, until
+    /// it rejoins, because other dead nodes are removed from the member list.
+    Dead,
+    /// The member is leaving or has left. This too applies only to this node itself.
+    Left,
 }

@@ -79,7 +79,7 @@ words_for_variants! {
         /// It has risen with the time since it reached the threshold.
         Extrapolated,
     }
-    /// Whether a member can work, or else why not.
+    /// Whether a member can receive requests, or else why not.
     Health from health::Health {
         /// Nothing speaks against it.
         Healthy,
@@ -101,6 +101,10 @@ words_for_variants! {
         Partitioned,
         /// It answers no probe.
         Unreachable,
+        /// The voters have declared it dead.
+        Dead,
+        /// It is leaving or has left.
+        Left,
     }
     /// The status in a node's record.
     Status from crate::Status {

@@ -9,6 +9,7 @@
 //! | slow | A node that hears nobody takes 30 intervals to read 3 more than the threshold. |
 //! | start | A process that has not joined gives no level from tombstones. |
 //! | trust | No trust in an unreachable member is reported. |
+//! | healthy | `takes_work` is true for every member whose health is `Healthy`, including the node itself. |
 
 use std::collections::BTreeMap;
 
@@ -114,6 +115,8 @@ impl Check for Levels {
             return Ok(());
         }
         let members = Vec::from_iter(world.hosts.iter().map(|target| node.member(&target.id)));
+        #[cfg(feature = "lasting")]
+        check_healthy(host, node, &members)?;
         let may_be_cut_off = members.iter().flatten().all(|it| it.opinion != Some(Opinion::Trust));
         for (target, member) in members.iter().enumerate().filter(|(target, _)| *target != host) {
             let before = reader.targets.get(&target).copied().unwrap_or_default();
@@ -146,6 +149,18 @@ impl Check for Levels {
         reader.read = reader.now;
         Ok(())
     }
+}
+
+/// The releases in a mixed cluster may not report a health.
+#[cfg(feature = "lasting")]
+fn check_healthy(host: usize, node: &Node, members: &[Option<Member>]) -> Result<(), String> {
+    let health = std::cell::LazyCell::new(|| node.member_health());
+    for member in members.iter().flatten().filter(|member| !member.takes_work()) {
+        if health.get(&member.record.identity.id) == Some(&gossip::member::Health::Healthy) {
+            return Err(format!("healthy: n{host} reports as healthy {member:?}"));
+        }
+    }
+    Ok(())
 }
 
 #[cfg(feature = "lasting")]

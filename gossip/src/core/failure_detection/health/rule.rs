@@ -77,6 +77,8 @@ impl MemberEvidence {
     pub(super) fn assess(self) -> Assessment {
         let (own, mut opinion, accusers) = self.own_finding();
         let health = match own {
+            _ if self.end == Some(Cause::Dead) => Health::Dead,
+            _ if self.end == Some(Cause::Left) => Health::Left,
             Health::Unreachable | Health::Partitioned | Health::PartiallyConnected => own,
             _ if self.is_suspended => Health::Suspended,
             Health::Suspected => own,
@@ -150,7 +152,7 @@ impl MemberEvidence {
             Health::Unknown => matches!(self.heartbeats, Heartbeats::Judged(_)),
             _ => false,
         };
-        is_usable && !self.is_pausing && self.end.is_none()
+        is_usable && !self.is_pausing
     }
 
     fn outweighs_suspension(self) -> bool {
@@ -164,6 +166,8 @@ impl MemberEvidence {
             opinion.is_some() && self.heartbeats == Heartbeats::Judged(Opinion::Suspect);
         match health {
             Health::Healthy | Health::Pausing => mutant!(BelievesOneObserver) && self.accusers > 0,
+            // The table of the dead has the level of a dead node, and one that has left has none.
+            Health::Dead | Health::Left => false,
             _ if self.history.was_missing || is_suspected => true,
             _ if self.acknowledges || self.history.has_replied => false,
             // These may not have been asked yet, or are asked only once in a while.
@@ -184,6 +188,8 @@ mod tests {
     /// One way to change the evidence.
     type Fact = fn(&mut MemberEvidence);
 
+    const DEAD: Fact = |it| it.end = Some(Cause::Dead);
+    const LEFT: Fact = |it| it.end = Some(Cause::Left);
     const STRANGER: Fact = |it| it.heartbeats = Heartbeats::NotExpected;
     const NEW: Fact = |it| it.heartbeats = Heartbeats::Awaited;
     const SILENT: Fact = |it| it.heartbeats = Heartbeats::Judged(Opinion::Suspect);
@@ -278,6 +284,8 @@ mod tests {
             (&[LINK_BROKEN, OVERDUE], Health::Partitioned, Missing),
             (&[LINK_BROKEN, OVERDUE, REPLIED_INDIRECTLY], Health::Partitioned, Withheld),
             (&[STRANGER, UNREACHABLE], Health::Unreachable, Missing),
+            (&[STRANGER, DEAD], Health::Dead, Withheld),
+            (&[STRANGER, LEFT], Health::Left, Withheld),
             // Probes that reach the member outweigh other evidence, unless its process has exited.
             (&[LINK_WORKS, ACCUSED, UNREACHABLE], Health::Healthy, Routable),
             (&[LINK_WORKS, ACCUSED, EXITED], Health::Accused, Missing),
@@ -300,6 +308,8 @@ mod tests {
     #[test]
     fn of_any_two_reasons_the_stronger_is_reported() {
         let strongest_first = [
+            (DEAD, Health::Dead),
+            (LEFT, Health::Left),
             (PARTIAL, Health::PartiallyConnected),
             (UNREACHABLE, Health::Unreachable),
             (LINK_BROKEN, Health::Partitioned),

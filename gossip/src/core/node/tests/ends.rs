@@ -11,6 +11,7 @@ use crate::core::events::event::{Event, Refusal};
 use crate::core::lifecycle::{End, Rejoin, RejoinReason};
 use crate::core::membership::members::Merged;
 use crate::core::node::{Node, Setup};
+use crate::core::types::health::Health;
 use crate::core::types::identity::{BootId, Identity, Incarnation, InstanceId, NodeId, StorageId};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
@@ -204,5 +205,17 @@ fn an_eviction_is_reported_with_the_view_that_decided_it() {
         refuse(&mut node, Refusal::Incarnation { highest: incarnation(3) });
         let why = RejoinReason::Evicted { epoch: expected };
         assert_eq!(node.must_rejoin(), Some(Rejoin { highest: incarnation(3), why }));
+    }
+}
+
+#[test]
+fn a_node_that_is_dead_or_has_left_does_not_call_itself_healthy() {
+    let evicted = node(&[], Some(view_with(Some(3))));
+    let mut left = node(&[], None);
+    left.leave(Now::from(NOW)).expect("it is running");
+    for (node, wanted) in [(evicted, Health::Dead), (left, Health::Left)] {
+        let own = &node.identity().id;
+        assert!(!node.member(own).expect("it lists itself").takes_work());
+        assert_eq!(node.member_health()[own], wanted);
     }
 }
