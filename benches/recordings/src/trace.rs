@@ -84,7 +84,7 @@ impl Trace {
         let delays = self.rows.iter().filter_map(|row| Some(row.received_ns? - row.sent_ns));
         let least = seconds(delays.min().unwrap_or(0) as f64 / 1e9);
         format!(
-            "{} heartbeats, one every {interval}, {losses}, at least {least} on the way",
+            "{} heartbeats, one every {interval}, {losses}, shortest delay {least}",
             grouped(self.rows.len())
         )
     }

@@ -43,8 +43,10 @@ impl ConfigBuilder {
     /// In a cluster of 20, a node sends about 0.9 kB/s, all headers included. Once the detectors
     /// have enough samples, all nodes know of a failure within a second.
     ///
-    /// Vouchers last ten intervals unless [`lease`](Self::lease) is set, so it takes eight seconds
-    /// to decide that a node is dead. If the cluster was bootstrapped with a shorter lease length,
+    /// The lease length is ten intervals unless [`lease`](Self::lease) is set, so it takes eight
+    /// seconds to decide that a node is dead.
+    ///
+    /// If the cluster was bootstrapped with a shorter lease length,
     /// first raise it with [`change_lease_length`](crate::Node::change_lease_length).
     pub fn economy(self) -> Self {
         self.interval(Duration::from_millis(800)).full_mesh_max(8).rings(3)

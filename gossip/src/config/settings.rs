@@ -28,7 +28,7 @@ settings! {
     /// in whole milliseconds.
     ///
     /// A shorter interval detects failures sooner and allows shorter leases, but costs more. Links
-    /// on which no voucher depends use a [reduced rate](Self::watch_interval).
+    /// that carry no lease renewals use a [reduced rate](Self::watch_interval).
     ///
     /// Nodes with different intervals work together, because every heartbeat states its sender's
     /// interval. But the lease length is the same for the whole cluster, and must be at least five
@@ -43,7 +43,7 @@ settings! {
     /// [`deaf_after`](Self::deaf_after).
     ///
     /// Neighbours get these heartbeats in turns, so a crash is detected about as soon as at the
-    /// full rate. A node uses the full rate between a voter and the nodes that get its vouchers,
+    /// full rate. A node uses the full rate between a voter and the nodes that get its renewals,
     /// while it has updates to send, on links that are new or have lost a heartbeat, if it has few
     /// neighbours, and towards nodes with another interval or of a release without this setting.
     watch_interval: Duration as Time = (400 * MS).clamp(interval, 4 * interval),
@@ -105,7 +105,7 @@ settings! {
     /// full mesh of 32 it has 31.
     ///
     /// In return, every node in a full mesh observes every other node itself, and the voters give
-    /// vouchers to all nodes. On rings, the voters give vouchers only to each other and to nodes
+    /// renewals to all nodes. On rings, the voters send renewals only to each other and to nodes
     /// that hold or want a lease, and the other nodes learn the health of the voters from their
     /// neighbours.
     full_mesh_max: usize = 16, check count(2, 48);
@@ -209,7 +209,7 @@ settings! {
     // `build` checks `lease`, `lease_margin` and `deaf_after` together, as a running node does for
     // a new lease length.
 
-    /// Sets the lease length: how long a voucher lasts *(same on all initial voters)*. Default 10
+    /// Sets the lease length: how long a renewal lasts *(same on all initial voters)*. Default 10
     /// intervals; at least 5 intervals and 50 ms, at most 10 min, in whole milliseconds.
     ///
     /// Initial voters with different intervals must set it. After subtracting `clock_drift_max` and
@@ -283,7 +283,7 @@ settings! {
     /// Sets the grace period of a node with a [store](crate::store). Default 60 s, but at least 10
     /// lease lengths; 10 lease lengths to 24 h, or [`Duration::MAX`] for never.
     ///
-    /// A voter that cannot reach the store vouches for this long after its last read, so leases
+    /// A voter that cannot reach the store renews leases for this long after its last read, so they
     /// outlast an outage of about three quarters of it, or three fifths if requests get no answer.
     /// If a majority of the voters is lost, the other nodes wait this long before one of them takes
     /// over. With "never", leases outlast any outage, and only

@@ -174,7 +174,7 @@ fn acquire_error(lease: LeaseName, error: AcquireError) -> NodeError {
 
 /// A lease that a majority of the voters has granted to this process. Created by [`Node::acquire`].
 ///
-/// The lease expires as soon as this node's own clocks show that it no longer has vouchers from a
+/// The lease expires as soon as this node's own clocks show that it no longer has renewals from a
 /// majority. Expiry is final: [`acquire`](crate::Node::acquire) the lease again to get a higher
 /// token.
 ///
@@ -234,7 +234,7 @@ impl Lease {
     }
 
     /// Checks whether the lease is held right now, by comparing this node's clocks with the expiry
-    /// of its vouchers.
+    /// of its lease renewals.
     ///
     /// The check contacts no other node, and records only that the lease has ended. It reads the
     /// clocks itself, because a time that the caller read before a pause could permit an action
@@ -346,12 +346,12 @@ impl Permit<'_> {
         self.cell.lease()
     }
 
-    /// How long after the check the lease remains valid even if no further voucher arrives. Only
+    /// How long after the check the lease remains valid even if no further renewal arrives. Only
     /// this node can end it earlier, by releasing it or because of a wrong clock
     /// ([`OnWrongClock`](crate::clock::OnWrongClock)).
     ///
     /// Use this to plan, such as whether to start a job, and still check before each step. New
-    /// vouchers extend the lease.
+    /// renewals extend the lease.
     pub fn good_for(&self) -> Duration {
         self.good_for
     }

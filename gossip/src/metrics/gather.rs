@@ -145,7 +145,7 @@ impl Node {
         all.gauge("gossip_members", "Members, this node included", members.into());
         all.gauge(
             "gossip_members_usable",
-            "Members that may be sent work, this node included",
+            "Members that can receive requests, this node included",
             usable.into(),
         );
         let exclusions = self.exclusions();

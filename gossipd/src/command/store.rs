@@ -32,8 +32,8 @@ pub(crate) enum Store {
     },
     /// Make this member the only voter, after a majority of the voters was lost. All leases end
     ///
-    /// This waits for one lease length, because a command under a lease can outlive its agent for
-    /// that long. It does not wait for the grace period.
+    /// This waits for the longest lease length that may be in force, because a command under a
+    /// lease can outlive its agent for that long. It does not wait for the grace period.
     TakeOver {
         /// Confirm that the processes of the lost voters have ended. If they are only cut off, a
         /// lease can get two holders

@@ -77,7 +77,7 @@ impl Until {
                  In a new cluster, start the second member before you wait for the first".to_owned()
             }
             Self::Quorum => {
-                "there are no voters, or no majority is in reach: see `gossipd voters`".to_owned()
+                "there are no voters, or no majority is reachable: see `gossipd voters`".to_owned()
             }
             Self::Member { name } => {
                 format!("{name} is not a member that can receive requests: see `gossipd why`")

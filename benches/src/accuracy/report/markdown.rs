@@ -106,10 +106,11 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
     }
     let _ = writeln!(
         text,
-        "\n## {title}\n\nFor each budget of mistakes per heartbeat \
-         gap, the one knob at which the *worst* link stays within it. In each cell: **mean \
-         timeout** / mean detection time, in heartbeat intervals, geometric mean over links; then \
-         the knob. Smaller is better; the best of each column is bold.\n"
+        "\n## {title}\n\nEach column allows a rate of false suspicions per heartbeat. A detector \
+         gets the one setting with which the *worst* link stays within that rate. Each cell has \
+         the mean timeout, the mean detection time, and in brackets that setting. Times are in \
+         heartbeat intervals, as geometric means over the links. Smaller is better, and the best \
+         of each column is bold.\n"
     );
     text.push_str("| detector |");
     for budget in &budgets {
@@ -126,8 +127,10 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
         text.push('\n');
     }
     text.push_str(
-        "\nEvery knob is chosen in hindsight. *Tuned*: so are the detector's other settings, on \
-         the built-in recordings. —: this knob alone cannot keep the worst link within the budget.\n");
+        "\nEvery setting is chosen in hindsight. For a *tuned* detector, so are its other \
+         settings, on the built-in recordings. — means that this setting alone cannot keep the \
+         worst link within the rate.\n",
+    );
     text.push_str(&unsupported);
     let short: Vec<String> = budgets
         .iter()
@@ -144,7 +147,7 @@ fn headline(study: &Study, nature: Nature, text: &mut String) {
     if !short.is_empty() {
         let _ = writeln!(
             text,
-            "\nLinks too short for a budget to allow them one mistake have no say in its knob \
+            "\nA link is ignored if it is too short for a rate to allow it one false suspicion \
              ({}).",
             short.join("; ")
         );
@@ -209,10 +212,10 @@ fn ratio(level: &Level) -> String {
 
 fn halves(study: &Study, text: &mut String) {
     text.push_str(
-        "\n## Tuned on the first half, judged on the second\n\nEach recorded link gets the knob \
+        "\n## Tuned on the first half, judged on the second\n\nEach recorded link gets the setting \
          that kept its first half within the budget. Mistakes per gap on the second half (mean \
          over links; worst link in brackets) / mean detection time in intervals. —: most links \
-         are too short to be tuned for it, or no value of the knob meets it on one of \
+         are too short to be tuned for it, or no value of the setting meets it on one of \
          them.\n\n",
     );
     let budgets = [1e-2, 1e-3, 1e-4];
@@ -258,8 +261,8 @@ fn caveats(study: &Study, text: &mut String) {
          scaled to each link's interval, so that fast links can be compared at all.\n- A detector \
          that presumes a strict sending schedule (Chen, Bertier, 2W-FD) is at a disadvantage on \
          senders that wait for answers or pause. That is what it presumes, not an error.\n- \
-         Normal tail and Cantelli bound set the same deadlines at different knobs, so their lines \
-         coincide; they differ in what their φ promises.\n- The Weibull detector fits a very long \
+         Normal tail and Cantelli bound set the same deadlines at different settings, so their \
+         lines coincide; they differ in what their φ promises.\n- The Weibull detector fits a very long \
          tail where heartbeats arrive in bursts. Its figures depend on two limits that we chose, \
          the least gap and the greatest shape, so read its tuned row."
     );

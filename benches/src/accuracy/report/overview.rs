@@ -119,8 +119,8 @@ pub(super) fn defaults(study: &Study) -> Vec<Block> {
     vec![
         Block::Heading("Each detector at its default".into()),
         Block::Paragraph(format!(
-            "No knob is fitted here, and there is no longest timeout. The timeout is in intervals, \
-             as a geometric mean over the recordings, which have {} judged heartbeats.",
+            "No setting is fitted here, and there is no longest timeout. The timeout is in \
+             intervals, as a geometric mean over the recordings, which have {} judged heartbeats.",
             grouped(long.iter().map(|trace| study.replays[*trace].gaps().len()).sum())
         )),
         Block::table(["detector", "setting", "mean timeout", "false suspicions"], shipped.map(row)),

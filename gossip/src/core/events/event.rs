@@ -241,7 +241,7 @@ pub enum Event {
         state: LeaseState,
     },
     /// An [`Endangered`](LeaseState::Endangered) lease is safe again, because a majority has
-    /// renewed its vouchers.
+    /// renewed its leases.
     LeaseSafe {
         /// The name of the lease.
         lease: LeaseName,
@@ -291,7 +291,7 @@ pub enum Event {
     /// a voter. Most likely it has lost its data directory, and was started with the options that
     /// once created that other cluster.
     ///
-    /// The node has ended its leases, and neither votes nor vouches until a restart. Stop it,
+    /// The node has ended its leases, and neither votes nor renews leases until a restart. Stop it,
     /// delete its data directory, and start it without [`voters`](crate::ConfigBuilder::voters) and
     /// with a seed of that cluster.
     DuplicateCluster {
@@ -365,7 +365,8 @@ pub enum Event {
         /// The reason.
         reason: Denial,
     },
-    /// Stable storage has failed, so this node neither votes nor vouches until a write succeeds.
+    /// Stable storage has failed, so this node neither votes nor renews leases until a write
+    /// succeeds.
     ///
     /// Until then views are not persisted, nor is the preceding one if its write was still pending.
     /// Retries that fail do not repeat the event; [`Node::storage`](crate::Node::storage) reports

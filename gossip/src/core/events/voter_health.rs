@@ -86,8 +86,8 @@ impl fmt::Display for VoterHealth {
             _ if self.is_lost() => write!(
                 f,
                 "the voters of cluster {} have lost too many data directories to decide anything: \
-                 restore the disks, or start all nodes with abandon_history, which discards the \
-                 cluster's leases, tokens and tombstones",
+                 reattach the original disks, or start all nodes with abandon_history, which \
+                 discards the cluster's leases, tokens and tombstones",
                 self.genesis
             ),
             None => f.write_str(

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-/// A node's quorum status: whether it has vouchers from a majority of the voters.
+/// A node's quorum status: whether it has lease renewals from a majority of the voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub enum QuorumStatus {
-    /// The node has no majority of vouchers, and does not expect one: there are no voters, or it
+    /// The node has not been in quorum yet, or needs no lease renewals: there are no voters, or it
     /// exchanges heartbeats with none. Beyond a full mesh, this applies to every non-voter that
     /// neither holds nor requests a lease.
     #[default]
