@@ -4,7 +4,8 @@
 //! They form one crate, so that today's libraries are checked once for all releases. Only paths
 //! change: each example, and each library that is no product, becomes a module.
 //!
-//! With `RELEASES=newest`, the earlier releases are left out.
+//! With `RELEASES=newest`, the programs of earlier releases are left out. The frozen API is always
+//! complete, because each release has only what it added.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -50,16 +51,20 @@ fn main() -> Result<()> {
                     `programs`"
             .into());
     }
+    let list = fs::read_to_string("releases.txt")?;
+    let lines = list.lines().filter(|line| !line.starts_with('#'));
+    let versions: Vec<_> = lines.filter_map(|line| line.split(' ').next()).collect();
     let mut code = String::new();
-    for version in versions(&fs::read_to_string("releases.txt")?)? {
+    for version in &versions {
+        let api = here.join(version).join("api.rs");
+        if api.exists() {
+            writeln!(code, "#[path = {api:?}] mod api_{};", version.replace('.', "_"))?;
+        }
+    }
+    for version in chosen(&versions)? {
         let source = here.join("../../target/released").join(version);
         let module = format!("v{}", version.replace('.', "_"));
         writeln!(code, "mod {module} {{")?;
-        // The next release's folder may cover this one's.
-        let api = here.join(version).join("api/mod.rs");
-        if api.exists() {
-            writeln!(code, "#[path = {api:?}] mod api;")?;
-        }
         code += &examples(&source, &module, &out.join(version))?;
         code += &manual(&source)?;
         code += &shards_introduction(&source)?;
@@ -68,14 +73,12 @@ fn main() -> Result<()> {
     Ok(fs::write(out.join("releases.rs"), code)?)
 }
 
-/// The versions in the list of releases that `RELEASES` chooses.
-fn versions(list: &str) -> Result<Vec<&str>> {
+/// The versions that `RELEASES` chooses.
+fn chosen<'a>(versions: &'a [&'a str]) -> Result<&'a [&'a str]> {
     println!("cargo::rerun-if-env-changed=RELEASES");
-    let lines = list.lines().filter(|line| !line.starts_with('#'));
-    let all = lines.filter_map(|line| line.split(' ').next());
     match env::var("RELEASES").unwrap_or_default().as_str() {
-        "" | "all" => Ok(all.collect()),
-        "newest" => Ok(all.rev().take(1).collect()),
+        "" | "all" => Ok(versions),
+        "newest" => Ok(&versions[versions.len().saturating_sub(1)..]),
         other => Err(format!("RELEASES is 'all' or 'newest', not '{other}'").into()),
     }
 }

@@ -4,17 +4,25 @@
 use std::fs;
 use std::net::UdpSocket;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
 use gossip::exit::{self, Outcome};
 use gossip::{Handover, Node, wire};
 
-use super::{in_releases, json};
+use super::{in_releases, json, releases};
 
 /// The length of an exit file's header, which ends with the length of the body.
 const HEADER_LEN: usize = 14;
+
+/// The path of a file as the release in this folder wrote it. If the file was unchanged, it is in
+/// the folder of an earlier release.
+fn as_of(release: &Path, name: &str) -> PathBuf {
+    let earlier = releases().map(|(folder, _)| folder).take_while(|folder| folder != release);
+    let paths = earlier.chain([release.to_owned()]).map(|folder| folder.join(name));
+    paths.filter(|path| path.exists()).last().expect("a release has it")
+}
 
 /// Makes a copy of an exit file look as if it had been written where it is now. Only then is it a
 /// proof.
@@ -40,7 +48,7 @@ async fn exit_files_give_their_notice_and_keep_their_names() {
         return;
     }
     for folder in in_releases("agent") {
-        let values = json(&folder.join("exit.json"));
+        let values = json(&as_of(folder.parent().expect("a release"), "agent/exit.json"));
         let value = |name: &str| values[name].as_str().expect("a text");
         let dir = tempfile::tempdir().expect("a folder");
         let file = dir.path().join(value("file"));

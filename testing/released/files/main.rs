@@ -30,14 +30,13 @@ use serde_json::Value;
 fn releases() -> impl Iterator<Item = (PathBuf, &'static str)> {
     include_str!("../releases.txt").lines().filter(|line| !line.starts_with('#')).map(|line| {
         let mut columns = line.split(' ');
-        // The line of a release that is being frozen has no hash yet.
         let (version, hash) =
             (columns.next().unwrap_or_default(), columns.nth(1).unwrap_or_default());
         (Path::new(env!("CARGO_MANIFEST_DIR")).join(version), hash)
     })
 }
 
-/// The paths of this file or folder in all releases that have it.
+/// The paths of this file or folder in all releases that added or changed it.
 fn in_releases(name: &str) -> Vec<PathBuf> {
     let paths: Vec<_> =
         releases().map(|(folder, _)| folder.join(name)).filter(|path| path.exists()).collect();

@@ -1,6 +1,6 @@
-"""Freezes a release: writes testing/released/VERSION with that release's own code. See ../README.md.
+"""Freezes a release: writes what it adds to testing/released/VERSION, with its own code. See ../README.md.
 
-    python3 testing/released/freeze VERSION
+    python3 testing/released/freeze VERSION [COMMIT]
 """
 
 import json
@@ -13,12 +13,14 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import api
+import new_files
+import new_items
+import releases
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 TARGET = ROOT / "target/freeze"
 LIBRARIES = ["phi-detector", "fencing-gate", "gossip", "gossip-shards", "gossip-store"]
-SESSIONS = ["gossipd.txt", "gossipd-etcd.txt"]
 
 
 def run(*command, cwd=ROOT, **variables):
@@ -43,16 +45,11 @@ def document(source, flags=""):
     return [json.loads((TARGET / "doc" / f"{name.replace('-', '_')}.json").read_text()) for name in LIBRARIES]
 
 
-def write_api(source, out):
+def write_api(source, earlier, out):
     modules = api.modules(document(source), document(source, "--document-hidden-items"))
-    (out / "api").mkdir()
-    declarations = ""
-    for module, code in sorted(modules.items()):
-        # With one underscore, `gossip::store` and the crate `gossip_store` would share a file.
-        name = module.replace("::", "__")
-        (out / "api" / f"{name}.rs").write_text(code)
-        declarations += f"mod {name};\n"
-    (out / "api/mod.rs").write_text(f"//! Every public item of the libraries.\n\n{declarations}\nfn send<T: Send>(it: T) -> T {{ it }}\n")
+    code = new_items.code(modules, [path.read_text() for path in new_files.stored("api.rs", earlier)])
+    if code:
+        (out / "api.rs").write_text(code)
 
 
 def write_golden(gossip, out):
@@ -74,7 +71,7 @@ def pack(folder):
 
 def check_session(gossipd, sources):
     """Refuses a session that leaves out a command, an option, a variable or a route of the release."""
-    steps = [step for name in SESSIONS for step in (HERE / name).read_text().splitlines()]
+    steps = [step for name in new_files.SESSIONS for step in (HERE / name).read_text().splitlines()]
     missing = []
 
     def require(what, pattern):
@@ -110,14 +107,12 @@ def check_session(gossipd, sources):
         raise SystemExit(f"freeze: add steps to a session in {HERE} for: {', '.join(missing)}")
 
 
-def main(version):
-    out = HERE.parent / version
-    if out.exists():
-        raise SystemExit(f"freeze: {out} exists, and a frozen release never changes")
-    run(ROOT / ".ci/released")
+def record(version, commit, earlier):
+    """Builds the release, and returns the names and bytes of all files that it writes."""
     source = ROOT / "target/released" / version
-    if not source.exists():
-        raise SystemExit(f"freeze: add the line '{version} COMMIT' to {HERE.parent / 'releases.txt'} first")
+    # An attempt that failed may have left the source of another commit.
+    shutil.rmtree(source, ignore_errors=True)
+    run(ROOT / ".ci/released", version, commit)
     shutil.copytree(HERE / "write_files", source / "examples/examples/write_files", dirs_exist_ok=True)
     shutil.copy(HERE / "write_shards.rs", source / "examples/examples")
     # The release's own test records the sessions, and looks for their steps there.
@@ -129,7 +124,7 @@ def main(version):
     part = TARGET / version
     shutil.rmtree(part, ignore_errors=True)
     part.mkdir(parents=True)
-    write_api(source, part)
+    write_api(source, earlier, part)
     write_golden(folder("gossip"), part)
 
     # With the same options, the programs and the test share one unoptimised build.
@@ -143,10 +138,45 @@ def main(version):
     (part / "shards.jsonl").write_text(run(TARGET / "debug/examples/write_shards"))
     run("cargo", "test", *options, "--test", "agent", "released::record", "--", "--ignored", cwd=source,
         FREEZE_GOSSIPD=gossipd, FREEZE_OUT=part)
-    shutil.move(part, out)
-    print(f"Wrote {out}. README.md has the remaining steps.")
+    return releases.files(part)
 
 
-if len(sys.argv) != 2 or not re.fullmatch(r"\d+\.\d+\.\d+", sys.argv[1]):
-    raise SystemExit("usage: python3 testing/released/freeze VERSION    (such as 0.3.0)")
-main(sys.argv[1])
+def append(files, out, earlier):
+    """Stores what is new among the files of a release, and removes the sessions that its own contain."""
+    # Keys, ids and times differ from run to run, so a second run keeps the files of the first.
+    added = {name: content for name, content in new_files.new(files, earlier).items() if not (out / name).exists()}
+    for name, content in added.items():
+        (out / name).parent.mkdir(parents=True, exist_ok=True)
+        (out / name).write_bytes(content)
+        print(f"Added {(out / name).relative_to(ROOT)}")
+    for session in new_files.contained_sessions(out, earlier):
+        session.unlink()
+        print(f"Removed {session.relative_to(ROOT)}, which the new session contains")
+    if not added:
+        print(f"{out.name} is frozen, and there is nothing to add")
+
+
+def main(version, revision=None):
+    commits = releases.read()
+    newest = list(commits)[-1]
+    number = lambda version: [int(part) for part in version.split(".")]
+    if number(version) < number(newest):
+        raise SystemExit(f"freeze: {version} is older than {newest}, and releases are only appended")
+    resolve = lambda name: run("git", "rev-parse", "--verify", "--short=8", f"{name}^{{commit}}").strip()
+    commit = resolve(revision or commits.get(version, "HEAD"))
+    if resolve(commits.setdefault(version, commit)) != commit:
+        raise SystemExit(f"freeze: {version} is frozen at {commits[version]}, not at {commit}")
+    *earlier, out = (releases.FOLDERS / name for name in commits)
+    if version != newest and out.exists():
+        raise SystemExit(f"freeze: {out} exists, but {releases.LIST.name} does not list it; remove it")
+
+    append(record(version, commit, earlier), out, earlier)
+    releases.write(commits)
+    run("cargo", "check", "-p", "released", "--features", "programs")
+    run("cargo", "test", "-p", "released")
+    print("The programs compile and the files open. README.md says how to add the release to the mixed clusters.")
+
+
+if len(sys.argv) not in (2, 3) or not re.fullmatch(r"\d+\.\d+\.\d+", sys.argv[1]):
+    raise SystemExit("usage: python3 testing/released/freeze VERSION [COMMIT]    (such as 1.2.0; the default commit is HEAD)")
+main(*sys.argv[1:])

@@ -356,5 +356,4 @@ def modules(docs, docs_with_hidden):
         for id, paths in sorted(crate.public.items(), key=lambda entry: entry[1]):
             module = paths[0].rpartition("::")[0]
             writers.setdefault(module, Writer(crate)).item(id)
-    header = "//! Each public item of `{}`, used as programs may use it.\n"
-    return {module: header.format(module) + "\n".join(writer.lines) + "\n" for module, writer in writers.items()}
+    return {module: "\n".join(writer.lines) + "\n" for module, writer in writers.items()}

@@ -103,13 +103,13 @@ fn replay(file: &Path) {
 
 #[test]
 fn metadata_that_a_release_has_stored_is_in_effect() {
-    for folder in in_releases("agent") {
+    for file in in_releases("agent/metadata") {
+        let folder = file.parent().expect("a folder");
         let values: Value =
             serde_json::from_slice(&fs::read(folder.join("metadata.json")).expect("a file"))
                 .expect("JSON");
         let mut agent = Agent::start("n1", None, &[]);
-        fs::copy(folder.join("metadata"), agent.dir().join("data/metadata.json"))
-            .expect("it can be copied");
+        fs::copy(&file, agent.dir().join("data/metadata.json")).expect("it can be copied");
         agent.restart("n1", &["--meta", values["option"].as_str().expect("a text")]);
         assert_eq!(agent.get("/v1/members/n1")["metadata"], values["metadata"], "{folder:?}");
     }

@@ -1,1 +1,0 @@
-//! Each public item of `fencing_gate`, used as programs may use it.

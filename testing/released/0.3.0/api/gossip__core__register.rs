@@ -1,1 +1,0 @@
-//! Each public item of `gossip::core::register`, used as programs may use it.

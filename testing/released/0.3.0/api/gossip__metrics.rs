@@ -1,1 +1,0 @@
-//! Each public item of `gossip::metrics`, used as programs may use it.
