@@ -36,7 +36,7 @@ enum Until {
     Quorum,
     /// Until the named node is a member that can receive requests
     Member { name: String },
-    /// Until the named node is dead, has left, or is forgotten
+    /// Until the named node is not a member: it is dead, has left, was forgotten or is unknown
     Gone { name: String },
 }
 
