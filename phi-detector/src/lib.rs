@@ -2,8 +2,8 @@
 //!
 //! Instead of using a fixed timeout, the detector learns how late a peer's heartbeats can be. It
 //! turns each silence into a *suspicion level* φ = -log10 P(a live peer is silent this long), and
-//! you suspect the peer when that level reaches your *threshold*. The crate does no I/O and reads no
-//! clock, so you pass the time to each call.
+//! you suspect the peer when that level reaches your *threshold*. The crate does no I/O and reads
+//! no clock, so you pass the time to each call.
 //!
 //! # A server with many clients
 //!

@@ -139,7 +139,8 @@ fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
     assert_eq!(story, "suspected after 250 ms, with probes unanswered");
     assert_eq!(close_up_heights(browser), [0.0, 0.2, 0.8, 1.2]);
 
-    // A suspicion that comes before the forecast timeout is explained, and the forecast is not drawn.
+    // A suspicion that comes before the forecast timeout is explained, and the forecast is not
+    // drawn.
     let samples = [sample(62.0, 0.0, 0.0, "trust"), sample(62.1, 0.1, 1.0, "suspect")];
     let message = json!({ "link": ["n3", "n4"], "now": 62.2, "samples": samples });
     _ = browser.run(&format!("window.testStream.onmessage({{ data: JSON.stringify({message}) }})"));

@@ -357,9 +357,9 @@ impl Builder {
     /// Changes the node's intervals, thresholds and limits.
     ///
     /// The result of `choose` replaces all these settings, including the cluster's name, the
-    /// [`voters`](Self::voters) and the [`lease`](Self::lease) length. So if it ignores its argument
-    /// and returns settings from a file, call `configure` before the other methods. If named voters
-    /// are lost in this way, the node logs `gossip.voters_discarded` when it starts.
+    /// [`voters`](Self::voters) and the [`lease`](Self::lease) length. So if it ignores its
+    /// argument and returns settings from a file, call `configure` before the other methods. If
+    /// named voters are lost in this way, the node logs `gossip.voters_discarded` when it starts.
     ///
     /// ```
     /// use std::time::Duration;

@@ -61,8 +61,8 @@ impl Node {
         self.request(|answer| Command::IsReplaced(Question { member, incarnation, answer })).await
     }
 
-    /// The neighbours that did not reply at their advertised address, each with the address at which
-    /// this node reaches it instead.
+    /// The neighbours that did not reply at their advertised address, each with the address at
+    /// which this node reaches it instead.
     ///
     /// Such a member is healthy, but pools still hand out the address that it advertises. Either it
     /// has a wrong [`advertise`](crate::Builder::advertise) setting, or it is behind a NAT.

@@ -8,7 +8,8 @@
 //! Everything is derived from the scenario, so that a seed replays exactly. The simulator uses only
 //! the public interface of `gossip`, so that it tests what users get.
 //!
-//! The tests in `tests/simulation` run it. The program `simulate` of `lab` uses it for measurements.
+//! The tests in `tests/simulation` run it. The program `simulate` of `lab` uses it for
+//! measurements.
 #![allow(
     missing_docs,
     missing_debug_implementations,

@@ -107,7 +107,8 @@ fn outages(replay: &Replay) -> Vec<Duration> {
     for gap in 0..replay.gaps().end {
         let mut length = delay(gap + 1) - least;
         if replay.silence(gap) > interval.mul_f64(OUTAGE_INTERVALS) {
-            // The link may have failed just after one heartbeat, and recovered just before the next.
+            // The link may have failed just after one heartbeat, and recovered just before the
+            // next.
             length = length.max(replay.silence(gap));
         }
         // One heartbeat that arrives in time ends an outage.

@@ -47,7 +47,8 @@ impl Member {
     /// never heard and that no relay reaches. The member's [`Health`](crate::member::Health) gives
     /// the reason.
     ///
-    /// This ignores readiness, draining and flapping, so use a [pool](crate::pool) to route requests.
+    /// This ignores readiness, draining and flapping, so use a [pool](crate::pool) to route
+    /// requests.
     ///
     /// It stays false for a suspended member that has [returned to the
     /// pools](crate::pool::Tracker::update_from).

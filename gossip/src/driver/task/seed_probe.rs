@@ -1,10 +1,10 @@
 //! Looks for other members behind a seed address that may be a load balancer.
 //!
-//! Connection tracking sends all datagrams from the node's socket to the same backend, so nodes that
-//! start together can form several clusters that never meet. A join request from a new port is a new
-//! flow, which may reach another backend. The reply contains that member's own address, at which
-//! the core then joins it from the node's socket. The member stores nothing about a first join
-//! request, so it does not learn the temporary port.
+//! Connection tracking sends all datagrams from the node's socket to the same backend, so nodes
+//! that start together can form several clusters that never meet. A join request from a new port is
+//! a new flow, which may reach another backend. The reply contains that member's own address, at
+//! which the core then joins it from the node's socket. The member stores nothing about a first
+//! join request, so it does not learn the temporary port.
 
 use std::io;
 use std::net::{SocketAddr, UdpSocket};

@@ -48,8 +48,8 @@ fn rare_schedules_hold() {
 /// as unreachable (61387). A node rejoins in a partial partition (61546). A member is cleared and
 /// accused again while a node is paused (61777). A mute member is probed for many long intervals
 /// (62128). Checks exceed the budget (62227). A member is deaf before it has a view (62275).
-/// A node writes two records in one batch of datagrams (880789). An accusation arrives at the moment
-/// at which a timer discredits one of the accusers (880425).
+/// A node writes two records in one batch of datagrams (880789). An accusation arrives at the
+/// moment at which a timer discredits one of the accusers (880425).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn schedules_with_several_rare_faults_hold() {

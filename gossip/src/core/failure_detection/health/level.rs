@@ -52,8 +52,8 @@ impl HealthRecord {
         (peer.is_trusted() || !self.has_replied(key)).then(|| peer.silence.detector.phi(now))
     }
 
-    /// The absence that gives a node its level. That of a member that has left or is forgotten lasts
-    /// until the next tick, but does not count.
+    /// The absence that gives a node its level. That of a member that has left or is forgotten
+    /// lasts until the next tick, but does not count.
     fn valid_absence(&self, reader: &EvidenceReader<'_>, key: Key) -> Option<&Absence> {
         let is_listed = reader.known.members().listed(key).is_some();
         let is_joining = self.is_joining(reader.cx.now.boot);

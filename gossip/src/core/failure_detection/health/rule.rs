@@ -94,7 +94,8 @@ impl MemberEvidence {
             _ => own,
         };
         let is_routable = match health {
-            // The voters may be unable to lift a suspension, so the member's replies can outweigh it.
+            // The voters may be unable to lift a suspension, so the member's replies can outweigh
+            // it.
             Health::Suspended => {
                 self.outweighs_suspension() && accusers < ACCUSERS_MIN && self.allows_routing(own)
             }

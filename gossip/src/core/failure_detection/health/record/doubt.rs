@@ -32,7 +32,8 @@ pub(super) enum Phase {
     Cleared {
         absence: Absence,
         intervals: u32,
-        /// Whether it has been probed often enough in these intervals to have had a chance to reply.
+        /// Whether it has been probed often enough in these intervals to have had a chance to
+        /// reply.
         was_probed: bool,
     },
     /// The member has failed that check, and is not routable until it replies.
@@ -109,8 +110,8 @@ impl Phase {
 }
 
 impl Absence {
-    /// An absence that begins now, with the level at the threshold. `clock` is the time on the clock
-    /// of the ramps.
+    /// An absence that begins now, with the level at the threshold. `clock` is the time on the
+    /// clock of the ramps.
     pub(super) fn new(cx: &Context, id: NodeId, incarnation: Incarnation, clock: Duration) -> Self {
         Self {
             id,

@@ -12,8 +12,8 @@
 //! ```
 //!
 //! A suspicion also ends when its observer fails or gets other neighbours. That is why a missing
-//! member against which nothing speaks any more is only *cleared*, and has to pass a check before its
-//! level falls. A verdict ends every phase, and moves the member to the table of the dead.
+//! member against which nothing speaks any more is only *cleared*, and has to pass a check before
+//! its level falls. A verdict ends every phase, and moves the member to the table of the dead.
 //!
 //! `doubt` defines the phases, and `review` makes the transitions that follow from the rule. This
 //! file takes the inputs, of which a reply and a verdict cause transitions too.
@@ -38,8 +38,8 @@ use crate::core::types::view::{Cause, View};
 #[derive(Debug, Clone, Default)]
 pub(crate) struct HealthRecord {
     doubts: BTreeMap<Key, Doubt>,
-    /// The members in `doubts` whose timers may be running. With this index, the timers of thousands
-    /// of unreachable members cost nothing.
+    /// The members in `doubts` whose timers may be running. With this index, the timers of
+    /// thousands of unreachable members cost nothing.
     timed: BTreeSet<Key>,
     /// The dead need no periodic work. There is at most one for each tombstone.
     pub(super) dead: BTreeMap<Key, Absence>,
@@ -221,8 +221,8 @@ impl HealthRecord {
         &mut self.doubts.entry(key).or_default().timers
     }
 
-    /// Any phase → `Watched`. If this node still suspects the member, the next update finds it missing
-    /// again.
+    /// Any phase → `Watched`. If this node still suspects the member, the next update finds it
+    /// missing again.
     fn end_absence(&mut self, key: Key) {
         let Some(doubt) = self.doubts.get_mut(&key) else { return };
         match doubt.end_absence() {

@@ -20,8 +20,8 @@ use crate::core::types::suspicion_level::LevelSource;
 
 /// The transitions.
 impl HealthRecord {
-    /// Assesses a member, and begins, continues or ends its absence. Returns `None` for this node, and
-    /// for one that is not listed.
+    /// Assesses a member, and begins, continues or ends its absence. Returns `None` for this node,
+    /// and for one that is not listed.
     fn review(&mut self, reader: &EvidenceReader<'_>, key: Key) -> Option<Assessment> {
         let slot = reader.known.members().listed(key).filter(|_| key != reader.cx.key)?;
         let found = self.assess(reader, key, slot);
@@ -123,8 +123,8 @@ impl HealthRecord {
         has_room_for_checks(reader)
     }
 
-    /// Ends the absence of a node that is no longer listed. After a rejoin the list starts empty, so
-    /// an inherited absence lasts for `forget_after`.
+    /// Ends the absence of a node that is no longer listed. After a rejoin the list starts empty,
+    /// so an inherited absence lasts for `forget_after`.
     fn drop_unlisted(&mut self, reader: &EvidenceReader<'_>, key: Key) {
         let cx = reader.cx;
         let inherited_at = self.absence(key).and_then(|absence| absence.inherited_at);
@@ -249,8 +249,8 @@ impl HealthRecord {
             && reader.known.detection.neighbour(key).is_none()
     }
 
-    /// The members whose phase may have to change. There may be thousands of unreachable ones, which
-    /// cost no lookup once they are missing.
+    /// The members whose phase may have to change. There may be thousands of unreachable ones,
+    /// which cost no lookup once they are missing.
     fn in_doubt(&self, reader: &EvidenceReader<'_>) -> BTreeSet<Key> {
         let mut keys = Vec::from_iter(reader.doubted().chain(reader.reachability.probed()));
         let doubted = reader.doubted_by_others();
