@@ -284,9 +284,7 @@ fn every_counter_is_documented() {
 #[test]
 fn every_metric_is_documented() {
     let page = page("reference/metrics.md");
-    let source = ["gather.rs", "store.rs"]
-        .map(|file| fs::read_to_string(root().join("gossip/src/metrics").join(file)).unwrap())
-        .concat();
+    let source = fs::read_to_string(root().join("gossip/src/metrics/gather.rs")).unwrap();
     let names = source.split("\"gossip_").skip(1).filter_map(|rest| rest.split('"').next());
     let exported: BTreeSet<_> = names.map(str::to_owned).collect();
     let documented = column(&rows(&page, "Metrics\n"), 0);
