@@ -116,7 +116,7 @@ fn explain(path: &Path, error: io::Error) -> Failure {
             format!("another gossipd runs at {path}: stop it, or give this one another --socket")
         }
         ErrorKind::AlreadyExists => {
-            format!("{path} is there and is no socket: give another --socket")
+            format!("{path} exists and is not a socket: give another --socket")
         }
         ErrorKind::PermissionDenied => {
             format!("cannot listen at {path}: give a --socket in a directory of yours")

@@ -56,7 +56,7 @@ impl FromStr for Time {
 }
 
 fn no_time(text: &str) -> String {
-    format!("{text:?} is no time: write a number and its unit, such as 100ms, 1.5s or 5min")
+    format!("{text:?} is not a duration: write a number and its unit, such as 100ms, 1.5s or 5min")
 }
 
 impl Serialize for Time {

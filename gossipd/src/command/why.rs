@@ -97,7 +97,7 @@ fn why_unusable(about: &About) -> String {
     let says = |key: &str, value: &str| about.metadata.get(key).is_some_and(|is| is == value);
     let reason = match about.health {
         Some(Health::Dead) => "the voters have declared it dead",
-        Some(Health::Left) => "it is leaving",
+        Some(Health::Left) => "it has left",
         Some(Health::Partitioned) => "it is on the other side of a partial partition",
         _ if about.unreachable => "it is unreachable",
         _ if says(Metadata::DRAINING, "true") => "it is draining",

@@ -254,7 +254,7 @@ async fn state_of(agent: &Agent, name: &str) -> Result<(NodeId, MemberState), Pr
     match agent.node().member(&node).await? {
         Some(_) => Ok((node, MemberState::default())),
         None => Err(Problem::not_found(format!(
-            "{node} is no member, and has left no state: see `gossipd members`"
+            "{node} is not a member, and has left no state: see `gossipd members`"
         ))),
     }
 }

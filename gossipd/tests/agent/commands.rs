@@ -94,7 +94,7 @@ fn scripts_can_tell_what_went_wrong_by_the_status() {
     let late = agent.run(&["wait", "member", "n2", "--timeout", "500ms"]);
     assert_eq!(late.status.code(), Some(75));
     assert!(
-        String::from_utf8_lossy(&late.stderr).contains("not within 500ms: n2 is no member"),
+        String::from_utf8_lossy(&late.stderr).contains("not within 500ms: n2 is not a member"),
         "{late:?}"
     );
     assert_eq!(status(&["voters"]), Some(1), "there are none");

@@ -15,7 +15,7 @@ fn a_timeout_of_zero_checks_once() {
     agent.ask(&["wait", "ready", "--timeout", "0"]);
     let late = agent.run(&["wait", "member", "n2", "--timeout", "0"]);
     assert_eq!(late.status.code(), Some(75));
-    assert!(String::from_utf8_lossy(&late.stderr).contains("n2 is no member"), "{late:?}");
+    assert!(String::from_utf8_lossy(&late.stderr).contains("n2 is not a member"), "{late:?}");
 }
 
 #[test]

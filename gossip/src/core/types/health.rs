@@ -46,6 +46,6 @@ pub enum Health {
     /// The voters have declared the member dead. Only this node itself can have this health, until
     /// it rejoins, because other dead nodes are removed from the member list.
     Dead,
-    /// The member is leaving or has left. This too applies only to this node itself.
+    /// The voters have recorded the member's leave. This too applies only to this node itself.
     Left,
 }

@@ -103,7 +103,7 @@ words_for_variants! {
         Unreachable,
         /// The voters have declared it dead.
         Dead,
-        /// It is leaving or has left.
+        /// The voters have recorded its leave.
         Left,
     }
     /// The status in a node's record.

@@ -75,7 +75,7 @@ fn on_loopback(
         return None;
     }
     let message = format!(
-        "other hosts cannot reach {}: start each with a --bind or --advertise that is no loopback \
+        "other hosts cannot reach {}: start each with a --bind or --advertise that is not a loopback \
          address",
         names.join(", ")
     );

@@ -210,12 +210,13 @@ fn an_eviction_is_reported_with_the_view_that_decided_it() {
 
 #[test]
 fn a_node_that_is_dead_or_has_left_does_not_call_itself_healthy() {
-    let evicted = node(&[], Some(view_with(Some(3))));
-    let mut left = node(&[], None);
-    left.leave(Now::from(NOW)).expect("it is running");
-    for (node, wanted) in [(evicted, Health::Dead), (left, Health::Left)] {
-        let own = &node.identity().id;
-        assert!(!node.member(own).expect("it lists itself").takes_work());
-        assert_eq!(node.member_health()[own], wanted);
+    for (cause, wanted) in [(Cause::Dead, Health::Dead), (Cause::Left, Health::Left)] {
+        let own = identity(1).id;
+        let mut view = view_with(None);
+        let gone = Tombstone { incarnation: incarnation(3), cause, epoch: epoch(4) };
+        assert!(view.gone.insert(own.clone(), gone));
+        let node = node(&[], Some(view));
+        assert!(!node.member(&own).expect("it lists itself").takes_work());
+        assert_eq!(node.member_health()[&own], wanted);
     }
 }

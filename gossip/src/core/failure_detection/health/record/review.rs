@@ -169,7 +169,7 @@ impl HealthRecord {
             match (peer.is_suspected(), self.is_missing(peer.key)) {
                 (true, false) => keys.push(peer.key),
                 (false, true) if has_few_doubts || self.has_replied(peer.key) => {
-                    keys.push(peer.key)
+                    keys.push(peer.key);
                 }
                 _ => {}
             }
