@@ -56,6 +56,7 @@ jobs:
     - uses: actions/checkout@v5
       with:
         persist-credentials: false
+        fetch-depth: 0
     - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
     - uses: actions/cache@v5
       with:
@@ -64,6 +65,7 @@ jobs:
           target/debug
         key: ${{ github.job }}-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.*', 'lab/Cargo.*') }}
     - run: .ci/slow
+    - run: .ci/mixed
 
   # The two commands of the README.
   other-systems:

@@ -64,6 +64,7 @@ fn a_restart_does_not_end_neighbours_that_the_floor_has_passed() {
 /// L2, V2: each graceful leave raises the low-water mark, faster than heartbeats can show that
 /// their senders have seen it. No holder loses its lease because of that.
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn a_lease_is_kept_while_many_leave() {
     let (hosts, holder, leaving) = (70, 5, 6..68);
     for seed in 1..4 {

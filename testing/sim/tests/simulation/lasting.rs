@@ -152,6 +152,7 @@ fn the_rules_for_pools_hold_in_small_clusters() {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn the_rules_for_pools_hold_after_each_second_event() {
     pool_rules_hold(&[8], SecondEvent::ALL.len() as u64, false);
 }

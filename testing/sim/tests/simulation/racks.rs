@@ -50,6 +50,7 @@ fn the_others_stay_together_in_a_full_mesh() {
 }
 
 #[test]
+#[ignore = "slow: .ci/slow runs it"]
 fn the_others_stay_together_beyond_a_full_mesh() {
     holds(LastingFault::Rack, 21, 6);
 }
