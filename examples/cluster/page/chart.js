@@ -193,8 +193,10 @@ function drawCloseUp() {
 const VERBS = { trust: 'trusts', suspect: 'suspects', unsure: 'is unsure of' }
 function describe() {
   const [[observer, target], last] = [link, samples.at(-1)]
+  // The timeout is a forecast, so it says nothing once trust has ended.
+  const timeout = last && isTrusted(last) ? ` The timeout is ${duration(last.timeout)}.` : ''
   find('#reading').textContent = last && now - last.at <= GAP
-    ? `${observer} ${VERBS[last.opinion]} ${target}. The timeout is ${duration(last.timeout)}.`
+    ? `${observer} ${VERBS[last.opinion]} ${target}.${timeout}`
     : `${observer} does not observe ${target} at present.`
 }
 

@@ -148,6 +148,7 @@ fn the_close_up_keeps_the_silence_in_which_trust_ended(browser: &Browser) {
         "document.querySelector('#closeup span').textContent.includes('before the timeout of 250 ms')",
     );
     assert_eq!(browser.run("return document.querySelectorAll('#closeup .timeout').length"), 0);
+    assert_eq!(browser.run(&format!("return {READING}")), "n3 suspects n4.");
 }
 
 #[tokio::test]
