@@ -162,6 +162,15 @@ pub enum Fault {
         /// The first of the lines, shortened.
         found: String,
     },
+    /// A log whose heartbeats begin after the lines from which its format is detected.
+    #[error(
+        "`{found}` and most later lines are heartbeats, but the log begins with too many other \
+         lines for its format to be detected; delete the lines above this one"
+    )]
+    LateHeartbeats {
+        /// The first of the heartbeats, shortened.
+        found: String,
+    },
     /// A server's table of pings and answers, which does not say which of them arrived.
     #[error(
         "`{column}` lists pings and fewer answers, so the server may have sent the pings itself; \

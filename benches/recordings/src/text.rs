@@ -16,7 +16,8 @@ pub(crate) const FILE_MIB_MAX: u64 = 2048;
 const LINE_BYTES_MAX: usize = 1 << 20;
 /// A quoted cell may continue on so many lines.
 const CELL_LINES_MAX: usize = 50;
-/// No more lines are read ahead once they take this much memory.
+/// No more lines are read ahead once they are so many, or take this much memory.
+const AHEAD_LINES_MAX: usize = 100_000;
 const AHEAD_BYTES_MAX: usize = 4 << 20;
 /// Gzip cannot pack data by a larger factor.
 const GZIP_RATIO_MAX: u64 = 1_032;
@@ -100,17 +101,17 @@ impl Lines {
         Ok(number.map(|number| (number, self.text.as_str())))
     }
 
-    /// The next `count` lines, or as many as there are. [`next`](Self::next) gives them again.
-    pub(crate) fn ahead(&mut self, count: usize) -> Result<Vec<(u64, &str)>, ParseError> {
+    /// As many of the next lines as may be read ahead. [`next`](Self::next) gives them again.
+    pub(crate) fn ahead(&mut self) -> Result<Vec<(u64, &str)>, ParseError> {
         let mut bytes: usize = self.ahead.iter().map(|(_, text)| text.len()).sum();
-        while self.ahead.len() < count
+        while self.ahead.len() < AHEAD_LINES_MAX
             && bytes < AHEAD_BYTES_MAX
             && let Some(number) = self.read()?
         {
             bytes += self.text.len();
             self.ahead.push_back((number, self.text.clone()));
         }
-        Ok(self.ahead.iter().take(count).map(|(number, text)| (*number, text.as_str())).collect())
+        Ok(self.ahead.iter().map(|(number, text)| (*number, text.as_str())).collect())
     }
 
     /// The number of the line that was read last.
@@ -383,8 +384,8 @@ mod tests {
     #[test]
     fn lines_read_ahead_are_returned_again() {
         let mut lines = Lines::new(&b"a\nb\nc"[..]).unwrap();
-        assert_eq!(lines.ahead(2).unwrap(), [(1, "a"), (2, "b")]);
-        assert_eq!(lines.ahead(9).unwrap().len(), 3);
+        assert_eq!(lines.ahead().unwrap()[..2], [(1, "a"), (2, "b")]);
+        assert_eq!(lines.ahead().unwrap().len(), 3);
         assert_eq!(lines.next().unwrap(), Some((1, "a")));
     }
 }

@@ -34,7 +34,7 @@ pub(crate) fn read_as(
     senders: Senders,
 ) -> Result<Contents, ParseError> {
     let mut lines = Lines::new(file)?;
-    let mut reader = detect(&lines.ahead(SAMPLE_LINES)?, hints, senders)?;
+    let mut reader = detect(&lines.ahead()?, hints, senders)?;
     let mut contents = Contents::default();
     contents.allows_clients = reader.allows_clients();
     while let Some((line, text)) = lines.next()? {
@@ -65,10 +65,11 @@ pub(crate) fn read_as(
 }
 
 fn detect(
-    sample: &[(u64, &str)],
+    lines: &[(u64, &str)],
     hints: &Hints,
     senders: Senders,
 ) -> Result<Box<dyn Reader>, ParseError> {
+    let sample = &lines[..lines.len().min(SAMPLE_LINES)];
     let Some(&(line, first)) = sample.first() else {
         let what = "an empty file; check that the recording was saved";
         return Err(Fault::Foreign { what }.at(1_u64));
@@ -95,7 +96,7 @@ fn detect(
         _ if first.chars().all(|c| c.is_ascii_digit() || " ,;.\t\"-|".contains(c)) => {
             Fault::NoNames { found }
         }
-        _ => match Events::find(sample, hints, senders) {
+        _ => match Events::find(lines, hints, senders) {
             Some(events) => return Ok(Box::new(events)),
             None => Fault::Header { found },
         },

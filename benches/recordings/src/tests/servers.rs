@@ -153,3 +153,37 @@ fn a_column_of_events_may_begin_with_nothing_but_new_connections() {
     let header = format!("time,client,op\n{}", connections.repeat(1_500));
     assert_complete(&header, |client, _| format!("@,{client},ping"));
 }
+
+/// The lines with which the log of a server begins when `count` clients connect at once.
+fn connections(message: &str, count: u64) -> String {
+    let line = |client: u64| message.replace('#', &client.to_string());
+    String::from_iter((0..count).map(|it| format!("2026-03-01T12:00:00.000Z {}\n", line(it))))
+}
+
+#[test]
+fn a_log_may_begin_with_nothing_but_new_connections() {
+    for (connected, heartbeat) in [
+        ("client # connected", "@ heartbeat from client #"),
+        ("accepted conn=#", "@ ping conn=#"),
+        ("new connection from 10.0.0.1:4#", "@ heartbeat from 10.0.0.1:4#"),
+    ] {
+        assert_complete(&connections(connected, 5_000), |client, _| {
+            heartbeat.replace('#', &client.to_string())
+        });
+    }
+}
+
+#[test]
+fn heartbeats_that_begin_too_late_are_not_taken_for_remarks_among_checks() {
+    let start = connections("db is up", 2_200);
+    let said = refused(log(&start, |_, _| "@ heartbeat\n@ heartbeat".into()));
+    assert!(said.contains("delete the lines above this one"), "{said}");
+}
+
+#[test]
+fn a_few_clients_may_have_a_column_for_their_status() {
+    let text = log("time,client,status", |client, _| format!("@,c{},alive", client % 12));
+    let contents = formats::read(Cursor::new(text), &Hints::default()).expect("is read");
+    assert!(clients::is_log_of_clients(&contents, &Hints::default()));
+    assert_eq!(contents.hosts.len(), 12);
+}

@@ -12,12 +12,16 @@ use self::sender::Sender;
 use self::strays::Strays;
 use self::variants::Variants;
 use super::connections::Connections;
-use super::reader::{Reader, check_outcomes};
+use super::reader::{Reader, SAMPLE_LINES, check_outcomes};
 use super::skipped::Skipped;
+use super::words::{HEARTBEAT, is_among};
 use crate::error::{Fault, ParseError};
 use crate::hints::Hints;
 use crate::readable::quoted;
 use crate::records::{CLIENTS_MIN, Contents, Format, Numbers, Record, Senders, Stamped, Timing};
+
+/// A message that is rarer than one in so many lines does not stand for an arrival.
+const LINES_PER_ARRIVAL_MAX: usize = 20;
 
 /// How the lines of a log are read.
 pub(crate) struct Events {
@@ -36,12 +40,29 @@ pub(crate) struct Events {
     names_hosts: bool,
     is_numbered: bool,
     skipped: Skipped,
+    /// In a log of outcomes, how many skipped lines are heartbeats, and the first of them.
+    skipped_heartbeats: Option<(usize, u64, String)>,
     strays: Strays,
     variants: Variants,
 }
 
 impl Events {
-    pub(crate) fn find(sample: &[(u64, &str)], hints: &Hints, senders: Senders) -> Option<Self> {
+    /// Finds out from the first `lines` of a log how to read it.
+    pub(crate) fn find(lines: &[(u64, &str)], hints: &Hints, senders: Senders) -> Option<Self> {
+        let (sample, rest) = lines.split_at(lines.len().min(SAMPLE_LINES));
+        let found = Self::in_sample(sample, hints, senders);
+        if found.as_ref().is_some_and(|log| !log.has_outcomes) {
+            return found;
+        }
+        // When a server starts, thousands of clients may connect before any sends a heartbeat.
+        if common_heartbeats(sample).is_some() {
+            return found;
+        }
+        let later = common_heartbeats(rest).and_then(|it| Self::in_sample(&it, hints, senders));
+        later.filter(|log| log.naming != Naming::Hosts).or(found)
+    }
+
+    fn in_sample(sample: &[(u64, &str)], hints: &Hints, senders: Senders) -> Option<Self> {
         let parse =
             |naming| Vec::from_iter(sample.iter().filter_map(|it| Event::parse(it.1, naming)));
         let of_hosts = Self::with(Naming::Hosts, &parse(Naming::Hosts), sample.len());
@@ -91,7 +112,7 @@ impl Events {
         let recurring: usize = counts().map(|it| it.1).filter(|it| has_outcomes && *it > 1).sum();
         let (mut usual, count) = counts().max_by_key(|(_, count)| *count)?;
         // In any log, a few lines have one of the words.
-        if count * 20 < lines && recurring * 2 <= lines {
+        if count * LINES_PER_ARRIVAL_MAX < lines && recurring * 2 <= lines {
             return None;
         }
         // A client's `ping` is its heartbeat, even if `message received` is more frequent.
@@ -113,6 +134,7 @@ impl Events {
             names_hosts: has_outcomes && count * 4 < arrivals.len() * 3,
             is_numbered: !has_outcomes && alike.any(|event| event.number.is_some()),
             skipped: Skipped::default(),
+            skipped_heartbeats: None,
             strays: Strays::default(),
             variants: Variants::default(),
         })
@@ -147,12 +169,26 @@ impl Events {
         if self.has_outcomes || heartbeat.is_some() {
             self.skipped.add(line, at_ns, text);
         }
+        if self.has_outcomes && heartbeat.is_some_and(|it| it.heartbeat_word().is_some()) {
+            self.skipped_heartbeats.get_or_insert_with(|| (0, line, quoted(text))).0 += 1;
+        }
         if let Some((event, at_ns)) = heartbeat.zip(at_ns)
             && self.naming != Naming::Hosts
             && event.heartbeat_word() == self.word
         {
             let client = self.clients.as_ref().map(|(sender, _)| sender.name(event));
             self.variants.add(line, at_ns, [event.host, &client.unwrap_or_default()], text);
+        }
+    }
+
+    /// Refuses a log that was taken for checks by its first lines, but consists mostly of heartbeats.
+    fn check_start(&mut self, contents: &Contents) -> Result<(), ParseError> {
+        let checks: usize = contents.hosts.iter().map(|host| host.records.len()).sum();
+        match self.skipped_heartbeats.take() {
+            Some((count, line, found)) if count > 2 * checks => {
+                Err(Fault::LateHeartbeats { found }.at(line))
+            }
+            _ => Ok(()),
         }
     }
 
@@ -165,6 +201,17 @@ impl Events {
         }
         Ok(is_split)
     }
+}
+
+/// A sample of the lines that have a word for a heartbeat, unless such lines are rare.
+fn common_heartbeats<'a>(lines: &[(u64, &'a str)]) -> Option<Vec<(u64, &'a str)>> {
+    let has_word = |(_, text): &(u64, &str)| {
+        text.split(|c: char| !c.is_alphabetic()).any(|word| is_among(word, &HEARTBEAT))
+    };
+    let mut heartbeats = Vec::from_iter(lines.iter().copied().filter(has_word));
+    let are_common = heartbeats.len() * LINES_PER_ARRIVAL_MAX > lines.len();
+    heartbeats.truncate(SAMPLE_LINES);
+    are_common.then_some(heartbeats)
 }
 
 fn count_hosts<'a, 'b: 'a>(events: impl IntoIterator<Item = &'a Event<'b>>) -> usize {
@@ -219,6 +266,7 @@ impl Reader for Events {
     }
 
     fn finish(&mut self, _: bool, contents: &mut Contents) -> Result<Format, ParseError> {
+        self.check_start(contents)?;
         let is_split = self.split(contents)?;
         if is_split || contents.hosts.len() >= CLIENTS_MIN {
             self.variants.check(contents, is_split)?;

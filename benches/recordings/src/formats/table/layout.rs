@@ -10,15 +10,11 @@ use super::separator::Separator;
 use crate::formats::reader::HEADER_LINES_MAX;
 use crate::formats::words::{BEFORE_HOST, CLIENT, is_among, is_up, names_failure};
 use crate::number::is_number;
-use crate::records::Stamped;
+use crate::records::{CLIENTS_MIN, Stamped};
 use crate::stamp::Stamp;
 
 /// A line with more cells than a spreadsheet has is no row.
 const COLUMNS_MAX: usize = 16_384;
-
-/// So many different senders in the first rows are the clients of a server, whatever the table
-/// holds.
-const CLIENTS_MIN: usize = 50;
 
 /// What the column holds that shows whether a heartbeat arrived.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
