@@ -257,6 +257,42 @@ async fn a_pool_keeps_its_members_when_its_node_is_declared_dead_and_rejoins() {
     sized(&own, 1).await;
 }
 
+#[tokio::test(start_paused = true)]
+async fn routing_follows_crashes_and_joins_while_the_majority_is_lost() {
+    let network = network();
+    let voter =
+        |name, seeds: &[_]| builder(&network, name, seeds).voters(["a", "b", "c"]).data_dir("data");
+    let a = voter("a", &[]).start().await.expect("starts");
+    let b = voter("b", &[a.addr()]).start().await.expect("starts");
+    let c = voter("c", &[a.addr()]).start().await.expect("starts");
+    let router = start(&network, "router", &[a.addr()]).await;
+    let pool = router.pool().build().await.expect("runs");
+    let routes_to = async |others: &[&str]| {
+        sized(&pool, others.len() + 1).await;
+        let members = pool.snapshot();
+        assert!(others.iter().all(|name| members.get(&id(name)).is_some()), "{members:?}");
+        let workers = router.workers().await.expect("runs");
+        let mut names = Vec::from_iter(workers.iter().map(|it| it.record.identity.id.as_str()));
+        names.sort_unstable();
+        assert_eq!(names, others);
+    };
+    let lease = a.acquire("leader").await.expect("granted");
+    routes_to(&["a", "b", "c"]).await;
+
+    b.shutdown().await;
+    c.shutdown().await;
+    lease.expired().await;
+    routes_to(&["a"]).await;
+    let _worker = start(&network, "worker", &[a.addr()]).await;
+    routes_to(&["a", "worker"]).await;
+    assert_eq!(a.why_waiting("leader").await.expect("runs"), Some(LeaseWait::NoQuorum));
+
+    let _b = voter("b", &[a.addr()]).start().await.expect("starts");
+    let next = a.acquire("leader").await.expect("granted");
+    assert!(next.token() > lease.token());
+    routes_to(&["a", "b", "worker"]).await;
+}
+
 #[cfg(feature = "tower")]
 #[tokio::test(start_paused = true)]
 async fn a_balancer_sends_requests_to_the_pool_and_fails_once_the_node_has_stopped() {
