@@ -187,3 +187,10 @@ fn a_few_clients_may_have_a_column_for_their_status() {
     assert!(clients::is_log_of_clients(&contents, &Hints::default()));
     assert_eq!(contents.hosts.len(), 12);
 }
+
+#[test]
+fn the_workers_that_check_one_link_are_not_its_clients() {
+    let row = |second| format!("{},12.5,{}\n", EPOCH_S + second, second % 16);
+    let text = format!("timestamp,rtt_ms,worker\n{}", String::from_iter((0..400).map(row)));
+    assert_eq!(read(text.as_bytes(), &Hints::default()).expect("is read").0.len(), 400);
+}

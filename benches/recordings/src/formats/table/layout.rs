@@ -16,6 +16,10 @@ use crate::stamp::Stamp;
 /// A line with more cells than a spreadsheet has is no row.
 const COLUMNS_MAX: usize = 16_384;
 
+/// So many different senders in the first rows are the clients of a server, whatever the table
+/// holds. Fewer values in a column such as `worker` may only say who has checked one link.
+const SENDERS_MIN: usize = 50;
+
 /// What the column holds that shows whether a heartbeat arrived.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
@@ -200,7 +204,8 @@ impl Layout {
             if has_only_arrivals {
                 return one.distinct() > 1;
             }
-            one.distinct() >= CLIENTS_MIN && one.names_senders(&CLIENT) && !has_hosts
+            let least = if one.is_only(&["client"]) { CLIENTS_MIN } else { SENDERS_MIN };
+            one.distinct() >= least && one.names_senders(&CLIENT) && !has_hosts
         });
         let is_client = |one: &Candidate<'_>| client.is_some_and(|it| it.column == one.column);
         let seq = match kind {
