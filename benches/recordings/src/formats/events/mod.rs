@@ -40,10 +40,16 @@ pub(crate) struct Events {
     names_hosts: bool,
     is_numbered: bool,
     skipped: Skipped,
-    /// In a log of outcomes, how many skipped lines are heartbeats, and the first of them.
-    skipped_heartbeats: Option<(usize, u64, String)>,
+    skipped_heartbeats: Option<SkippedHeartbeats>,
     strays: Strays,
     variants: Variants,
+}
+
+/// The heartbeats that were skipped in a log of outcomes.
+struct SkippedHeartbeats {
+    count: usize,
+    first_line: u64,
+    first_text: String,
 }
 
 impl Events {
@@ -51,13 +57,11 @@ impl Events {
     pub(crate) fn find(lines: &[(u64, &str)], hints: &Hints, senders: Senders) -> Option<Self> {
         let (sample, rest) = lines.split_at(lines.len().min(SAMPLE_LINES));
         let found = Self::in_sample(sample, hints, senders);
-        if found.as_ref().is_some_and(|log| !log.has_outcomes) {
+        let is_of_heartbeats = found.as_ref().is_some_and(|log| !log.has_outcomes);
+        if is_of_heartbeats || common_heartbeats(sample).is_some() {
             return found;
         }
         // When a server starts, thousands of clients may connect before any sends a heartbeat.
-        if common_heartbeats(sample).is_some() {
-            return found;
-        }
         let later = common_heartbeats(rest).and_then(|it| Self::in_sample(&it, hints, senders));
         later.filter(|log| log.naming != Naming::Hosts).or(found)
     }
@@ -170,7 +174,9 @@ impl Events {
             self.skipped.add(line, at_ns, text);
         }
         if self.has_outcomes && heartbeat.is_some_and(|it| it.heartbeat_word().is_some()) {
-            self.skipped_heartbeats.get_or_insert_with(|| (0, line, quoted(text))).0 += 1;
+            let first =
+                || SkippedHeartbeats { count: 0, first_line: line, first_text: quoted(text) };
+            self.skipped_heartbeats.get_or_insert_with(first).count += 1;
         }
         if let Some((event, at_ns)) = heartbeat.zip(at_ns)
             && self.naming != Naming::Hosts
@@ -185,8 +191,8 @@ impl Events {
     fn check_start(&mut self, contents: &Contents) -> Result<(), ParseError> {
         let checks: usize = contents.hosts.iter().map(|host| host.records.len()).sum();
         match self.skipped_heartbeats.take() {
-            Some((count, line, found)) if count > 2 * checks => {
-                Err(Fault::LateHeartbeats { found }.at(line))
+            Some(SkippedHeartbeats { count, first_line, first_text }) if count > 2 * checks => {
+                Err(Fault::LateHeartbeats { found: first_text }.at(first_line))
             }
             _ => Ok(()),
         }
