@@ -145,7 +145,7 @@ pub enum Fault {
     /// A line that is not understood, and stands where a heartbeat or a check is missing.
     #[error(
         "`{found}` is not understood, but stands where a {what} is missing, so it could change the \
-         losses; reword such lines like the others, or delete them if they are no {what}s"
+         losses; reword such lines like the others, or delete them if they are not {what}s"
     )]
     InPlaceOfRecord {
         /// What the other lines are.

@@ -30,7 +30,7 @@ impl Stakes {
         let Members { members } = agent.get("/v1/members").await?.parse()?;
         let settings: Settings = agent.get("/v1/settings").await?.parse()?;
         let majority = match agent.get("/v1/votes").await {
-            // A member that is alone takes nothing from anybody.
+            // If this is the only member, no other can lose a lease.
             Ok(_) if members.len() < 2 => None,
             Ok(votes) => why_needed(&own.node, &votes.parse()?),
             Err(Failure::Refused(problem)) if problem.is_not_found() => None,

@@ -82,7 +82,7 @@ pub(crate) struct Candidate {
     pub(crate) is_routable: bool,
     /// Whether it is dead or has left.
     pub(crate) is_gone: bool,
-    /// Whether it is routable only because its accusers have fallen silent, and has not been heard.
+    /// Whether it is routable only because the suspicions were withdrawn, and has not been heard.
     pub(crate) awaits_reply: bool,
 }
 

@@ -127,12 +127,12 @@ fn basis(answer: &Answer) -> String {
     };
     let budget = format!("your budget of {} an hour", per_hour(answer, allowed));
     let mut text = match answer.basis {
-        Basis::Raised => format!("The threshold was raised until this log kept {budget}."),
+        Basis::Raised => format!("The threshold was raised until the set stayed within {budget}."),
         _ => format!("The threshold is calculated from {budget}."),
     };
     if answer.advised.mistakes as f64 > allowed.round() {
         text += &format!(
-            " The set does not keep it here, even with a higher threshold: it makes {}, and the \
+            " The set exceeds it on this log, even with a higher threshold: it makes {}, and the \
              budget allows {}.",
             counted(answer.advised.mistakes, "false suspicion"),
             grouped(allowed.round() as usize)

@@ -81,8 +81,8 @@ impl HealthRecord {
         self.absence(key).is_some()
     }
 
-    /// Whether nothing speaks against an absent member any more, but it has not been heard either.
-    /// In a large cluster such a member is not checked, so no reply is awaited.
+    /// Whether an absent member is no longer suspected, but has not been heard either. In a large
+    /// cluster such a member is not probed, so no reply is awaited.
     pub(crate) fn awaits_reply(
         &self,
         reader: &EvidenceReader<'_>,
