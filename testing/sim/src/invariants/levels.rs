@@ -245,7 +245,9 @@ impl Reading<'_> {
             return history;
         }
         if member.takes_work() {
-            history.working_since = before.working_since.or(Some(now));
+            let gaps = &self.world.observers.without_work_before_timers;
+            let was_interrupted = gaps.get(&(self.host, self.target)) == Some(&self.world.now);
+            history.working_since = before.working_since.filter(|_| !was_interrupted).or(Some(now));
             return history;
         }
         let rare = (RARE_ANSWER_INTERVALS + 1) * interval;

@@ -1,5 +1,6 @@
 //! What is recorded about a run, for checkers, tests and measurements. None of it affects the run.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use gossip::Event;
@@ -29,6 +30,9 @@ pub struct Observers {
     heard: Vec<Vec<Heard>>,
     /// The answers that each host has read. They are recorded if heartbeats are.
     pub answers: Answers,
+    /// For a host and a member, when that member last took no work between the host's datagrams and
+    /// its timers. This is recorded if heartbeats are.
+    pub without_work_before_timers: BTreeMap<(usize, usize), Nanos>,
 }
 
 /// When the newest heartbeat from another host arrived, and when it was sent; and when the first
@@ -48,6 +52,7 @@ impl Observers {
             traffic: None,
             pauses: vec![Vec::new(); hosts],
             command_events: Vec::new(),
+            without_work_before_timers: BTreeMap::new(),
             records_heartbeats: true,
             heard: vec![Vec::new(); hosts],
             answers: Answers::default(),
@@ -56,6 +61,20 @@ impl Observers {
 }
 
 impl World {
+    /// A driver answers queries after it has read the datagrams and before it runs the timers. The
+    /// checkers run only after both, so this notes what such a query would have shown.
+    pub(super) fn observe_before_timers(&mut self, index: usize) {
+        let Some(node) = &self.hosts[index].node else { return };
+        if !self.observers.records_heartbeats {
+            return;
+        }
+        for (target, host) in self.hosts.iter().enumerate() {
+            if node.member(&host.id).is_some_and(|member| !member.takes_work()) {
+                self.observers.without_work_before_timers.insert((index, target), self.now);
+            }
+        }
+    }
+
     /// Adds a line to the log, if one is kept.
     pub fn log(&mut self, what: impl FnOnce() -> String) {
         let now = self.now;

@@ -52,7 +52,8 @@ fn rare_schedules_hold() {
 /// moment at which a timer discredits one of the accusers (880425). Probes outweigh a member's
 /// announcement that it is partially connected (890181, 890530, 890601, 890608). A member is
 /// declared dead long after a node has rejoined without it (890304). Observers forget a paused
-/// member (890306).
+/// member (890306). As in 880425, but the accusation and the timer are handled in one step
+/// (910936).
 #[test]
 #[ignore = "slow: .ci/slow runs it"]
 fn schedules_with_several_rare_faults_hold() {
@@ -60,7 +61,7 @@ fn schedules_with_several_rare_faults_hold() {
         10_001, 10_900, 20_059, 10_037, 10_014, 10_184, 10_352, 2_176, 20_284, 20_506, 20_145,
         20_905, 770_137, 10_732, 30_061, 40_067, 30_175, 30_037, 40_119, 40_184, 40_504, 50_643,
         50_652, 61_078, 61_387, 61_546, 61_777, 62_128, 62_227, 62_275, 880_789, 880_425, 890_181,
-        890_530, 890_601, 890_608, 890_304, 890_306,
+        890_530, 890_601, 890_608, 890_304, 890_306, 910_936,
     ];
     for first in seeds {
         hold(Batch { first, count: 1, hosts_max: 30, recorded: false, writes: 0, threads: 1 });
