@@ -107,12 +107,6 @@ impl FencingGate {
         self.cluster_id
     }
 
-    /// The name of [`cluster_id`](Self::cluster_id) in earlier releases.
-    #[doc(hidden)]
-    pub fn genesis(&self) -> u64 {
-        self.cluster_id()
-    }
-
     /// The lease that this gate checks.
     pub fn lease(&self) -> &str {
         self.lease.as_str()

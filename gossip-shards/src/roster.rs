@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use gossip::lease::Epoch;
+use gossip::lease::Lease;
 use gossip::state::{Snapshot, Status};
 use gossip::voters::View;
-use gossip::{Identity, Lease, NodeId};
+use gossip::{Identity, NodeId};
 
 use crate::group::Group;
 use crate::placement::{SLOTS, ShardId, Slot};

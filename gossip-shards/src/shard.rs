@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use gossip::Lease;
+use gossip::lease::Lease;
 use gossip::lease::{ClusterId, Epoch};
 use tokio::sync::watch;
 

@@ -169,12 +169,6 @@ pub enum CommandError {
          them, and they will"
     )]
     HasVoters,
-    /// A member cannot be forgotten, because another member runs a release that would keep it.
-    #[error(
-        "a running member has a release before 0.3.0, which cannot forget members: upgrade it \
-         first"
-    )]
-    LegacyMember,
     /// A takeover needs a [store](crate::store).
     #[error(
         "this node has no store, so there is nothing to take over: see abandon_history for a lost \

@@ -214,14 +214,7 @@ pub mod voters;
 #[doc(hidden)]
 pub mod wire;
 
-// Last, so that the documentation of a type begins with its own methods.
-mod earlier_names;
-
 pub use config::{Config, ConfigBuilder};
-// Without `no_inline`, rustdoc expands the glob and lists its items, although it is hidden.
-#[doc(hidden)]
-#[doc(no_inline)]
-pub use earlier_names::*;
 #[cfg(feature = "tokio")]
 pub use handle::{Builder, Events, LeaveOutcome, Node, Pool, Watch};
 #[cfg(feature = "stream")]

@@ -186,23 +186,17 @@ pub(crate) struct Member {
     /// Whether it may be sent work: it is heard, ready, not draining and not excluded.
     pub(crate) usable: bool,
     /// Null if it has only just stopped being a member.
-    #[serde(default)]
     pub(crate) health: Option<report::Health>,
     /// Whether it answers no direct probe.
-    #[serde(default)]
     pub(crate) unreachable: bool,
-    #[serde(default)]
     pub(crate) exclusion: Option<Exclusion>,
     #[serde(flatten)]
     pub(crate) level: Level,
     /// The φ of the agent's detector for it. Null unless the agent observes it and has heard it.
-    #[serde(default)]
     pub(crate) phi: Option<f64>,
     /// After how many seconds of silence the agent would doubt it. Null if `phi` is.
-    #[serde(default)]
     pub(crate) timeout: Option<f64>,
     /// Where the agent reaches it, if it did not reply at its advertised address.
-    #[serde(default)]
     pub(crate) reached_at: Option<SocketAddr>,
 }
 

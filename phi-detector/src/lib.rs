@@ -147,7 +147,3 @@ pub use normal::{Normal, NormalConfig};
 pub use peer_set::{Heartbeat, PeerEvent, PeerSet, Received, TooManyPeers};
 pub use probing::ProbingDetector;
 pub use seq_extender::SeqExtender;
-
-// The name in earlier releases.
-#[doc(hidden)]
-pub use probing::ProbingDetector as AskingDetector;

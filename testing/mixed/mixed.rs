@@ -1,17 +1,12 @@
-//! Nodes of the releases among those of today, in the random schedules of the simulator. Each start
+//! Nodes of the latest release among those of today, in the random schedules of the simulator. Each start
 //! of a process chooses a version anew.
 //!
 //! All invariants are checked, and no undamaged datagram may be refused. `SIM_FIRST` and
 //! `SIM_SEEDS` choose the seeds, as in `testing/sim/tests/simulation`.
 
-#[cfg(feature = "earlier")]
-mod earlier;
-
 use std::ops::Range;
 
-use gossip::mix::Version::{Today, V0_9};
-#[cfg(feature = "earlier")]
-use gossip::mix::Version::{V0_1, V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8};
+use gossip::mix::Version::{Released, Today};
 use gossip::mix::{self, Version};
 use gossip_sim::SECOND;
 use gossip_sim::campaign::{Batch, run_seeds};
@@ -21,7 +16,8 @@ use gossip_sim::run::run;
 use gossip_sim::seeds::{first_seed, seed_count};
 use gossip_sim::world::World;
 
-fn random_schedules(versions: &'static [Version]) {
+#[test]
+fn random_schedules() {
     let batch = Batch {
         first: first_seed(1),
         count: seed_count(12),
@@ -30,8 +26,8 @@ fn random_schedules(versions: &'static [Version]) {
         writes: 0,
         threads: 2,
     };
-    let outcome = mix::with(versions, || run_seeds(batch));
-    println!("{} seeds with {versions:?}", outcome.seeds);
+    let outcome = mix::with(&[Today, Released], || run_seeds(batch));
+    println!("{} seeds", outcome.seeds);
     assert!(
         outcome.failures.is_empty(),
         "{} seeds failed: {}",
@@ -41,15 +37,8 @@ fn random_schedules(versions: &'static [Version]) {
     assert!(outcome.seeds > 0, "no seed is as wanted");
 }
 
-/// An older release keeps the cluster version low and turns newer features off, so each release
-/// also runs without those before it.
-#[test]
-fn seeds_with_the_newest_release() {
-    random_schedules(&[Today, V0_9]);
-}
-
-fn play(versions: &'static [Version], scenario: &Scenario) -> World {
-    let world = mix::with(versions, || run(scenario, false, &|_| {}));
+fn play(scenario: &Scenario) -> World {
+    let world = mix::with(&[Today, Released], || run(scenario, false, &|_| {}));
     world.unwrap_or_else(|failure| panic!("seed {}: {}", scenario.seed, failure.what))
 }
 
@@ -59,42 +48,17 @@ fn count(world: &World, hosts: Range<usize>, version: Version) -> usize {
     nodes.filter(|node| node.version() == version).count()
 }
 
-fn level(world: &World, host: usize) -> u8 {
-    world.view(host).map_or(0, |view| view.cluster_version().get())
-}
-
 /// The run itself checks that all know and trust each other in the end, and that they have one
 /// view.
 #[test]
-fn each_release_meets_today_and_decides() {
-    for (versions, raised) in [
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_1], 0),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_2], 1),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_3], 2),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_4], 2),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_5], 2),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_6], 2),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_7], 2),
-        #[cfg(feature = "earlier")]
-        (&[Today, V0_8], 2),
-        (&[Today, V0_9], 2),
-    ] {
-        let world =
-            play(versions, &Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
-        let (voters, others) = (count(&world, 0..5, versions[1]), count(&world, 5..9, versions[1]));
-        assert!((1..5).contains(&voters), "{voters} of 5 voters run {:?}", versions[1]);
-        assert!((1..4).contains(&others), "{others} of 4 others run {:?}", versions[1]);
-        for host in 0..9 {
-            assert!(world.view(host).is_some(), "n{host} has no view beside {:?}", versions[1]);
-            assert_eq!(level(&world, host), raised, "n{host} beside {:?}", versions[1]);
-        }
+fn the_release_meets_today_and_decides() {
+    let world = play(&Scenario::calm(2, 9, 100).voters(5).with(60, 61, Fault::Raise(0)));
+    let (voters, others) = (count(&world, 0..5, Released), count(&world, 5..9, Released));
+    assert!((1..5).contains(&voters), "{voters} of 5 voters run the release");
+    assert!((1..4).contains(&others), "{others} of 4 others run the release");
+    for host in 0..9 {
+        let version = world.view(host).map(|view| view.cluster_version().get());
+        assert_eq!(version, Some(2), "n{host}");
     }
 }
 
@@ -103,34 +67,7 @@ fn each_release_meets_today_and_decides() {
 #[test]
 fn a_rolling_update_with_a_store_keeps_a_leader_in_both_directions() {
     const PODS: usize = 3;
-    for (from, to) in [
-        #[cfg(feature = "earlier")]
-        (&[V0_3], &[Today]),
-        #[cfg(feature = "earlier")]
-        (&[Today], &[V0_3]),
-        #[cfg(feature = "earlier")]
-        (&[V0_4], &[Today]),
-        #[cfg(feature = "earlier")]
-        (&[Today], &[V0_4]),
-        #[cfg(feature = "earlier")]
-        (&[V0_5], &[Today]),
-        #[cfg(feature = "earlier")]
-        (&[V0_6], &[Today]),
-        #[cfg(feature = "earlier")]
-        (&[V0_7], &[Today]),
-        #[cfg(feature = "earlier")]
-        (&[V0_8], &[Today]),
-        (&[V0_9], &[Today]),
-        #[cfg(feature = "earlier")]
-        (&[Today], &[V0_5]),
-        #[cfg(feature = "earlier")]
-        (&[Today], &[V0_6]),
-        #[cfg(feature = "earlier")]
-        (&[Today], &[V0_7]),
-        #[cfg(feature = "earlier")]
-        (&[Today], &[V0_8]),
-        (&[Today], &[V0_9]),
-    ] {
+    for (from, to) in [(&[Released], &[Today]), (&[Today], &[Released])] {
         for seed in 1..3 {
             let mut pods =
                 Pods::new(gossip::Config::builder("sim").build().expect("valid"), 2 * PODS, seed);

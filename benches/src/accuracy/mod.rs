@@ -35,7 +35,3 @@ pub mod trace;
 pub mod tune;
 
 pub use program::{Arguments, main_with, run};
-
-// Its name in earlier releases.
-#[doc(hidden)]
-pub use self::probing as asking;

@@ -45,7 +45,7 @@ fn the_command_line_is_consistent_and_refuses_with_advice() {
     assert!(parse(&["--fast", "--economy"]).expect_err("refused").contains("cannot be used with"));
     assert!(parse(&["--help"]).expect_err("help").starts_with("Runs one node"));
     // A blank between the names is no part of a name.
-    let diskless = parse(&["--founders", "m n"]).expect("parsed").builder().expect("built");
+    let diskless = parse(&["--voters", "m n"]).expect("parsed").builder().expect("built");
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let diskless =

@@ -16,11 +16,6 @@ pub(crate) struct Nodes {
     addrs: Vec<SocketAddr>,
 }
 
-pub(crate) enum Said {
-    Report(Box<Report>),
-    Complaint(String),
-}
-
 /// The program of this source tree. Examples are built next to the tests.
 pub(crate) fn current_program() -> PathBuf {
     let test = std::env::current_exe().expect("this program");
@@ -43,17 +38,17 @@ impl Nodes {
         self.fleet.start(node, command).expect("starts");
     }
 
-    /// The next output of any node. The test fails at the deadline.
-    pub(crate) fn next(&mut self, what: &str, deadline: Instant) -> (usize, Said) {
+    /// The next report of any node. The test fails at the deadline.
+    pub(crate) fn next(&mut self, what: &str, deadline: Instant) -> (usize, Report) {
         loop {
             assert!(Instant::now() < deadline, "{what} took too long");
             let Some(heard) = self.fleet.hear(Duration::from_secs(1)) else { continue };
             match heard.what {
                 Printed::Line(line) => {
                     let Line { report, .. } = serde_json::from_str(&line).expect("a line");
-                    return (heard.by, Said::Report(Box::new(report)));
+                    return (heard.by, report);
                 }
-                Printed::Complaint(text) => return (heard.by, Said::Complaint(text)),
+                Printed::Complaint(text) => println!("n{}: {text}", heard.by),
                 Printed::End => {}
             }
         }

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use gossip::report::{LeaseState, Report};
 
-use crate::nodes::{Nodes, Said, current_program};
+use crate::nodes::{Nodes, current_program};
 
 const KEYS: [&str; 2] = [
     "key AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
@@ -37,8 +37,7 @@ fn start(nodes: &mut Nodes, node: usize) {
 fn hear<T>(nodes: &mut Nodes, what: &str, mut wanted: impl FnMut(usize, Report) -> Option<T>) -> T {
     let until = Instant::now() + LONGEST;
     loop {
-        let (by, Said::Report(report)) = nodes.next(what, until) else { continue };
-        let report = *report;
+        let (by, report) = nodes.next(what, until);
         // A node that is leaving receives no more heartbeats, so it may suspect the others.
         assert!(by == AWAY || !matches!(report, Report::Suspected { .. }), "n{by}: {report:?}");
         let lost = matches!(&report, Report::Lease { state, .. } if *state != LeaseState::Granted);

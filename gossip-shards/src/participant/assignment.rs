@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::task::Poll;
 use std::time::Duration;
 
-use gossip::Lease;
 use gossip::lease::Epoch;
+use gossip::lease::Lease;
 use tokio::sync::futures::Notified;
 use tokio::time::Instant;
 

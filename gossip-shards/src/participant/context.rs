@@ -2,7 +2,8 @@
 
 use std::sync::{Arc, Weak};
 
-use gossip::{Lease, Node};
+use gossip::Node;
+use gossip::lease::Lease;
 use tokio::sync::{Mutex, MutexGuard, watch};
 use tokio::time::timeout;
 

@@ -3,8 +3,8 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use gossip::Lease;
 use gossip::error::NodeError;
+use gossip::lease::Lease;
 use gossip::lease::{Denial, LeaseWait};
 use tokio::time::{Instant, sleep};
 

@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gossip::Lease;
+use gossip::lease::Lease;
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::arrivals::Arrivals;

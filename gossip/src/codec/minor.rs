@@ -4,11 +4,9 @@
 //! other nodes learn that from the boot id, which is the one part of a record that every release
 //! forwards unchanged.
 //!
-//! | minor | reads in addition |
-//! | --- | --- |
-//! | 0 | nothing: version 0.1.0 does not announce what it reads |
-//! | 1 | version 0.2.0: [`Item::More`](crate::wire::Item::More) after any head, which is skipped if its kind is unknown; names of keys; with the key, encrypted datagrams; cluster version 1; and its sender reads its clocks together |
-//! | 2 | [`Reachability`](crate::wire::Reachability) and [`Caller`](crate::wire::Caller); between two such nodes, digests cover reachable members only, and no opinions that are void; [`ReportRefusal`](crate::wire::More::ReportRefusal) and its reply; a reason in a [`Level`](crate::wire::Level); [failure reports](crate::wire::FailureReport) and [batches](crate::wire::Batch); cluster version 2 |
+//! This release speaks minor version 2, as all releases since 0.3.0 do, and refuses datagrams of a
+//! lower one. The cluster version is a number on the same scale. Cluster versions 0 and 1 remain in
+//! use, because a cluster starts at 0, and stored views have both.
 
 use crate::core::types::identity::BootId;
 
@@ -17,23 +15,14 @@ use crate::core::types::identity::BootId;
 pub struct Minor(u8);
 
 impl Minor {
-    /// The version of nodes that announce none.
+    /// The first cluster version, and the version of a boot id that announces none.
     pub const FIRST: Self = Self(0);
-    /// The first version that skips unknown extension items.
-    pub const MORE: Self = Self(1);
-    /// The first version that omits unreachable members from its digest, and can forget them.
-    pub const REACHABILITY: Self = Self(2);
-    /// The first version whose nodes, as relays, [report a refused
-    /// probe](crate::wire::More::ProbeRefused).
-    pub const REFUSALS: Self = Self(2);
-    /// The first version that reads failure reports and batches.
-    pub(crate) const REPORTS: Self = Self(2);
+    /// The lowest version whose datagrams this release accepts.
+    pub const OLDEST: Self = Self(2);
     /// The cluster version from which one delta may suspend or evict more than eight nodes.
     pub(crate) const LARGE_DELTAS: Self = Self(2);
     /// The version of this release.
-    pub const OURS: Self = Self::REACHABILITY;
-    /// The first version that knows cluster versions.
-    const CLUSTER_VERSIONS: Self = Self::MORE;
+    pub const OURS: Self = Self(2);
     /// The cluster version ([`View::cluster_version`](crate::voters::View::cluster_version)) that
     /// this release moves to once all voters support it. It is at most [`OURS`](Self::OURS), and
     /// lower if views need nothing newer.
@@ -56,12 +45,6 @@ impl Minor {
     /// The minor version `number`, or `None` above 15.
     pub const fn new(number: u8) -> Option<Self> {
         if number <= Self::MAX { Some(Self(number)) } else { None }
-    }
-
-    /// Whether a node of this version can follow views of cluster version `version`, or at least
-    /// detect that it cannot.
-    pub(crate) fn can_be_sent(self, version: Self) -> bool {
-        self >= version.min(Self::CLUSTER_VERSIONS)
     }
 
     /// Extracts the lower half of a version byte.

@@ -176,8 +176,7 @@ settings! {
     /// min; 1 s to 30 days.
     ///
     /// The member is then forgotten ([`Event::Forgotten`](crate::Event::Forgotten)), and rejoins by
-    /// itself if it is alive. The setting has no effect in a cluster with voters, or while a
-    /// reachable member runs a release before 0.3.0.
+    /// itself if it is alive. The setting has no effect in a cluster with voters.
     forget_after: Duration as Time = 15 * MINUTE, check duration(SECOND, 720 * HOUR);
 
     /// Sets the largest key/value [state](crate::state) of one member, in bytes *(same on all)*.

@@ -129,7 +129,7 @@ pub(crate) mod voting;
 #[doc(hidden)]
 pub mod register {
     pub use super::consensus::paxos::{Ballot, Ballots, Paxos, RegisterMessage, Round};
-    pub use super::quorum::{Register, RegisterContext, RegisterContext as Desk};
+    pub use super::quorum::{Register, RegisterContext};
 }
 
 pub use self::clocks::Clock;
@@ -148,14 +148,3 @@ pub use crate::codec::limits::DATAGRAM_MAX;
 pub use crate::codec::minor::Minor;
 pub use crate::wire::classify::looks_like_heartbeat;
 pub use crate::wire::frame::Reject;
-
-// Documented at the root of the crate, and in `member`.
-#[doc(hidden)]
-pub use self::node::member::{Link, Member};
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::{
-    Rejoin as Over, RejoinBackoff as Comebacks, RejoinReason as Why,
-    read_delay_max as between_looks,
-};

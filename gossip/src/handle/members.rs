@@ -177,9 +177,8 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`NodeError`] if no other member has this name, if the cluster has voters, if a reachable
-    /// member runs a release before 0.3.0, or if the node is leaving or has stopped. Nothing is
-    /// changed then.
+    /// [`NodeError`] if no other member has this name, if the cluster has voters, or if the node
+    /// is leaving or has stopped. Nothing is changed then.
     pub async fn forget(&self, name: impl AsRef<str>) -> Result<(), NodeError> {
         let id = NodeId::new(name)?;
         Ok(self.ask(move |core, now| core.forget(now, &id)).await??)

@@ -19,7 +19,7 @@ pub enum Moment {
     Send,
     /// The application reads from one of its sockets.
     Receive,
-    /// A check by [`Lease::peek`](crate::Lease::peek) passes, as that of a shard does. This leaves
+    /// A check by [`Lease::peek`](crate::lease::Lease::peek) passes, as that of a shard does. This leaves
     /// out the task that only keeps the lease. Until any host has had one, every check counts.
     WorkerCheck,
 }

@@ -1,15 +1,15 @@
 //! Extension items, which a receiver skips if it does not know them.
 //!
-//! Programs may match [`Head`](super::Head), [`Item`](super::Item) and [`Message`](super::Message)
-//! exhaustively and build the structs in them, so none of these gains a variant or a field. To add
-//! to the wire:
+//! A node rejects a datagram with a [`Head`](super::Head), [`Item`](super::Item) or
+//! [`Message`](super::Message) that it does not know, and the nodes of the previous release must
+//! work with those of this one. So add to the wire as follows:
 //!
 //! | what | how |
 //! | --- | --- |
-//! | data on an existing message | a kind of [`More`](super::More), which is `#[non_exhaustive]`. A receiver skips kinds that it does not know. Nodes of minor version 0 refuse the datagram, so do not send them one |
+//! | data on an existing message | a kind of [`More`](super::More). A receiver skips kinds that it does not know |
 //! | a message that needs no reply | a kind of `More` after [`Head::Delta`](super::Head::Delta), which has no effect by itself |
 //! | a message that needs a reply | the same, to receivers of the new minor version; the old way for the others |
-//! | a [`Refusal`](crate::member::Refusal), which is `#[non_exhaustive]` | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
+//! | a [`Refusal`](crate::member::Refusal) | a variant at the end, to receivers of the new minor version; older nodes get the nearest one that they know |
 //! | anything in a record or in opinions | only when all members can read it, and with a new version of the record |
 //! | a field at the end of a message | never: its bytes could be read as an item |
 //! | anything in views or deltas | from a higher cluster version on ([`Minor::LEVEL`](super::Minor::LEVEL)): voters compare hashes of them |

@@ -54,7 +54,7 @@ pub enum Reject {
     Size,
     /// Not this protocol.
     Magic,
-    /// Another major version of this protocol.
+    /// Another major version of this protocol, or a release before 0.3.0.
     Version,
     /// From a newer minor version, with content that this version does not know.
     Newer,
@@ -104,7 +104,11 @@ impl Reject {
 pub fn decode(config: &Config, bytes: &[u8], items: &mut Vec<Item>) -> Result<Frame, Reject> {
     items.clear();
     let body = open(&config.cluster, bytes)?;
-    decode_body(Minor::of_version(bytes[2]), body, items).map_err(|reject| {
+    let reads = Minor::of_version(bytes[2]);
+    if reads < Minor::OLDEST {
+        return Err(Reject::Version);
+    }
+    decode_body(reads, body, items).map_err(|reject| {
         items.clear();
         // What a later minor version sends may be valid there, so it is not counted as corrupt.
         let newer = bytes[2] > VERSION && matches!(reject, Reject::Malformed | Reject::Range);
@@ -136,14 +140,20 @@ pub(crate) fn open<'a>(cluster: &Cluster, bytes: &'a [u8]) -> Result<&'a [u8], R
     framed.get(HEADER_LEN..end).ok_or(Reject::Size)
 }
 
-/// Validates magic and major version, and returns the sender's minor version.
-pub(crate) fn preamble(bytes: &[u8]) -> Result<Minor, Reject> {
+/// Validates magic and major version.
+pub(crate) fn preamble(bytes: &[u8]) -> Result<(), Reject> {
     match *bytes {
         [a, b, ..] if [a, b] != MAGIC => Err(Reject::Magic),
-        [_, _, version, ..] if version >> 4 == VERSION >> 4 => Ok(Minor::of_version(version)),
+        [_, _, version, ..] if version >> 4 == VERSION >> 4 => Ok(()),
         [_, _, _, ..] => Err(Reject::Version),
         _ => Err(Reject::Size),
     }
+}
+
+/// Whether a datagram that was rejected for its [version](Reject::Version) comes from a release
+/// that is too old, and not from a later major version.
+pub(crate) fn is_too_old(bytes: &[u8]) -> bool {
+    preamble(bytes).is_ok()
 }
 
 /// The sender's instance id in a datagram of this protocol, from any cluster.
@@ -208,8 +218,6 @@ pub struct Encoder<'a> {
     len: usize,
     /// The last position at which the trailer may begin.
     end: usize,
-    /// The receiver's minor version.
-    reader: Minor,
 }
 
 impl<'a> Encoder<'a> {
@@ -233,7 +241,7 @@ impl<'a> Encoder<'a> {
         let len = to_at + size_of::<Tag>();
         buf[HEADER_LEN..to_at].copy_from_slice(&from.0.to_le_bytes());
         buf[to_at..len].copy_from_slice(&to.0.to_le_bytes());
-        let mut encoder = Self { config, buf, len, end, reader: Minor::FIRST };
+        let mut encoder = Self { config, buf, len, end };
         let fits = encoder.put(head);
         debug_assert!(fits, "a head fits in an empty datagram");
         encoder
@@ -251,19 +259,8 @@ impl<'a> Encoder<'a> {
         self.len
     }
 
-    /// Sets the receiver's minor version. The default is [`Minor::FIRST`].
-    #[must_use]
-    pub fn to_reader(mut self, reads: Minor) -> Self {
-        self.reader = reads;
-        self
-    }
-
-    /// Adds an item, or returns false and changes nothing if it does not fit. An item that the
-    /// receiver cannot decode is omitted, which counts as success.
+    /// Adds an item, or returns false and changes nothing if it does not fit.
     pub fn push(&mut self, item: &Item) -> bool {
-        if item.since() > self.reader {
-            return true;
-        }
         self.put(item)
     }
 

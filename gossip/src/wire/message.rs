@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 use super::heartbeat::Heartbeat;
 use super::membership::Refusal;
 use crate::codec::bounded::{Padding, Tag};
-use crate::codec::minor::Minor;
 use crate::core::quorum::Envelope;
 use crate::core::types::identity::{Incarnation, InstanceId, Key, Version};
 use crate::core::types::opinion::Opinions;
@@ -172,20 +171,6 @@ pub enum Item {
     Padding(Padding),
     /// An extension item. It may follow any head.
     More(More),
-}
-
-impl Item {
-    /// The first minor version that can decode this kind of item.
-    pub(super) fn since(&self) -> Minor {
-        match self {
-            Self::More(_) => Minor::MORE,
-            Self::Record(_)
-            | Self::Opinions(_)
-            | Self::Stamp(_)
-            | Self::Want(_)
-            | Self::Padding(_) => Minor::FIRST,
-        }
-    }
 }
 
 /// The versions that a node has of one member's record and opinions.

@@ -17,9 +17,6 @@
 //! Flag bit 0 marks an encrypted datagram, which has another layout (`crypto`). Bit 1 means that
 //! the last four bytes of the body are the name of a key. The lower half of the version byte is the
 //! sender's [`Minor`] version.
-//!
-//! The module is public for dissectors, fuzzers and simulators. Its types are as stable as the rest
-//! of the API: only those that are `#[non_exhaustive]` grow.
 
 mod broadcast;
 pub(crate) mod classify;
@@ -52,6 +49,3 @@ pub use crate::core::quorum::{Envelope, Message, QuorumStatus};
 pub use crate::core::types::exit_notice::ExitNotice;
 pub use crate::core::types::identity::{InstanceId, Key};
 pub use crate::core::types::opinion::{Doubt, Doubts, Level, Opinions};
-
-// The names in earlier releases.
-pub use self::{InstanceId as Life, QuorumStatus as Standing};

@@ -111,7 +111,7 @@ impl Piece {
 /// Two neighbours can have one transfer in each lane at a time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Lane {
-    /// For small changes only, which then overtake large ones. Nodes of 0.3.0 do not answer in it.
+    /// For small changes only, which then overtake large ones.
     Express,
     Main,
 }
@@ -146,7 +146,7 @@ pub(crate) enum Message {
         cookie: u64,
         is_echo: bool,
     },
-    /// Versions that the sender knows of and does not get. Nodes of 0.3.0 ignore it.
+    /// Versions that the sender knows of and does not get.
     Missing(Vec<Offered>),
 }
 
@@ -329,7 +329,7 @@ mod tests {
     use super::*;
     use crate::Config;
     use crate::codec::limits::DATAGRAM_MAX;
-    use crate::wire::{Encoder, Head, InstanceId, Item, Minor, More, Tag, classify, decode};
+    use crate::wire::{Encoder, Head, InstanceId, Item, More, Tag, classify, decode};
 
     fn samples(number: u64, copies: usize, len: usize) -> [Message; 8] {
         let (at, small) = (
@@ -405,8 +405,7 @@ mod tests {
             assert!((0..bytes.len()).all(|len| Message::decode(kind, &bytes[..len]).is_none()));
             let (item, mut buf) =
                 (Item::More(More::State(StateMessage(message.into()))), [0; DATAGRAM_MAX]);
-            let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta)
-                .to_reader(Minor::OURS);
+            let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta);
             assert!(encoder.push(&item), "{kind}");
             let (len, mut items) = (encoder.finish(), Vec::new());
             decode(&config, &buf[..len], &mut items).unwrap();

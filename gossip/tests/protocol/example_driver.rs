@@ -147,7 +147,7 @@ fn a_node_that_only_one_voter_hears_stays_out_until_the_repair() {
     assert!(cluster[VICTIM].0.is_well());
 }
 
-/// As with a voter of 0.4.0, which relays nothing for an evicted node.
+/// The only voter that the node reaches relays no probe for it.
 #[test]
 fn without_proof_that_the_voters_run_it_backs_off() {
     let mut cluster = cluster();

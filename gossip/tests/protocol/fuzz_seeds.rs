@@ -202,7 +202,7 @@ fn datagrams_are_up_to_date_and_decode() {
     for (name, bytes) in &datagrams {
         let decoded = wire::decode(&fixture::config(), bytes, &mut Vec::new());
         assert!(decoded.is_ok(), "{name}: {decoded:?}");
-        golden::check_exactly(&format!("fuzz_{name}"), bytes);
+        golden::check(&format!("fuzz_{name}"), bytes);
         decode::check(bytes);
     }
 }
@@ -229,7 +229,7 @@ fn store_records_are_up_to_date_and_survived_with_any_byte_changed() {
         Inputs::from([("fuzz".to_owned(), sample.clone()), ("initial".to_owned(), initial)]);
     write_corpus("record", &records);
     for (name, bytes) in &records {
-        golden::check_exactly(&format!("store_record_{name}"), bytes);
+        golden::check(&format!("store_record_{name}"), bytes);
         fuzz::record::check(bytes);
     }
     for at in 0..sample.len() {

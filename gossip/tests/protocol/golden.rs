@@ -2,7 +2,7 @@
 
 use gossip::Config;
 use gossip::core::DATAGRAM_MAX;
-use gossip::wire::{Encoder, Head, InstanceId, Item, Minor, Tag, reseal};
+use gossip::wire::{Encoder, Head, InstanceId, Item, Tag};
 
 /// Encodes a datagram, in which all items must fit.
 pub(crate) fn encode(config: &Config, head: &Head, items: &[Item]) -> Vec<u8> {
@@ -16,19 +16,8 @@ pub(crate) fn encode(config: &Config, head: &Head, items: &[Item]) -> Vec<u8> {
     buf[..len].to_vec()
 }
 
-/// Compares the bytes with the golden ones of this name, whichever minor version they announce.
-pub(crate) fn check(config: &Config, name: &str, bytes: &[u8]) {
-    let mut bytes = bytes.to_vec();
-    // Only the minor version that a datagram announces changes between releases, so the list keeps
-    // that of 0.2.0.
-    if bytes.starts_with("φ".as_bytes()) {
-        assert_eq!(std::mem::replace(&mut bytes[2], 0x11), 0x10 | Minor::OURS.get(), "{name}");
-        reseal(config, &mut bytes);
-    }
-    check_exactly(name, &bytes);
-}
-
-pub(crate) fn check_exactly(name: &str, bytes: &[u8]) {
+/// Compares the bytes with the golden ones of this name.
+pub(crate) fn check(name: &str, bytes: &[u8]) {
     let found: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
     assert_eq!(Some(found.as_str()), hex(name), "{name}: if it is new, add it to golden.txt");
 }

@@ -3,8 +3,9 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::{Node, Now, Setup};
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId};
 
 pub(crate) const NODES: u8 = 8;
@@ -23,7 +24,7 @@ pub(crate) fn node(index: u8, config: Config) -> Node {
                 id: NodeId::new(format!("n{index}")).expect("a name"),
                 storage: StorageId([index + 1; 16]),
                 incarnation: Incarnation::FIRST,
-                boot: BootId([index; 16]),
+                boot: Minor::announce([index; 11]),
             },
             addr: addr(index),
             seeds: if index == 0 { Vec::new() } else { vec![addr(0)] },

@@ -4,8 +4,9 @@ use std::net::{Ipv6Addr, SocketAddr, SocketAddrV6};
 use std::time::Duration;
 
 use crate::cluster::{Cluster, Datagram, Network};
+use gossip::core::Minor;
 use gossip::core::{Node, Now, Setup};
-use gossip::member::{BootId, Refusal, StorageId};
+use gossip::member::{Refusal, StorageId};
 use gossip::{Config, Event, Identity, Incarnation, Metadata, NodeId};
 
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -17,7 +18,7 @@ fn node(number: u16, name: &str) -> Node {
         id: NodeId::new(name).expect("a name"),
         storage: StorageId::default(),
         incarnation: Incarnation::FIRST,
-        boot: BootId([number as u8; 16]),
+        boot: Minor::announce([number as u8; 11]),
     };
     let setup = Setup {
         config,

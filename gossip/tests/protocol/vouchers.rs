@@ -5,10 +5,11 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use crate::cluster::{Cluster, Datagram, Network};
+use gossip::core::Minor;
 use gossip::core::quorum::{Durable, LeaseLength, Moment, Voters, lease_of};
 use gossip::core::{Node, Now, Setup};
 use gossip::lease::ClusterId;
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::voters::{QuorumStatus, View};
 use gossip::wire::{Count, Frame, Head, Heartbeat, Item, decode};
 use gossip::{Config, Identity, Incarnation, Metadata, NodeId};
@@ -33,7 +34,7 @@ fn identity(name: &str, disk: u8, incarnation: u64, boot: u8) -> Identity {
         id: NodeId::new(name).expect("a name"),
         storage: StorageId([disk; 16]),
         incarnation: Incarnation::new(incarnation).expect("in range"),
-        boot: BootId([boot; 16]),
+        boot: Minor::announce([boot; 11]),
     }
 }
 

@@ -169,7 +169,7 @@ fn decoded(bytes: &[u8]) -> Result<(Frame, Vec<Item>), Reject> {
 fn every_message_has_the_bytes_it_always_had() {
     for (name, head, items) in samples() {
         let bytes = encode(&config(), &head, &items);
-        golden::check(&config(), name, &bytes);
+        golden::check(name, &bytes);
         assert_eq!(
             gossip::wire::looks_like_heartbeat(&bytes),
             matches!(head, Head::Heartbeat(_)),
@@ -394,16 +394,8 @@ fn what_was_added_later_is_skipped() {
         let mut said = items.clone();
         said.extend(more.iter().cloned());
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-        // No extension is sent to a node that announces no version.
-        let mut old = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head);
-        assert!(said.iter().all(|item| old.push(item)), "{name}");
-        let len = old.finish();
         let mut read = Vec::new();
-        decode(&config, &buf[..len], &mut read).expect(name);
-        assert_eq!(read, items, "{name}");
-
-        let mut new =
-            Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head).to_reader(Minor::OURS);
+        let mut new = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &head);
         let fitted = said.iter().take_while(|item| new.push(item)).count();
         assert!(fitted > items.len(), "{name}");
         let len = new.finish();
@@ -437,8 +429,7 @@ fn what_minor_version_2_adds_has_these_bytes() {
     ];
     for (more, bytes) in cases {
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
-        let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta)
-            .to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(2), &Head::Delta);
         let item = Item::More(more);
         assert!(encoder.push(&item));
         let len = encoder.finish();
@@ -486,8 +477,7 @@ fn an_exit_notice_has_these_bytes() {
         let notice = gossip::wire::ExitNotice::new(process.clone(), frees_leases);
         let item = Item::More(More::Exit(Box::new(notice)));
         let (config, mut buf, mut read) = (config(), [0; DATAGRAM_MAX], Vec::new());
-        let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(0), &Head::Delta)
-            .to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&config, &mut buf, InstanceId(1), Tag(0), &Head::Delta);
         assert!(encoder.push(&item));
         let len = encoder.finish();
         let bytes =

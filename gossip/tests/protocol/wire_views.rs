@@ -44,7 +44,7 @@ fn decoded(bytes: &[u8]) -> Result<Frame, Reject> {
 fn every_message_has_the_bytes_it_always_had() {
     for (name, head) in samples() {
         let bytes = encode(&head, &[]);
-        golden::check(&config(), &name, &bytes);
+        golden::check(&name, &bytes);
         assert_eq!(decoded(&bytes).map(|frame| frame.head), Ok(head), "{name}");
     }
 }
@@ -66,10 +66,10 @@ fn samples_of(name: &str) -> Message {
 
 #[test]
 fn what_is_stored_has_the_bytes_it_always_had() {
-    golden::check(&config(), "view_genesis", &pack(&fixture::view()));
-    golden::check(&config(), "view", &pack(&full_view()));
-    golden::check(&config(), "durable_new", &pack(&Durable::default()));
-    golden::check(&config(), "durable", &pack(&full_durable()));
+    golden::check("view_genesis", &pack(&fixture::view()));
+    golden::check("view", &pack(&full_view()));
+    golden::check("durable_new", &pack(&Durable::default()));
+    golden::check("durable", &pack(&full_durable()));
     assert_eq!(unpack(&pack(&full_view())), Ok(full_view()));
     assert_eq!(unpack(&pack(&full_durable())), Ok(full_durable()));
     // The hash by which nodes compare views. This value was computed in Python, with FNV-1a and
@@ -566,7 +566,7 @@ fn the_record_in_a_store_has_golden_bytes_and_rejects_damage() {
 
     let record = fuzz::record::sample();
     let bytes = record.encode();
-    golden::check(&config(), "store_record", &bytes);
+    golden::check("store_record", &bytes);
     assert_eq!(Record::decode(&bytes), Ok(record));
     assert_eq!(Record::decode(b"gossip-initial-record"), Ok(Record::default()));
     for at in 0..bytes.len() {

@@ -36,10 +36,6 @@ pub use phrase::Phrase;
 pub use shorten::keep_newest;
 pub use timeline::{Span, WINDOW};
 
-// The names that these types had in earlier releases.
-#[doc(hidden)]
-pub use self::{collector::Collector as Story, overview::Overview as Picture};
-
 /// A static file of the dashboard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct File {

@@ -50,7 +50,7 @@ pub struct NodeOptions {
     /// Names of the initial voters, which declare members dead and grant leases. Name 3 or 5, and
     /// give all of them the same list. To change the voters later, use the command `voters`
     #[arg(
-        long, alias = "founders", value_name = "NAMES", value_delimiter = ',', value_parser = part
+        long, value_name = "NAMES", value_delimiter = ',', value_parser = part
     )]
     voters: Vec<String>,
     /// After the bootstrap, choose and replace voters automatically, from the members that have

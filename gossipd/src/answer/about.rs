@@ -29,17 +29,12 @@ pub(crate) struct About {
     pub(crate) metadata: BTreeMap<String, String>,
     pub(crate) usable: bool,
     /// Null for a former member.
-    #[serde(default)]
     pub(crate) health: Option<Health>,
-    #[serde(default)]
     pub(crate) unreachable: bool,
-    #[serde(default)]
     pub(crate) exclusion: Option<Exclusion>,
     #[serde(flatten)]
     pub(crate) level: Level,
-    #[serde(default)]
     pub(crate) phi: Option<f64>,
-    #[serde(default)]
     pub(crate) timeout: Option<f64>,
     /// For how many seconds it has announced to be silent.
     pub(crate) pause: Option<f64>,
@@ -61,7 +56,6 @@ pub(crate) struct ObserverOpinion {
     pub(crate) opinion: Opinion,
     pub(crate) phi: f64,
     /// Why it suspects the node. Null for another opinion, or if the suspicion began too long ago.
-    #[serde(default)]
     pub(crate) reason: Option<SuspicionReason>,
     /// When the agent heard of it, in seconds since the Unix epoch. Null if that is too long ago.
     pub(crate) since: Option<f64>,

@@ -15,7 +15,6 @@ pub(crate) struct Leases {
     /// How long a lease lasts without renewal by the voters, in seconds. Null before there are any.
     pub(crate) length: Option<f64>,
     /// The leases that a client of this agent waits for, and that none holds here.
-    #[serde(default)]
     pub(crate) awaited_here: Vec<LeaseName>,
 }
 
@@ -60,7 +59,6 @@ pub(crate) struct Held {
     /// The same as a moment on the clocks of the host.
     pub(crate) until: Moment,
     /// Whether the holder has failed to check the lease in time. Nothing more is promised then.
-    #[serde(default)]
     pub(crate) watchdog_expired: bool,
 }
 

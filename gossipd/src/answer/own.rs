@@ -19,19 +19,15 @@ pub(crate) struct Own {
     pub(crate) incarnation: Incarnation,
     pub(crate) addr: SocketAddr,
     /// Whether the host no longer has that address.
-    #[serde(default)]
     pub(crate) addr_lost: bool,
     /// For how many seconds the agent has been running.
     pub(crate) uptime: f64,
     /// Whether the member has caught up with the cluster.
     pub(crate) ready: bool,
     /// Whether its application has said that it is not ready for work.
-    #[serde(default)]
     pub(crate) not_ready: bool,
-    #[serde(default)]
     pub(crate) draining: bool,
     /// Whether it is in no pool because it reaches most of its neighbours only through relays.
-    #[serde(default)]
     pub(crate) partially_connected: bool,
     pub(crate) leaving: bool,
     pub(crate) standing: QuorumStatus,

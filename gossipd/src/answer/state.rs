@@ -32,12 +32,9 @@ pub(crate) struct StateSize {
     pub(crate) keys: usize,
     /// The size as limits count it.
     pub(crate) bytes: usize,
-    /// How far the copy is behind, and for how many seconds. Earlier agents do not say.
-    #[serde(default)]
+    /// How far the copy is behind, and for how many seconds.
     pub(crate) versions_behind: u64,
-    #[serde(default)]
     pub(crate) behind_for: f64,
-    #[serde(default)]
     pub(crate) exceeds_limits: bool,
 }
 

@@ -23,10 +23,8 @@ pub(crate) struct Store {
     pub(crate) vouches_for: Option<f64>,
     pub(crate) takeover: Option<Takeover>,
     /// Whether the record names voters, and this member hears no majority of them.
-    #[serde(default)]
     pub(crate) voters_unheard: bool,
     /// Whether the store shows that they have ended, and are not only out of this member's reach.
-    #[serde(default)]
     pub(crate) voters_lost: bool,
     pub(crate) record_bytes: usize,
     pub(crate) reads: u64,

@@ -59,12 +59,8 @@ impl SetReady {
             )));
         }
         let path = format!("/v1/ready?ttl={}", in_query(ttl));
-        let has_changed = match shell.agent().await?.call(Method::POST, &path, None::<&()>).await {
-            Err(Failure::Refused(problem)) if problem.error == "method" => Err(Failure::Failed(
-                "the agent is of an earlier release, which has no --ttl: upgrade it".to_owned(),
-            )),
-            answer => print_changed(shell, &answer?),
-        }?;
+        let answer = shell.agent().await?.call(Method::POST, &path, None::<&()>).await?;
+        let has_changed = print_changed(shell, &answer)?;
         if has_changed {
             shell.explain(&format!(
                 "This member is ready for {ttl:?}, unless you repeat the call. The limit does not \
@@ -162,14 +158,8 @@ pub(crate) struct SetSeeds {
 impl SetSeeds {
     pub(crate) async fn run(&self, shell: &Shell) -> Result<(), Failure> {
         let seeds = Seeds { seeds: names(&self.seeds) };
-        let answer = shell.agent().await?.call(Method::PUT, "/v1/seeds", Some(&seeds)).await;
-        let has_changed = match answer {
-            Err(Failure::Refused(problem)) if problem.is_not_found() => Err(Failure::Failed(
-                "the agent is of an earlier release, which cannot change its seeds: upgrade it"
-                    .to_owned(),
-            )),
-            answer => print_changed(shell, &answer?),
-        }?;
+        let answer = shell.agent().await?.call(Method::PUT, "/v1/seeds", Some(&seeds)).await?;
+        let has_changed = print_changed(shell, &answer)?;
         if has_changed {
             shell
                 .explain("These seeds apply until the agent restarts, when it uses --seeds again.");

@@ -93,8 +93,7 @@ impl Session {
         let asked = Moment::now();
         let mut renewals =
             Renewals::open(client, Method::POST, &(path.clone() + &wait.unwrap_or_default()))
-                .await
-                .map_err(explain_unknown_watchdog)?;
+                .await?;
         let granted = deadline.run(renewals.next()).await;
         let granted = granted.ok_or_else(|| Failure::NoAnswer { socket: task.socket.clone() })?;
         let granted = granted.ok_or_else(|| Failure::Refused(Problem::leaving()))?;
@@ -172,17 +171,6 @@ pub(super) async fn release(task: &Task, id: &str) {
 
 fn path(task: &Task, id: &str) -> String {
     format!("/v1/leases/{}?id={id}", in_path(task.lease.as_str()))
-}
-
-/// Replaces the words with which an earlier agent refuses the parameter.
-fn explain_unknown_watchdog(failure: Failure) -> Failure {
-    match failure {
-        Failure::Refused(problem) if problem.message.contains("unknown field `watchdog`") => {
-            let message = "the agent is of an earlier release, which has no --watchdog: upgrade it";
-            Failure::Failed(message.to_owned())
-        }
-        other => other,
-    }
 }
 
 /// Refuses a grace period that would end the command while all is well. This happens before the

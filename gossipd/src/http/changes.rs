@@ -45,8 +45,7 @@ pub(super) struct Readiness {
     ttl: Option<String>,
 }
 
-/// Says that the member is ready for a limited time. This is not a parameter of `PUT`, because
-/// earlier agents would ignore it there, and stay ready for ever.
+/// Says that the member is ready for a limited time.
 pub(super) async fn set_ready_for(
     ToUse(agent): ToUse,
     Params(Readiness { ttl }): Params<Readiness>,

@@ -89,8 +89,7 @@ pub(super) struct Ask {
     /// Whether the client reads renewals.
     #[serde(default)]
     renewals: Flag,
-    /// How often the client checks the lease, at least. Earlier agents refuse the parameter, so no
-    /// client holds a lease without the watchdog that it has asked for.
+    /// How often the client checks the lease, at least.
     watchdog: Option<String>,
 }
 

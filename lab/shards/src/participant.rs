@@ -5,7 +5,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use anyhow::{Context as _, Result, bail};
-use gossip::{Lease, Node};
+use gossip::Node;
+use gossip::lease::Lease;
 use gossip_shards::{Handler, Shard, ShardId, Shards};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 

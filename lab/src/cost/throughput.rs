@@ -10,8 +10,8 @@ use clap::Parser;
 use gossip::core::DATAGRAM_MAX;
 use gossip::member::{BootId, StorageId, Version};
 use gossip::wire::{
-    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, Minor, More,
-    QuorumStatus, Tag,
+    Count, Encoder, Head, Heartbeat, HeartbeatInterval, History, Item, Micros, More, QuorumStatus,
+    Tag,
 };
 use gossip::{Config, Identity, Incarnation, Metadata, Node, NodeId, Record, Status};
 use rand::rngs::SmallRng;
@@ -175,8 +175,7 @@ impl Sender {
         };
         let mut buf = [0; DATAGRAM_MAX];
         let mut encoder =
-            Encoder::new(&self.config, &mut buf, identity.instance_id(), self.tag, head)
-                .to_reader(Minor::OURS);
+            Encoder::new(&self.config, &mut buf, identity.instance_id(), self.tag, head);
         if introduce {
             let (addr, metadata) = (self.socket.local_addr()?, Metadata::default());
             let record = Record {

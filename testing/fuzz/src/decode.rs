@@ -41,8 +41,7 @@ fn check_decode(bytes: &[u8]) -> Option<(Frame, Vec<Item>)> {
 fn check_round_trip(frame: &Frame, items: &[Item]) {
     let config = config();
     let mut buf = [0; DATAGRAM_MAX];
-    let mut encoder =
-        Encoder::new(&config, &mut buf, frame.from, frame.to, &frame.head).to_reader(Minor::OURS);
+    let mut encoder = Encoder::new(&config, &mut buf, frame.from, frame.to, &frame.head);
     assert!(items.iter().all(|item| encoder.push(item)));
     let len = encoder.finish();
     let mut again = Vec::new();

@@ -49,12 +49,11 @@ pub fn datagram(from: u8, head: &Head) -> Vec<u8> {
 /// From node 1: failure reports about node 2 and their refutation, a batch, and a decision with
 /// more than eight subjects.
 pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
-    use gossip::wire::{Level, Minor, More, pack, unpack};
+    use gossip::wire::{Level, More, pack, unpack};
 
     let write = |head: &Head, list: Option<(u16, Vec<u8>)>| {
         let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-        let mut encoder = Encoder::new(&config, &mut buf, instance(1), instance(0).tag(), head)
-            .to_reader(Minor::OURS);
+        let mut encoder = Encoder::new(&config, &mut buf, instance(1), instance(0).tag(), head);
         let more = list.and_then(|list| unpack::<More>(&pack(&list)).ok());
         assert!(more.is_none_or(|more| encoder.push(&Item::More(more))));
         let len = encoder.finish();
@@ -81,8 +80,7 @@ pub fn mass_failure() -> [(&'static str, Vec<u8>); 3] {
 pub fn exit_notice() -> Vec<u8> {
     let notice = gossip::wire::ExitNotice::new(record(1).identity.clone(), true);
     let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-    let encoder = Encoder::new(&config, &mut buf, instance(9), Tag::default(), &Head::Delta);
-    let mut encoder = encoder.to_reader(gossip::wire::Minor::OURS);
+    let mut encoder = Encoder::new(&config, &mut buf, instance(9), Tag::default(), &Head::Delta);
     assert!(encoder.push(&Item::More(gossip::wire::More::Exit(Box::new(notice)))));
     let len = encoder.finish();
     buf[..len].to_vec()
@@ -195,8 +193,7 @@ fn stamp(number: u8) -> Stamp {
 /// The datagram in which node `from` sends this head and one extension item to node 0.
 pub fn extended(from: u8, head: &Head, more: gossip::wire::More) -> Vec<u8> {
     let (config, mut buf) = (config(), [0; DATAGRAM_MAX]);
-    let mut encoder = Encoder::new(&config, &mut buf, instance(from), instance(0).tag(), head)
-        .to_reader(gossip::wire::Minor::OURS);
+    let mut encoder = Encoder::new(&config, &mut buf, instance(from), instance(0).tag(), head);
     assert!(encoder.push(&Item::More(more)));
     let len = encoder.finish();
     buf[..len].to_vec()

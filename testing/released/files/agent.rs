@@ -8,8 +8,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use base64ct::{Base64, Encoding as _};
+use gossip::exit::Handover;
 use gossip::exit::{self, Outcome};
-use gossip::{Handover, Node, wire};
+use gossip::{Node, wire};
 
 use super::{in_releases, json, releases};
 
@@ -68,7 +69,7 @@ async fn exit_files_give_their_notice_and_keep_their_names() {
             (value("name"), true),
             "{folder:?}"
         );
-        recipient.recv(&mut [0; gossip::DATAGRAM_MAX]).expect("the notice arrives");
+        recipient.recv(&mut [0; gossip::core::DATAGRAM_MAX]).expect("the notice arrives");
 
         // A node finds the file of its previous process by the name.
         let node = Node::builder(value("cluster"), value("name")).bind(([127, 0, 0, 1], 0).into());

@@ -48,10 +48,8 @@ def pack(folder):
 
 def record(version, commit):
     """Builds the release, and returns the names and bytes of all files that it writes."""
-    source = ROOT / "target/released" / version
-    # An attempt that failed may have left the source of another commit.
-    shutil.rmtree(source, ignore_errors=True)
-    run(ROOT / ".ci/released", version, commit)
+    source = ROOT / "target/released/source"
+    run(ROOT / ".ci/released", commit)
     shutil.copytree(HERE / "write_files", source / "examples/examples/write_files", dirs_exist_ok=True)
     shutil.copy(HERE / "write_shards.rs", source / "examples/examples")
     metadata = json.loads(run("cargo", "metadata", "--no-deps", "--format-version", "1", cwd=source))

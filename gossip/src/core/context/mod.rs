@@ -18,7 +18,7 @@ use crate::core::events::event::Events;
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::Record;
 use crate::core::types::time::Now;
-use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Tag};
+use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Tag};
 
 /// Where a datagram goes: the address, and the tag of the incarnation that it is for.
 pub(crate) type Route = (SocketAddr, Tag);
@@ -99,16 +99,9 @@ impl Context {
 
     /// Sends one datagram with as many of `items` as fit, and returns their number.
     pub(crate) fn send(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) -> usize {
-        self.write(to, tag, Minor::FIRST, head, |encoder| {
+        self.write(to, tag, head, |encoder| {
             items.iter().take_while(|item| encoder.push(item)).count()
         })
-    }
-
-    /// Like [`send`](Self::send), for a receiver that supports this release's minor version.
-    pub(crate) fn send_newest(&mut self, to: SocketAddr, tag: Tag, head: &Head, items: &[Item]) {
-        self.write(to, tag, Minor::OURS, head, |encoder| {
-            items.iter().all(|item| encoder.push(item))
-        });
     }
 
     /// Sends `items` in at most `max` datagrams.
@@ -130,19 +123,16 @@ impl Context {
         }
     }
 
-    /// Sends a datagram with `head` and the items that `fill` adds, omitting those that the
-    /// receiver cannot decode.
+    /// Sends a datagram with `head` and the items that `fill` adds.
     pub(crate) fn write<T>(
         &mut self,
         to: SocketAddr,
         tag: Tag,
-        reads: Minor,
         head: &Head,
         fill: impl FnOnce(&mut Encoder<'_>) -> T,
     ) -> T {
         let mut buf = [0; DATAGRAM_MAX];
-        let mut encoder =
-            Encoder::new(&self.config, &mut buf, self.instance, tag, head).to_reader(reads);
+        let mut encoder = Encoder::new(&self.config, &mut buf, self.instance, tag, head);
         let filled = fill(&mut encoder);
         let len = encoder.finish();
         self.send_encoded(to, &buf[..len]);
@@ -177,9 +167,10 @@ pub(crate) mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::core::types::identity::{BootId, Incarnation, NodeId, StorageId, Version};
+    use crate::core::types::identity::{Incarnation, NodeId, StorageId, Version};
     use crate::core::types::metadata::Metadata;
     use crate::core::types::record::Status;
+    use crate::wire::Minor;
 
     /// The first incarnation of node `n<number>`, with its own storage id.
     pub(crate) fn identity(number: u8) -> Identity {
@@ -187,7 +178,7 @@ pub(crate) mod tests {
             id: NodeId::new(format!("n{number}")).expect("a name"),
             storage: StorageId([number; 16]),
             incarnation: Incarnation::FIRST,
-            boot: BootId([number; 16]),
+            boot: Minor::announce([number; 11]),
         }
     }
 

@@ -6,7 +6,7 @@ use crate::codec::limits::{DATAGRAM_MAX, SEAL_LEN};
 use crate::config::Cluster;
 use crate::core::types::identity::InstanceId;
 use crate::wire::frame::{NAMES, SEALED, TRAILER_LEN, checksum};
-use crate::wire::{Minor, Reject, Tag};
+use crate::wire::{Reject, Tag};
 
 /// An advertisement is the tag of one key.
 const ADVERT_LEN: usize = 4;
@@ -31,7 +31,6 @@ pub(super) const COUNT_MAX: u64 = (1 << 48) - 3;
 pub(super) struct Header {
     pub(super) sealed: bool,
     pub(super) advertises: bool,
-    pub(super) reads: Minor,
     pub(super) key: [u8; 4],
     pub(super) from: InstanceId,
     /// Zero in a plaintext datagram, which has no count.
@@ -43,12 +42,11 @@ impl Header {
         if !(PLAIN_MIN..=DATAGRAM_MAX).contains(&bytes.len()) {
             return Err(Reject::Size);
         }
-        let reads = crate::wire::frame::preamble(bytes)?;
+        crate::wire::frame::preamble(bytes)?;
         let flags = bytes[3];
         let sealed = flags & SEALED != 0;
         let advertises = flags & NAMES != 0;
-        // No release below `Minor::MORE` encrypts, so such a datagram is corrupt.
-        if flags & !(SEALED | NAMES) != 0 || (sealed && reads < Minor::MORE) {
+        if flags & !(SEALED | NAMES) != 0 {
             return Err(Reject::Flags);
         }
         // The slices that `open` takes rely on this length.
@@ -58,7 +56,7 @@ impl Header {
         }
         let count = if sealed { le_u64(&bytes[16..HEADER_LEN]) } else { 0 };
         let key = array4(&bytes[4..8]);
-        Ok(Self { sealed, advertises, reads, key, from: InstanceId(le_u64(&bytes[8..16])), count })
+        Ok(Self { sealed, advertises, key, from: InstanceId(le_u64(&bytes[8..16])), count })
     }
 }
 

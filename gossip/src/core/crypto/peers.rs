@@ -6,16 +6,15 @@ use std::collections::BTreeMap;
 use super::entry::Entry;
 use super::window::{BULK_FROM, ReplayWindow};
 use crate::core::types::identity::InstanceId;
-use crate::wire::{Minor, Tag};
+use crate::wire::Tag;
 
-/// What a datagram reveals about its sender's keys and protocol version.
+/// What a datagram reveals about its sender's keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct KeyOffer {
     /// The entry that the datagram was sent with.
     pub(super) used: Entry,
     /// A newer entry that the datagram advertises.
     pub(super) advertised: Option<Entry>,
-    pub(super) reads: Minor,
 }
 
 #[derive(Debug, Clone)]

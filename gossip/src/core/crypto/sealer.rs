@@ -11,7 +11,7 @@ use crate::Identity;
 use crate::codec::limits::DATAGRAM_MAX;
 use crate::config::{Cluster, Config};
 use crate::core::types::identity::InstanceId;
-use crate::wire::{self, Minor, Reject, Tag};
+use crate::wire::{self, Reject, Tag};
 
 /// Encrypts the datagrams that one node sends, and decrypts those that it receives. The
 /// [module](crate::crypto) has the rules.
@@ -175,7 +175,7 @@ impl Sealer {
             }
             (datagram.len(), Entry::Plain, frame::advertised(&header, datagram))
         };
-        let offer = KeyOffer { used, advertised, reads: header.reads };
+        let offer = KeyOffer { used, advertised };
         let count = header.sealed.then_some(header.count);
         self.record_sender(header.from, frame::receiver(datagram), offer, count);
         Ok(len)
@@ -240,17 +240,15 @@ impl Sealer {
             let full = self.requesters.len() >= Self::REQUESTERS_MAX;
             return if full { Choice::One { index: 0, advertises: None } } else { Choice::Each };
         };
-        let KeyOffer { used, advertised, reads } = peer.offer;
+        let KeyOffer { used, advertised } = peer.offer;
         // The list is ordered newest first, so this is the newest entry that both sides have.
         let Some(index) =
             self.keys.entries().position(|entry| entry == used || Some(entry) == advertised)
         else {
             return Choice::Each;
         };
-        // A peer that has the newest entry too switches to it once it is advertised. The first
-        // release would reject the flag.
-        let advertises =
-            if index > 0 && reads >= Minor::MORE { self.keys.entries().next() } else { None };
+        // A peer that has the newest entry too switches to it once it is advertised.
+        let advertises = if index > 0 { self.keys.entries().next() } else { None };
         Choice::One { index, advertises }
     }
 

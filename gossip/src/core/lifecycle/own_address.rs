@@ -9,7 +9,6 @@ use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
 use crate::core::types::identity::InstanceId;
-use crate::wire::Minor;
 
 /// How long a neighbour's observation counts. With less, observations would expire before a
 /// majority has replied. With more, those from before an earlier move would still count.
@@ -37,7 +36,7 @@ pub(crate) struct OwnAddress {
 #[derive(Debug, Clone, Copy)]
 #[cfg_attr(not(feature = "tokio"), expect(dead_code, reason = "only the driver checks claims"))]
 pub(crate) struct Claim {
-    pub(crate) by: (InstanceId, Minor),
+    pub(crate) by: InstanceId,
     /// Where the statement came from, and where its sender can be asked again.
     pub(crate) source: SocketAddr,
     pub(crate) observer: SocketAddr,

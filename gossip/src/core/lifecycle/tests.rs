@@ -1,6 +1,7 @@
 use super::*;
 use crate::config::Config;
 use crate::core::context::tests::{addr, context, identity, record};
+use crate::wire::Minor;
 
 fn incarnation(number: u64) -> Incarnation {
     Incarnation::new(number).expect("in range")
@@ -57,7 +58,7 @@ fn an_unacknowledged_leave_times_out() {
 fn a_name_conflict_is_reported_once_and_sixteen_are_remembered() {
     let mut cx = context(1, &Config::builder("lifecycle"));
     let mut lifecycle = Lifecycle::default();
-    let other = |number: u8| Identity { boot: BootId([number; 16]), ..identity(1) };
+    let other = |number: u8| Identity { boot: Minor::announce([number; 11]), ..identity(1) };
     for _ in 0..2 {
         (2..=17).for_each(|number| {
             lifecycle.report_conflict(&mut cx, &other(number), identity(1).boot);

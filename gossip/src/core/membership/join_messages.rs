@@ -8,7 +8,7 @@ use crate::core::context::{Context, Route};
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
 use crate::core::types::view::ClusterId;
-use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, Minor, More, Padding, Tag};
+use crate::wire::{Caller, DATAGRAM_MAX, Encoder, Head, History, Item, More, Padding, Tag};
 
 /// The bytes that the padding's own tag and length take.
 const PADDING_OVERHEAD: usize = 4;
@@ -28,25 +28,23 @@ impl Membership {
     /// Writes that request into `buf`, and returns its length.
     pub(crate) fn write_join_request(&self, cx: &Context, buf: &mut [u8; DATAGRAM_MAX]) -> usize {
         let head = Head::Hello { reply: true };
-        let mut encoder = Encoder::new(&cx.config, buf, cx.instance, Tag::default(), &head)
-            .to_reader(Minor::FIRST);
+        let mut encoder = Encoder::new(&cx.config, buf, cx.instance, Tag::default(), &head);
         encoder.push(&self.own_item());
         encoder.push(&Item::Padding(Padding::of(encoder.room().saturating_sub(PADDING_OVERHEAD))));
         encoder.finish()
     }
 
-    /// Sends this node's record to an incarnation that asked for it, in the minor version that the
-    /// receiver supports.
+    /// Sends this node's record to an incarnation that asked for it.
     ///
     /// `addressee` is the member that this node expects at that address, if any.
     pub(crate) fn answer(
         &self,
         cx: &mut Context,
         to: SocketAddr,
-        (instance, reads): (InstanceId, Minor),
+        instance: InstanceId,
         addressee: Option<Key>,
     ) {
-        self.identify(cx, to, (instance, reads), self.caller(cx, addressee));
+        self.identify(cx, to, instance, self.caller(cx, addressee));
     }
 
     /// Sends this node's record again to a seed that has not been heard. Until some node has
@@ -61,20 +59,12 @@ impl Membership {
     ) {
         let joined = self.has_cluster_id() || (is_admitted && !self.awaits_seeds(cx));
         let caller = Item::More(More::Caller(Caller { joined, addressee: None }));
-        self.identify(cx, to, (seed.instance_id(), Minor::announced(seed.boot)), caller);
+        self.identify(cx, to, seed.instance_id(), caller);
     }
 
-    fn identify(
-        &self,
-        cx: &mut Context,
-        to: SocketAddr,
-        (instance, reads): (InstanceId, Minor),
-        caller: Item,
-    ) {
+    fn identify(&self, cx: &mut Context, to: SocketAddr, instance: InstanceId, caller: Item) {
         let items = [self.own_item(), self.cluster_item(false), caller];
-        cx.write(to, instance.tag(), reads, &Head::Hello { reply: false }, |encoder| {
-            items.iter().all(|item| encoder.push(item))
-        });
+        cx.send(to, instance.tag(), &Head::Hello { reply: false }, &items);
     }
 
     /// Whether this node is new, and still waits for its own seeds to determine its cluster.
@@ -129,12 +119,10 @@ impl Membership {
         &self,
         cx: &mut Context,
         to: SocketAddr,
-        (instance, reads): (InstanceId, Minor),
+        instance: InstanceId,
     ) {
         let items = [self.own_item(), self.cluster_item(false)];
-        cx.write(to, instance.tag(), reads, &Head::Welcome { observed: to }, |encoder| {
-            items.iter().all(|item| encoder.push(item))
-        });
+        cx.send(to, instance.tag(), &Head::Welcome { observed: to }, &items);
     }
 
     /// Answers a join request with this node's record and some others, in at most `len_max` bytes:
@@ -143,14 +131,14 @@ impl Membership {
         &self,
         cx: &mut Context,
         to: SocketAddr,
-        (instance, reads): (InstanceId, Minor),
+        instance: InstanceId,
         len_max: usize,
         unknown: bool,
     ) {
         let mut buf = [0; DATAGRAM_MAX];
         let head = Head::Welcome { observed: to };
         let encoder = Encoder::new(&cx.config, &mut buf, cx.instance, instance.tag(), &head);
-        let mut encoder = encoder.within(len_max).to_reader(reads);
+        let mut encoder = encoder.within(len_max);
         if !encoder.push(&self.own_item()) {
             return;
         }
@@ -227,7 +215,7 @@ pub(crate) fn cluster_id_item(items: &[Item]) -> Option<History> {
     })
 }
 
-/// The [`Caller`] item of a join request or reply. Earlier releases send none.
+/// The [`Caller`] item of a join request or reply.
 pub(crate) fn caller(items: &[Item]) -> Option<Caller> {
     items.iter().find_map(|item| match item {
         Item::More(More::Caller(caller)) => Some(*caller),

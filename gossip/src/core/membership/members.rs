@@ -23,7 +23,7 @@ use super::trie::Trie;
 use super::unreachable::Unreachable;
 use crate::core::types::identity::{BootId, Incarnation, InstanceId, Key};
 use crate::core::types::record::{Record, Status};
-use crate::wire::{Minor, Tag};
+use crate::wire::Tag;
 
 /// The members of the cluster, including this node. Methods cover only reachable members unless
 /// they say otherwise.
@@ -33,8 +33,6 @@ pub(crate) struct Members {
     unreachable: Unreachable,
     /// The keys of reachable and unreachable members, by instance id.
     instances: Trie<Key>,
-    /// How many of the `slots` are [legacy](Slot::is_legacy).
-    legacy: usize,
     left: BTreeMap<Key, Departed>,
     /// The members that left, in the order in which this node learnt of it.
     left_since: VecDeque<(Duration, Key)>,
@@ -93,7 +91,6 @@ impl Members {
             slots: Trie::default(),
             unreachable: Unreachable::default(),
             instances: Trie::default(),
-            legacy: 0,
             left: BTreeMap::new(),
             left_since: VecDeque::new(),
             doubters: BTreeSet::new(),
@@ -321,14 +318,9 @@ impl Members {
         Some(self.listed(member)?.record.identity.instance_id().tag())
     }
 
-    /// The part of the table that anti-entropy compares with a peer of this minor version.
-    pub(crate) fn table_for(&self, reads: Minor) -> Table<'_> {
-        let reachable = (&self.slots, &self.digest);
-        if reads < Minor::REACHABILITY {
-            Table::legacy(reachable, self.unreachable.table())
-        } else {
-            Table::new(reachable, &self.void)
-        }
+    /// The part of the table that anti-entropy compares.
+    pub(crate) fn table(&self) -> Table<'_> {
+        Table::new(&self.slots, &self.digest, &self.void)
     }
 }
 
@@ -345,16 +337,18 @@ impl Members {
 
     /// All members, reachable or not, in the order of their keys.
     pub(crate) fn iter_listed(&self) -> impl Iterator<Item = (Key, &Slot)> {
-        self.table_for(Minor::FIRST).range(Key(0), Key(u64::MAX))
+        let mut reachable = self.slots.range(0..=u64::MAX).peekable();
+        let mut unreachable = self.unreachable.slots().peekable();
+        // Both parts are sorted and have no key in common, so merging them keeps the order.
+        std::iter::from_fn(move || {
+            let next = reachable.peek().map(|(key, _)| *key);
+            let earlier = unreachable.next_if(|(key, _)| next.is_none_or(|next| *key < next));
+            earlier.or_else(|| reachable.next()).map(|(key, slot)| (Key(key), slot))
+        })
     }
 
     fn is_full(&self) -> bool {
         self.len() + self.unreachable.len() >= self.max
-    }
-
-    /// Whether a reachable member runs a release that does not track unreachable members.
-    pub(crate) fn has_legacy(&self) -> bool {
-        self.legacy > 0
     }
 
     /// Marks a member as unreachable, last heard at `addr`. Returns whether it was reachable.
@@ -395,7 +389,6 @@ impl Members {
             "a listed member has no tombstone"
         );
         let opinions = slot.opinions.clone();
-        self.legacy += usize::from(slot.is_legacy());
         self.digest.add(key, slot.hash(key));
         self.slots.insert(key.0, slot);
         self.recount(key);
@@ -405,7 +398,6 @@ impl Members {
     /// Takes a slot out of the reachable members. Its doubts no longer count.
     fn take(&mut self, key: Key) -> Option<Slot> {
         let slot = self.slots.remove(key.0)?;
-        self.legacy -= usize::from(slot.is_legacy());
         self.digest.remove(key, slot.hash(key));
         self.doubted.remove(&key);
         self.dirty.note_removal(key, &slot.record, self.max);

@@ -82,9 +82,7 @@ impl Membership {
             return None;
         }
         let oldest = self.members.unreachable().oldest_first().next()?;
-        // A legacy member keeps the record, so its digest would differ from this node's forever.
-        let expired = cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after
-            && !self.members.has_legacy();
+        let expired = cx.now.boot.saturating_sub(oldest.since) >= cx.config.forget_after;
         (expired || wanted).then_some(oldest.key)
     }
 

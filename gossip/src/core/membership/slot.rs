@@ -6,7 +6,7 @@ use crate::core::types::identity::{Incarnation, Key};
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::Record;
 use crate::hash;
-use crate::wire::{Minor, Stamp};
+use crate::wire::Stamp;
 
 /// One member. Every node has a slot for every member, so slots are small.
 #[derive(Debug, Clone)]
@@ -29,12 +29,6 @@ impl Slot {
 
     pub(crate) fn incarnation(&self) -> Incarnation {
         self.record.identity.incarnation
-    }
-
-    /// Whether the member's release keeps unreachable members in its digest, and never forgets
-    /// them.
-    pub(super) fn is_legacy(&self) -> bool {
-        Minor::announced(self.record.identity.boot) < Minor::REACHABILITY
     }
 
     /// Whether these opinions come from the member's current incarnation, and are newer than those

@@ -79,13 +79,14 @@ pub(crate) fn rolled_back_from(known: &Identity, claimed: &Identity) -> Option<I
 mod tests {
     use super::*;
     use crate::core::types::identity::NodeId;
+    use crate::wire::Minor;
 
     fn identity(storage: u8, incarnation: u64, boot: u8) -> Identity {
         Identity {
             id: NodeId::new("n1").expect("a name"),
             storage: StorageId([storage; 16]),
             incarnation: Incarnation::new(incarnation).expect("in range"),
-            boot: BootId([boot; 16]),
+            boot: Minor::announce([boot; 11]),
         }
     }
 

@@ -8,7 +8,7 @@ use crate::core::events::event::Event;
 use crate::core::types::identity::{BootId, Incarnation, Version};
 use crate::core::types::opinion::{Doubt, Doubts, Level, Opinion};
 use crate::core::types::record::Status;
-use crate::wire::{Head, Minor, Tag, decode};
+use crate::wire::{Head, Tag, decode};
 
 fn node(number: u8, config: &crate::ConfigBuilder) -> (Context, Membership) {
     let cx = context(number, config);
@@ -114,7 +114,7 @@ fn a_reply_is_no_longer_than_the_join_request() {
     membership.request_join(&mut cx, addr(9));
     let Some(Outgoing::Written(_, request)) = cx.outbox.pop() else { panic!("no request") };
     for len in [request.len(), 300, 200, 40] {
-        membership.welcome(&mut cx, addr(9), (identity(9).instance_id(), Minor::OURS), len, true);
+        membership.welcome(&mut cx, addr(9), identity(9).instance_id(), len, true);
         let Some(Outgoing::Written(_, answer)) = cx.outbox.pop() else {
             assert_eq!(len, 40, "this node's own record does not fit");
             continue;
@@ -136,13 +136,13 @@ fn anti_entropy_converges_in_a_few_exchanges() {
     for _ in 0..20 {
         let to = (addr(2), Tag::default());
         one.0.now.boot += Duration::from_secs(60);
-        let table = one.1.members.table_for(Minor::OURS);
+        let table = one.1.members.table();
         one.1.anti_entropy.on_difference(&mut one.0, table, to, Duration::ZERO, (true, false));
         // Exchange replies until neither node sends any.
         while exchange(&mut one, &mut other) + exchange(&mut other, &mut one) > 0 {}
     }
     assert_eq!((one.1.members.len(), other.1.members.len()), (199, 199));
-    let digest = |membership: &Membership| membership.members.table_for(Minor::OURS).digest();
+    let digest = |membership: &Membership| membership.members.table().digest();
     assert_eq!(digest(&one.1), digest(&other.1));
 }
 
@@ -154,7 +154,7 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
         let Outgoing::Written(_, bytes) = outgoing else { panic!("a heartbeat") };
         let mut items = Vec::new();
         let (cx, membership) = to;
-        let table = membership.members.table_for(Minor::OURS);
+        let table = membership.members.table();
         match decode(&cx.config, bytes, &mut items).expect("well formed").head {
             Head::Summary { bucket, sums } => {
                 anti_entropy::on_summary(cx, table, back, bucket, &sums);
@@ -184,7 +184,7 @@ fn exchange(from: &mut (Context, Membership), to: &mut (Context, Membership)) ->
 }
 
 #[test]
-fn opinions_about_a_removed_member_count_only_in_the_digest_for_earlier_releases() {
+fn opinions_about_a_removed_member_do_not_count_in_the_digest() {
     let [(mut cx, mut informed), (_, mut ignorant)] =
         [0, 0].map(|number| node(number, &Config::builder("members")));
     for number in 1..4 {
@@ -202,20 +202,18 @@ fn opinions_about_a_removed_member_count_only_in_the_digest_for_earlier_releases
         Opinions { observer: identity(2).id.key(), incarnation, version: Version::FIRST, doubts };
     informed.learn_opinions(&mut cx, &Arc::new(opinions), false);
     let agree = |one: &Membership, other: &Membership| {
-        [Minor::OURS, Minor::MORE].map(|reads| {
-            one.members.table_for(reads).digest() == other.members.table_for(reads).digest()
-        })
+        one.members.table().digest() == other.members.table().digest()
     };
-    assert_eq!(agree(&informed, &ignorant), [false, false]);
+    assert!(!agree(&informed, &ignorant));
 
     for membership in [&mut informed, &mut ignorant] {
         membership.mark_unreachable(&mut cx, target, addr(3));
     }
-    assert_eq!(agree(&informed, &ignorant), [true, false]);
+    assert!(agree(&informed, &ignorant));
     for membership in [&mut informed, &mut ignorant] {
         membership.mark_reachable(&mut cx, target);
     }
-    assert_eq!(agree(&informed, &ignorant), [false, false]);
+    assert!(!agree(&informed, &ignorant));
     for membership in [&mut informed, &mut ignorant] {
         membership.remove_ended(target, None);
         membership.learn(
@@ -224,5 +222,5 @@ fn opinions_about_a_removed_member_count_only_in_the_digest_for_earlier_releases
             &Arc::new(Record { version: Version::FIRST.next(), ..Record::clone(&record(2)) }),
         );
     }
-    assert_eq!(agree(&informed, &ignorant), [true, false]);
+    assert!(agree(&informed, &ignorant));
 }

@@ -8,8 +8,6 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::anti_entropy_table::Part;
-use super::digest::Digest;
 use super::slot::Slot;
 use super::trie::Trie;
 use crate::core::types::identity::{Incarnation, InstanceId, Key};
@@ -18,7 +16,6 @@ use crate::core::types::record::Record;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Unreachable {
     slots: Trie<Slot>,
-    digest: Digest,
     listed: Marks,
     forgotten: Marks,
 }
@@ -115,8 +112,9 @@ impl Unreachable {
         self.by_rank(0)
     }
 
-    pub(super) fn table(&self) -> Part<'_> {
-        (&self.slots, &self.digest)
+    /// The unreachable members, in the order of their keys.
+    pub(super) fn slots(&self) -> impl Iterator<Item = (u64, &Slot)> {
+        self.slots.range(0..=u64::MAX)
     }
 
     pub(super) fn insert(&mut self, key: Key, slot: Slot, addr: SocketAddr, since: Duration) {
@@ -127,7 +125,6 @@ impl Unreachable {
             addr,
             since,
         });
-        self.digest.add(key, slot.hash(key));
         self.slots.insert(key.0, slot);
         debug_assert_eq!(
             self.len(),
@@ -141,9 +138,7 @@ impl Unreachable {
     pub(super) fn update(&mut self, key: Key, change: impl FnOnce(&mut Slot)) {
         let Some(slot) = self.slots.get_mut(key.0) else { return };
         let addr = slot.record.addr;
-        self.digest.remove(key, slot.hash(key));
         change(slot);
-        self.digest.add(key, slot.hash(key));
         // While the record keeps its address, the one at which the member was last heard is the
         // better one.
         if slot.record.addr != addr
@@ -155,7 +150,6 @@ impl Unreachable {
 
     pub(super) fn remove(&mut self, key: Key) -> Option<Slot> {
         let slot = self.slots.remove(key.0)?;
-        self.digest.remove(key, slot.hash(key));
         self.listed.remove(key);
         Some(slot)
     }

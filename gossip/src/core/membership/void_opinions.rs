@@ -30,10 +30,6 @@ impl Membership {
         }
         self.void.next_check = cx.now.boot + KEPT_INTERVALS * cx.config.interval;
         let earlier = std::mem::take(&mut self.void.versions);
-        // A legacy member has them in its digest.
-        if self.members.has_legacy() {
-            return;
-        }
         let sets: Vec<_> = self.members.void_opinions(self.own).cloned().collect();
         for set in sets {
             if earlier.get(&set.observer) != Some(&set.version) {

@@ -9,7 +9,7 @@ use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::lifecycle::own_address::{Claim, Observation, Trusted};
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::record::Record;
-use crate::wire::{Frame, Minor};
+use crate::wire::Frame;
 
 impl Node {
     /// The trusted neighbours that did not reply at the address in their record, each with the
@@ -32,7 +32,7 @@ impl Node {
         sender: &Record,
         observed: SocketAddr,
     ) {
-        let (by, ip) = ((frame.from, frame.reads), observed.ip());
+        let (by, ip) = (frame.from, observed.ip());
         if self.own_address.defers_claims()
             && ip != self.record().addr.ip()
             && self.seeds.has_ip(ip)
@@ -47,13 +47,8 @@ impl Node {
 
     /// Adopts a changed address, and tells its observer at once, because no other node may know it
     /// yet.
-    pub(super) fn handle_observed_ip(
-        &mut self,
-        from: SocketAddr,
-        by: (InstanceId, Minor),
-        ip: IpAddr,
-    ) {
-        let has_changed = self.adopt_observed_addr(by.0, from.ip(), ip);
+    pub(super) fn handle_observed_ip(&mut self, from: SocketAddr, by: InstanceId, ip: IpAddr) {
+        let has_changed = self.adopt_observed_addr(by, from.ip(), ip);
         if has_changed {
             self.membership.answer(&mut self.cx, from, by, None);
         }
@@ -144,12 +139,12 @@ impl Node {
 
     /// Tells a peer its observed address if its record differs.
     pub(super) fn send_observed_addr(&mut self, at: usize) {
-        let Peer { key, addr, instance, reads, .. } = self.detection.peers()[at];
+        let Peer { key, addr, instance, .. } = self.detection.peers()[at];
         let differs =
             self.membership.members.of(key).is_some_and(|slot| slot.record.addr.ip() != addr.ip());
         let is_due = self.detection.notes_mut(at).surveys.note_addr(differs);
         if is_due {
-            self.membership.send_observed_addr(&mut self.cx, addr, (instance, reads));
+            self.membership.send_observed_addr(&mut self.cx, addr, instance);
         }
     }
 }

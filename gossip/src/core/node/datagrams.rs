@@ -13,7 +13,7 @@ use crate::core::membership::anti_entropy;
 use crate::core::membership::members::Merged;
 use crate::core::types::opinion::Opinions;
 use crate::core::types::record::{Record, Status};
-use crate::wire::{Frame, Head, Item, Minor, More, Reach, Reachability, Tag};
+use crate::wire::{Frame, Head, Item, More, Reach, Reachability, Tag};
 
 impl Node {
     pub(super) fn on_frame(&mut self, from: SocketAddr, frame: &Frame, items: &[Item], len: usize) {
@@ -127,7 +127,7 @@ impl Node {
         // Anti-entropy runs only between peers.
         let Some(to) = self.detection.route(frame.from) else { return };
         let cx = &mut self.cx;
-        let members = self.membership.members.table_for(frame.reads);
+        let members = self.membership.members.table();
         let tables = (members, &self.membership.stale);
         let held = match &frame.head {
             Head::Summary { bucket, sums } => {
@@ -182,10 +182,8 @@ impl Node {
                 _ => {}
             }
         }
-        if frame.reads >= Minor::REACHABILITY {
-            let (tracker, mut env) = self.reachability_and_surroundings();
-            tracker.dispute(&mut env, (from, frame.from), items);
-        }
+        let (tracker, mut env) = self.reachability_and_surroundings();
+        tracker.dispute(&mut env, (from, frame.from), items);
     }
 
     /// Merges records and opinions from any node. If `disseminate` is true, the new ones are queued

@@ -5,12 +5,12 @@ use std::net::SocketAddr;
 
 use super::Node;
 use crate::core::types::time::Now;
-use crate::wire::{ExitNotice, Minor};
+use crate::wire::ExitNotice;
 
 /// Exit notices.
 impl Node {
     /// The addresses to which to send an [`ExitNotice`] about this node: those of its peers and of
-    /// the voters. Nodes of releases that know no notices are left out.
+    /// the voters.
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
         let peers = self.detection.peers();
         let voters = self.view().into_iter().flat_map(|view| view.electorate.voters.iter());
@@ -19,12 +19,10 @@ impl Node {
             let key = name.key();
             let record = self.membership.members.record(key)?;
             let is_other = key != self.cx.key && peers.get(key).is_none();
-            (is_other && Minor::announced(record.identity.boot) >= Minor::REACHABILITY)
-                .then_some(record.addr)
+            is_other.then_some(record.addr)
         });
         peers
             .iter()
-            .filter(|peer| peer.reads >= Minor::REACHABILITY)
             .map(|peer| peer.addr)
             .chain(other_voters)
             .filter(|addr| !addr.ip().is_unspecified())

@@ -8,7 +8,7 @@ use crate::core::context::is_same_addr;
 use crate::core::events::event::{Event, Refusal};
 use crate::core::failure_detection::heartbeats::{TrustChange, written_after};
 use crate::core::types::identity::InstanceId;
-use crate::wire::{Frame, Head, Heartbeat, Item, Minor, More, Survey};
+use crate::wire::{Frame, Head, Heartbeat, Item, More, Survey};
 
 impl Node {
     pub(super) fn on_heartbeat(
@@ -74,10 +74,7 @@ impl Node {
                 self.note_round_trip(key);
                 self.health.on_acknowledged(key, sent.boot);
             }
-            if frame.reads >= Minor::MORE {
-                // Release 0.1.0 does not read its clocks together.
-                self.handle_peer_clock(at, beat, sent, items);
-            }
+            self.handle_peer_clock(at, beat, sent, items);
             if let Some(Survey { contact: Some(contact), .. }) = &beat.survey {
                 let written = written_after(&self.cx, beat, sent);
                 self.voting.on_contact(contact, beat.interval.get(), written);
@@ -161,7 +158,7 @@ impl Node {
         self.send_observed_addr(at);
         let peer = &self.detection.peers()[at];
         let to = peer.route();
-        let members = self.membership.members.table_for(peer.reads);
+        let members = self.membership.members.table();
         let differs = survey.digest.0 != members.digest();
         let Some(since) =
             self.detection.notes_mut(at).surveys.note_digest(differs, self.cx.now.boot)

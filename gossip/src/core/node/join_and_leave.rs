@@ -12,7 +12,7 @@ use crate::core::membership::members::Merged;
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::record::Record;
 use crate::core::types::view::{ClusterId, Epoch};
-use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Minor, Reject, Tag};
+use crate::wire::{self, Caller, DATAGRAM_MAX, Frame, Head, History, Item, Reject, Tag};
 
 /// A datagram of another cluster is answered only if it is longer than this, and so longer than the
 /// 25-byte answer.
@@ -29,9 +29,9 @@ impl Node {
         len: usize,
     ) {
         let cluster = cluster_id_item(items);
-        // A sender that can state its cluster id must do so to this incarnation. Otherwise the
-        // request may be a dead node's replay.
-        let is_fresh = frame.reads < Minor::MORE || (cluster.is_some() && self.is_addressee(frame));
+        // The sender must state its cluster id to this incarnation. Otherwise the request may be a
+        // dead node's replay.
+        let is_fresh = cluster.is_some() && self.is_addressee(frame);
         if is_fresh && let Some(caller) = self.unknown_caller(from, record, items) {
             if caller.addressee.is_some_and(|key| key != self.cx.key) {
                 return;
@@ -55,9 +55,7 @@ impl Node {
         }
         if let Some(refusal) = refusal {
             self.reply(from, frame, &Head::Refused(refusal));
-            // An older release sends its request once. Newer ones reply to the first refusal.
-            let asks = if frame.reads >= Minor::MORE { is_fresh } else { reply };
-            if asks && refusal == Refusal::NameConflict {
+            if is_fresh && refusal == Refusal::NameConflict {
                 self.membership.send_successor(&mut self.cx, from, frame.from, &record.identity);
             }
             return;
@@ -79,7 +77,7 @@ impl Node {
         // Anyone can send a request, so welcomes to unknown senders are rate-limited.
         let may_welcome = !self.is_stranger(frame.from) || self.detection.schedule.may_welcome();
         if may_welcome {
-            self.membership.welcome(&mut self.cx, from, (frame.from, frame.reads), len, !is_fresh);
+            self.membership.welcome(&mut self.cx, from, frame.from, len, !is_fresh);
         }
     }
 
@@ -89,9 +87,7 @@ impl Node {
         if self.seeds.has(from) || !self.is_stranger(sender.identity.instance_id()) {
             return None;
         }
-        // Earlier releases do not say whether they have joined, but a cluster id implies it.
-        let has_cluster_id = cluster_id_item(items).is_some_and(|item| item.genesis.is_some());
-        Some(caller(items).unwrap_or(Caller { joined: has_cluster_id, addressee: None }))
+        caller(items)
     }
 
     /// Whether another process runs under the name in `claim`. Trust is no proof: a process can
@@ -159,10 +155,17 @@ impl Node {
 
     /// Answers a datagram with another cluster name with the shortest message, rate-limited.
     /// Neither side can decode the other, but a joining node learns why its seed says nothing else.
-    /// The answer itself is never answered.
+    /// The answer itself is never answered. A release that is too old is only reported.
     pub(super) fn on_foreign(&mut self, from: SocketAddr, bytes: &[u8], reason: Reject) {
         let event = match reason {
             Reject::Cluster => Event::SeedOfOtherCluster { addr: from },
+            Reject::Version if wire::frame::is_too_old(bytes) => {
+                let is_new = self.lifecycle.note_old_release(from);
+                if is_new {
+                    self.cx.events.push(Event::ReleaseTooOld { addr: from });
+                }
+                return;
+            }
             #[cfg(feature = "seal")]
             Reject::Flags if let Some(entry) = crate::crypto::Sealer::entry_of(bytes) => {
                 Event::KeyUnknown { from, entry }
@@ -293,13 +296,7 @@ impl Node {
             if self.voting.outlives_floor(highest) {
                 // The refuser does not know this node and may refuse all that do. Without this
                 // reply, the partition might never heal.
-                self.membership.welcome(
-                    &mut self.cx,
-                    by,
-                    (frame.from, frame.reads),
-                    DATAGRAM_MAX,
-                    false,
-                );
+                self.membership.welcome(&mut self.cx, by, frame.from, DATAGRAM_MAX, false);
             }
             return;
         }
@@ -314,9 +311,8 @@ impl Node {
             // is used too.
             return;
         }
-        let is_first_conflict = reason == Refusal::NameConflict
-            && frame.reads >= Minor::MORE
-            && self.lifecycle.note_refuser(frame.from);
+        let is_first_conflict =
+            reason == Refusal::NameConflict && self.lifecycle.note_refuser(frame.from);
         if is_first_conflict {
             // The request may have been a replay. Repeat it to the refuser's incarnation, which
             // then reports the conflict.
@@ -366,7 +362,7 @@ impl Node {
 
     /// Sends this node's record to the sender of `frame`.
     pub(super) fn identify_to(&mut self, from: SocketAddr, frame: &Frame, addressee: Option<Key>) {
-        self.membership.answer(&mut self.cx, from, (frame.from, frame.reads), addressee);
+        self.membership.answer(&mut self.cx, from, frame.from, addressee);
     }
 
     pub(super) fn on_leave(&mut self, from: SocketAddr, frame: &Frame, record: &Arc<Record>) {

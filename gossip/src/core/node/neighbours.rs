@@ -9,7 +9,6 @@ impl Node {
     /// Recomputes the neighbours after the members or voters have changed.
     pub(super) fn update_neighbours(&mut self) {
         let mut needed = self.voting.needed(&self.cx, &self.membership);
-        needed.extend(self.state_relay());
         let contacts = self.reachability.contacts().iter();
         needed.extend(contacts.filter(|key| self.membership.members.of(**key).is_some()));
         let wanted = self.membership.neighbours(needed);

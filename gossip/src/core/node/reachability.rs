@@ -99,8 +99,8 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// [`CommandError`] if no other member has this name, if the cluster has voters, if a reachable
-    /// member runs a release before 0.3.0, or if the node has stopped. Nothing is changed then.
+    /// [`CommandError`] if no other member has this name, if the cluster has voters, or if the node
+    /// has stopped. Nothing is changed then.
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), CommandError> {
         self.begin_command(now)?;
         let (key, members) = (id.key(), &self.membership.members);
@@ -111,9 +111,6 @@ impl Node {
         }
         if self.membership.has_voters(&self.cx) {
             return Err(CommandError::HasVoters);
-        }
-        if members.has_legacy() {
-            return Err(CommandError::LegacyMember);
         }
         self.mark_unreachable(key);
         self.forget_on_request(key);
@@ -211,9 +208,7 @@ impl Node {
         let (now, members) = (self.cx.now.boot, &self.membership.members);
         let retained = DOUBT_RETAINED_INTERVALS * self.cx.config.interval;
         let has_withdrawn = self.detection.withdraw_doubts(|instance, since| {
-            // A legacy member learns of a crash only from published doubts.
-            members.by_instance(instance).is_some()
-                && (members.has_legacy() || now < since + retained)
+            members.by_instance(instance).is_some() && now < since + retained
         });
         if has_withdrawn {
             self.publish_opinions();

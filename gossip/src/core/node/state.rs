@@ -17,10 +17,8 @@ use crate::core::state::{
 };
 use crate::core::types::identity::{Identity, InstanceId, Key};
 use crate::core::types::time::Now;
-use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, Minor, More, StateMessage};
+use crate::wire::{DATAGRAM_MAX, Encoder, Frame, Head, Item, More, StateMessage};
 
-/// The first minor version that replicates state.
-pub(super) const SINCE: Minor = Minor::REACHABILITY;
 /// In heartbeat intervals: how long a node that is catching up waits for the first heartbeat of a
 /// new neighbour. With less, a few lost heartbeats would let it finish without that neighbour. With
 /// more, a crashed neighbour delays it for longer.
@@ -39,8 +37,6 @@ pub(super) struct Replication {
     secret: [u64; 2],
     /// How many datagrams the socket's receive buffer holds, if the driver has said.
     receive_capacity: Option<usize>,
-    /// The result of [`Node::state_relay`] when the neighbours were last chosen for its sake.
-    relay: Option<Key>,
 }
 
 impl Replication {
@@ -88,8 +84,7 @@ impl Topology for Surroundings<'_> {
         let zone = self.membership.own().metadata.zone();
         let mut keys = Vec::new();
         for (key, slot) in self.membership.members.iter() {
-            let passes_on_state =
-                slot.suspected_by == 0 && Minor::announced(slot.record.identity.boot) >= SINCE;
+            let passes_on_state = slot.suspected_by == 0;
             if key == self.cx.key || (passes_on_state && slot.record.metadata.zone() == zone) {
                 keys.push(key);
             }
@@ -118,8 +113,7 @@ impl Cluster for Surroundings<'_> {
     }
 
     fn neighbours(&self) -> impl Iterator<Item = (InstanceId, Option<Duration>)> {
-        let peers =
-            self.detection.peers().iter().filter(|peer| peer.reads >= SINCE && peer.is_heard());
+        let peers = self.detection.peers().iter().filter(|peer| peer.is_heard());
         peers.map(|peer| (peer.instance, peer.acks.rtt()))
     }
 
@@ -196,7 +190,6 @@ impl Node {
         }
         let own = &self.cx.identity;
         let state = &mut self.state;
-        state.relay = None;
         if let Some(replicator) = state.replicator.take() {
             state.replicator = replicator.rejoin(self.cx.now.boot, own);
         }
@@ -231,40 +224,10 @@ impl Node {
             return;
         };
         replicator.tick(cluster.cx.now.boot, &cluster);
-        let relay = self.state_relay();
-        if self.state.relay != relay {
-            self.state.relay = relay;
-            self.update_neighbours();
-        }
-    }
-
-    /// A further neighbour while some members run a release that passes on no state: the next
-    /// member that does. These links form a ring, so state reaches all such members even if their
-    /// other neighbours are old.
-    pub(super) fn state_relay(&self) -> Option<Key> {
-        let members = &self.membership.members;
-        if self.state.replicator.is_none()
-            || !members.has_legacy()
-            || self.membership.is_full_mesh()
-        {
-            return None;
-        }
-        let mut key = self.cx.key;
-        for _ in 1..members.len() {
-            let (next, slot) = members.at_or_after(Key(key.0.wrapping_add(1)))?;
-            if Minor::announced(slot.record.identity.boot) >= SINCE {
-                return Some(next);
-            }
-            key = next;
-        }
-        None
     }
 
     /// Takes what a neighbour's fresh heartbeat says about state, also by saying nothing.
     pub(super) fn on_state_heartbeat(&mut self, frame: &Frame, items: &[Item]) {
-        if frame.reads < SINCE {
-            return;
-        }
         let mut summary = None;
         let mut rounds = None;
         for item in items {
@@ -293,7 +256,7 @@ impl Node {
         }
         let (Replication { replicator, catch_up, .. }, cluster) = self.state_and_cluster();
         let Surroundings { cx, membership, detection, .. } = cluster;
-        let peers = detection.peers().iter().filter(|peer| peer.reads >= SINCE);
+        let peers = detection.peers().iter();
         let awaited = peers.clone().filter(|peer| {
             let is_new =
                 cx.now.boot < peer.silence.added_at() + UNHEARD_INTERVALS * cx.config.interval;
@@ -355,8 +318,7 @@ impl Node {
             let (instance, message) = replicator.poll(cx.now.boot, &cluster)?;
             // A message for a peer that has been removed is dropped.
             if let Some((to, tag)) = detection.route(instance) {
-                let mut encoder =
-                    Encoder::new(&cx.config, buf, cx.instance, tag, &Head::Delta).to_reader(SINCE);
+                let mut encoder = Encoder::new(&cx.config, buf, cx.instance, tag, &Head::Delta);
                 let fits = encoder.push(&Item::More(More::State(StateMessage(Box::new(message)))));
                 debug_assert!(fits, "the limits of the messages leave room");
                 return Some(Transmit { to, len: encoder.finish() });

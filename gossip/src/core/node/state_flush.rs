@@ -2,7 +2,6 @@
 //! a graceful leave.
 
 use super::Node;
-use super::state::SINCE;
 use crate::core::events::event::Event;
 use crate::core::membership::Removal;
 use crate::core::state::{FlushOutcome, Flushed};
@@ -122,7 +121,6 @@ impl Node {
         let mut versions = Vec::new();
         for peer in self.detection.peers().iter() {
             if let Some(replicator) = &self.state.replicator
-                && peer.reads >= SINCE
                 && peer.is_trusted()
             {
                 versions.push(replicator.confirmed_by(peer.instance));

@@ -4,8 +4,8 @@ use super::Node;
 use crate::core::context::outbox::{Outgoing, Transmit};
 use crate::core::types::identity::InstanceId;
 use crate::wire::{
-    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, Minor, More,
-    Pace, Survey, Tag,
+    Count, DATAGRAM_MAX, Encoder, Head, Heartbeat, HeartbeatInterval, Item, Micros, More, Pace,
+    Survey, Tag,
 };
 
 impl Node {
@@ -60,7 +60,7 @@ impl Node {
         let pace = peer.rate.announced();
         let surveys = self.detection.schedule.surveys(instance, pace.map_or(0, Pace::skips));
         let survey = surveys.then(|| Survey {
-            digest: Tag(self.membership.members.table_for(peer.reads).digest()),
+            digest: Tag(self.membership.members.table().digest()),
             wall: self.clocks.wall_to_send(self.cx.now),
             contact: if mesh { None } else { self.voting.write_contact(interval.get(), now) },
         });
@@ -83,21 +83,18 @@ impl Node {
         };
         let head = Head::Heartbeat(heartbeat);
         let mut encoder =
-            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head)
-                .to_reader(peer.reads);
+            Encoder::new(&self.cx.config, buf, self.cx.instance, instance.tag(), &head);
 
         if let Some(pace) = pace {
             encoder.push(&Item::More(More::Pace(pace)));
         }
-        if peer.reads >= Minor::REACHABILITY {
-            if let Some(summary) =
-                self.state.replicator.as_ref().and_then(|state| state.summary(instance))
-            {
-                encoder.push(&Item::More(More::StateSummary(summary)));
-            }
-            if let Some(rounds) = self.state.catch_up.rounds() {
-                encoder.push(&Item::More(More::StateRounds(rounds)));
-            }
+        if let Some(summary) =
+            self.state.replicator.as_ref().and_then(|state| state.summary(instance))
+        {
+            encoder.push(&Item::More(More::StateSummary(summary)));
+        }
+        if let Some(rounds) = self.state.catch_up.rounds() {
+            encoder.push(&Item::More(More::StateRounds(rounds)));
         }
         // Each update is sent a limited number of times, so none is spent on a peer that may be
         // dead.

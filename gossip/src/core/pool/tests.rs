@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use super::*;
 use crate::core::node::member::Link;
-use crate::core::types::identity::{BootId, StorageId, Version};
+use crate::core::types::identity::{StorageId, Version};
 use crate::core::types::record::Pause;
 use crate::core::types::view::Epoch;
+use crate::wire::Minor;
 use crate::{
     Identity, Incarnation, Member, Metadata, NodeId, Opinion, Record, Status, Verdict, hash,
 };
@@ -24,7 +25,7 @@ fn member(name: &str) -> Member {
         id: id(name),
         storage: StorageId::default(),
         incarnation: Incarnation::FIRST,
-        boot: BootId([1; 16]),
+        boot: Minor::announce([1; 11]),
     };
     let addr = ([10, 0, 0, 1], 7000).into();
     let record = Record {

@@ -29,7 +29,7 @@ const AVOIDED: Duration = Duration::from_secs(1);
 /// More would take a larger share of the window from the main lane.
 const EXPRESS_DOWNLOADS_MAX: usize = 2;
 /// How long the express lane of a neighbour is not used after a failure. It is long enough that
-/// neighbours of 0.3.0, which never answer there, seldom occupy it.
+/// a neighbour that does not answer there seldom occupies it.
 const EXPRESS_AVOIDED: Duration = Duration::from_secs(10);
 const LANES: [Lane; 2] = [Lane::Express, Lane::Main];
 
@@ -211,10 +211,7 @@ impl Puller {
                 let incoming = &mut link.lanes[lane as usize];
                 let Some(download) = &mut incoming.download else { continue };
                 let lost = download.expire(now, &link.round_trip, &mut self.window);
-                // An unanswered express pull may only show that the neighbour runs 0.3.0.
-                if lane == Lane::Main || download.has_begun() {
-                    stats.pieces_lost += lost as u64;
-                }
+                stats.pieces_lost += lost as u64;
                 if download.has_failed() {
                     fail(now, lane, incoming, stats);
                 }

@@ -21,7 +21,7 @@ impl Voting {
             return;
         }
         let Some(decision) = self.quorum.newest_decision() else { return };
-        let version = view.cluster_version().max(decision.cluster_version());
+        let version = view.cluster_version();
         for at in 0..env.detection.peers().len() {
             let peer = &env.detection.peers()[at];
             if !peer.neighbour
@@ -106,9 +106,8 @@ impl Voting {
 
 /// Whether a peer may lack a view, and can use it.
 fn lacks_view(peer: &Peer, view: &View, before: Option<&View>) -> bool {
-    // A node that does not support the cluster version gets the decision that raises it, if it can
-    // read that, and no later one.
-    let can_read = peer.reads.can_be_sent(view.cluster_version())
-        && before.is_none_or(|before| peer.reads >= before.cluster_version());
+    // A node that does not support the cluster version gets the decision that raises it, and no
+    // later one.
+    let can_read = before.is_none_or(|before| peer.reads >= before.cluster_version());
     can_read && peer.notes.views.newest() < Some(view.epoch)
 }

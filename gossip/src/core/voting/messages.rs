@@ -46,15 +46,10 @@ impl Voting {
             env.cx.counters.senseless += 1;
             return false;
         }
-        // A node that does not support the cluster version does not vote, and is sent nothing that
-        // it would take for corruption.
-        let version = self.decided_version();
-        let unsupported = match &envelope.message {
-            Message::Enlisted { .. } => frame.reads < version,
-            Message::Fetch { .. } | Message::Register { .. } => !frame.reads.can_be_sent(version),
-            _ => false,
-        };
-        if unsupported {
+        // A node that does not support the cluster version does not vote.
+        if matches!(envelope.message, Message::Enlisted { .. })
+            && frame.reads < self.decided_version()
+        {
             return false;
         }
         // Every node that has lost its neighbours fetches views from the voters, which have
@@ -96,7 +91,6 @@ impl Voting {
         to: Recipient,
         message: Message,
     ) {
-        let version = message.cluster_version();
         let envelope = self.quorum.envelope(message);
         let own = env.cx.identity.storage;
         let route = match to {
@@ -110,7 +104,7 @@ impl Voting {
             Recipient::Member(key) => {
                 env.membership.members.record(key).map(|record| route_to(record))
             }
-            Recipient::Voter(storage) => self.route_to_voter(env, storage, version),
+            Recipient::Voter(storage) => self.route_to_voter(env, storage),
         };
         // A message without a route is as good as lost, which the quorum tolerates.
         let Some((addr, tag)) = route else { return };
@@ -124,20 +118,14 @@ impl Voting {
         }
     }
 
-    /// A voter's address as a member, or else its last known one. `None` also if it might take this
-    /// cluster version for corruption.
-    fn route_to_voter(
-        &self,
-        env: &Surroundings<'_>,
-        storage: StorageId,
-        version: Minor,
-    ) -> Option<Route> {
+    /// A voter's address as a member, or else its last known one.
+    fn route_to_voter(&self, env: &Surroundings<'_>, storage: StorageId) -> Option<Route> {
         let config = &self.view()?.electorate;
         let key = match config.voters.get(&storage) {
             Some(name) => name.key(),
             None => config.next.as_ref()?.get(&storage)?.key(),
         };
-        let (route, reads) = match env.membership.members.record(key) {
+        match env.membership.members.record(key) {
             Some(record) if record.identity.storage == storage => {
                 let (mut addr, tag) = route_to(record);
                 if let Some(peer) = env.detection.peers().get(key)
@@ -145,12 +133,11 @@ impl Voting {
                 {
                     addr = peer.addr;
                 }
-                ((addr, tag), Minor::announced(record.identity.boot))
+                Some((addr, tag))
             }
-            // Neither the incarnation nor the release at the last known address is known.
-            _ => ((env.membership.voter_addrs.of(storage)?, Tag::default()), Minor::FIRST),
-        };
-        reads.can_be_sent(version).then_some(route)
+            // The incarnation at the last known address is unknown.
+            _ => Some((env.membership.voter_addrs.of(storage)?, Tag::default())),
+        }
     }
 
     pub(super) fn send_quorum_to_peer(

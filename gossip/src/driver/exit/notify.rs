@@ -202,9 +202,8 @@ impl Proof {
         let sender = Identity { boot: Minor::announce(random), ..self.notice.process.clone() };
 
         let mut plain = [0; DATAGRAM_MAX];
-        let encoder =
+        let mut encoder =
             Encoder::new(&config, &mut plain, sender.instance_id(), Tag::default(), &Head::Delta);
-        let mut encoder = encoder.to_reader(Minor::OURS);
         encoder.push(&Item::More(More::Exit(Box::new(self.notice.clone()))));
         let len = encoder.finish();
         let mut datagrams = Vec::new();

@@ -19,11 +19,9 @@
 //!
 //! # What may change
 //!
-//! Later versions may add events, fields and enum values, but do not change existing ones. So this
-//! version can read the lines of later versions. It reads an unknown event as [`Report::Unknown`]
-//! and an unknown enum value as `Other`, and it ignores unknown fields. Each field that is added is
-//! an `Option` or has a `serde(default)`, so that the lines of earlier versions can still be read
-//! too.
+//! Later versions may add events, fields and enum values. This version reads an unknown event as
+//! [`Report::Unknown`] and an unknown enum value as `Other`, and it ignores unknown fields. Lines
+//! that earlier versions wrote can be read too, because users may have stored them.
 
 mod decided;
 mod direct;
@@ -41,10 +39,6 @@ pub use word::{
     DenialReason, Health, LeaseState, LevelSource, Opinion, QuorumStatus, RefusalReason, Status,
     Storage, SuspicionReason, Verdict, VoterCondition,
 };
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::{Instance as Life, QuorumStatus as Standing};
 
 /// Bounds in microseconds, as seconds.
 fn seconds(ahead: crate::core::clocks::ClockOffset) -> [f64; 2] {

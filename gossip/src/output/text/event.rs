@@ -81,6 +81,9 @@ fn describe(f: &mut Formatter<'_>, event: &Event) -> fmt::Result {
         Event::SeedOfOtherCluster { addr } => {
             write!(f, "the seed at {addr} belongs to a cluster with another name")
         }
+        Event::ReleaseTooOld { addr } => {
+            write!(f, "the node at {addr} is ignored, because it runs a release before 0.3.0")
+        }
         Event::Refused { by, reason } => write!(f, "{by} refuses to let this node join: {reason}"),
         Event::NameConflict { id, incarnation, .. } => {
             write!(f, "two processes are called {}", instance(id, incarnation))
@@ -238,6 +241,7 @@ macro_rules! routine_event {
 fn advice(event: &Event) -> Option<&'static str> {
     Some(match event {
         Event::SeedOfOtherCluster { .. } => "compare the cluster names, or use another seed",
+        Event::ReleaseTooOld { .. } => "upgrade that node",
         Event::NameConflict { .. } => "rename or stop one",
         Event::ClockOff { .. } | Event::ClockDrifts { .. } => {
             "check that host's time daemon, its time servers, and the host of its virtual machine"
@@ -342,6 +346,7 @@ pub(crate) fn log_problem(event: &Event) {
         }
         Event::Votes { votes } if !votes.all_well() => warn!(%votes, "gossip.votes"),
         Event::SeedOfOtherCluster { addr } => warn!(%addr, advice, "gossip.seed_of_other_cluster"),
+        Event::ReleaseTooOld { addr } => warn!(%addr, advice = %event, "gossip.release_too_old"),
         Event::DuplicateCluster { .. } => error!(advice = %event, "gossip.duplicate_cluster"),
         Event::StoreFailed { error } => warn!(%error, "gossip.store_failed"),
         Event::TakeoverPending { by, wait, record_lost } => {

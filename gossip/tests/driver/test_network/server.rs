@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use gossip::Node;
+use gossip::lease::Lease;
 use gossip::testing::Outcome;
-use gossip::{Lease, Node};
 use tokio::sync::mpsc;
 use tokio::time::sleep;
 

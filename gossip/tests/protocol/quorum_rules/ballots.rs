@@ -1,9 +1,9 @@
 //! What a voter promises, accepts and proposes (P1 to P5), and whose votes count (D3).
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{Delta, Message, Output, Quorum, Recipient, RequestKind, Start, View};
 use gossip::core::register::Paxos;
-use gossip::member::BootId;
 use gossip::wire::{Ballot, RegisterMessage, Round};
 use gossip::{Identity, Opinion};
 
@@ -69,7 +69,7 @@ fn what_a_voter_has_accepted_it_finishes_after_a_restart() {
         id: id("b"),
         storage: disk(2),
         incarnation: incarnation_of(2),
-        boot: BootId([8; 16]),
+        boot: Minor::announce([8; 11]),
     };
     let start = Start {
         identity,
@@ -399,7 +399,7 @@ fn a_restarted_voter_does_not_use_round_0_again() {
         id: id("a"),
         storage: disk(1),
         incarnation: incarnation_of(2),
-        boot: BootId([8; 16]),
+        boot: Minor::announce([8; 11]),
     };
     let start = Start {
         identity,

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     Delta, Durable, Envelope, LeaseLength, Message, Output, Quorum, Recipient, Settings, Start,
@@ -9,7 +10,6 @@ use gossip::core::quorum::{
 };
 use gossip::core::register::Paxos;
 use gossip::lease::Epoch;
-use gossip::member::BootId;
 use gossip::voters::QuorumStatus;
 use gossip::wire::{Ballot, RegisterMessage};
 use gossip::{Event, Identity, Opinion};
@@ -43,7 +43,7 @@ impl Bench {
             id: id(name),
             storage: disk(number),
             incarnation: incarnation_of(incarnation),
-            boot: BootId([9; 16]),
+            boot: Minor::announce([9; 11]),
         };
         let now = 1000 * MS;
         let chain = genesis();
@@ -161,7 +161,7 @@ impl Bench {
             id: id("x"),
             storage: disk(8),
             incarnation: incarnation_of(1),
-            boot: BootId([9; 16]),
+            boot: Minor::announce([9; 11]),
         }
     }
 

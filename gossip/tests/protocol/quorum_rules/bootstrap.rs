@@ -1,5 +1,6 @@
 //! Initial voters that lost their disks, or missed the bootstrap (I1).
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     Delta, Durable, InitialVoters, LeaseLength, Message, Names, Output, Quorum, Recipient,
@@ -7,7 +8,6 @@ use gossip::core::quorum::{
 };
 use gossip::core::register::Paxos;
 use gossip::lease::ClusterId;
-use gossip::member::BootId;
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::{Bench, settings};
@@ -22,7 +22,7 @@ fn wiped_founder(found: Durable) -> Bench {
         id: id("a"),
         storage: disk(4),
         incarnation: incarnation_of(1),
-        boot: BootId([8; 16]),
+        boot: Minor::announce([8; 11]),
     };
     let start = Start { identity, settings, found, register: Paxos::new(200 * MS), rng_seed: 1 };
     bench.quorum = Quorum::new(Now::from(bench.now), start);
@@ -31,7 +31,7 @@ fn wiped_founder(found: Durable) -> Bench {
             id: id(name),
             storage: disk(number),
             incarnation: incarnation_of(1),
-            boot: BootId([number; 16]),
+            boot: Minor::announce([number; 11]),
         })
         .into();
     bench

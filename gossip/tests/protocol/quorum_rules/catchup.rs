@@ -2,13 +2,13 @@
 //! skipped views (S4).
 
 use gossip::Identity;
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     Cause, Delta, Durable, GONE_MAX, LeaseLength, Message, Output, Recipient, Subject, Tombstone,
     View,
 };
 use gossip::lease::{ClusterId, Epoch};
-use gossip::member::BootId;
 use gossip::voters::QuorumStatus;
 use gossip::wire::Bytes;
 
@@ -345,7 +345,7 @@ fn an_incarnation_that_the_floor_has_passed_has_to_have_seen_it() {
         id: id(name),
         storage: disk(7),
         incarnation: incarnation_of(incarnation),
-        boot: BootId([7; 16]),
+        boot: Minor::announce([7; 11]),
     };
     let ends = |voter: &mut Bench, subject: Subject| {
         voter.learn(Delta::Leave(subject));

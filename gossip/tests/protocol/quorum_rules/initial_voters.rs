@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{Durable, LeaseLength, Output, Quorum, Recipient, Settings, Start};
 use gossip::core::register::Paxos;
 use gossip::lease::Epoch;
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::{Bench, settings};
@@ -31,7 +32,7 @@ impl Three {
             id: id(name),
             storage: disk(number),
             incarnation: incarnation_of(1),
-            boot: BootId([number; 16]),
+            boot: Minor::announce([number; 11]),
         };
         let heard = disks.each_ref().map(|(number, _)| *number).into_iter().zip(["a", "b", "c"]);
         let heard: Vec<Identity> = heard.map(|(number, name)| identity(number, name)).collect();
@@ -144,7 +145,7 @@ fn founders_that_are_missing_are_named() {
             id: id("a"),
             storage: disk(1),
             incarnation: incarnation_of(1),
-            boot: BootId([1; 16]),
+            boot: Minor::announce([1; 11]),
         };
         let (found, register) = (Durable::default(), Paxos::new(200 * MS));
         voter.quorum = Quorum::new(
@@ -168,7 +169,7 @@ fn founders_that_are_missing_are_named() {
         id: id(name),
         storage: disk(number),
         incarnation: incarnation_of(1),
-        boot: BootId([number; 16]),
+        boot: Minor::announce([number; 11]),
     };
     start(&mut voter, ALL);
     voter.sees.heard = vec![heard(1, "a")];
@@ -260,7 +261,7 @@ fn a_view_that_no_node_sends_is_fetched() {
         id: id("a"),
         storage: disk(1),
         incarnation: incarnation_of(1),
-        boot: BootId([1; 16]),
+        boot: Minor::announce([1; 11]),
     };
     let (found, register) = (Durable::default(), Paxos::new(200 * MS));
     voter.quorum = Quorum::new(

@@ -1,7 +1,7 @@
 //! The order of grants when many nodes want one lease.
 
+use gossip::core::Minor;
 use gossip::core::quorum::{Delta, Message, Output, Recipient, RequestKind};
-use gossip::member::BootId;
 use gossip::{Identity, NodeId};
 
 use crate::quorum_rules::bench::{Bench, settings};
@@ -12,7 +12,7 @@ fn contender(number: u8) -> Identity {
         id: id(&format!("m{number}")),
         storage: disk(number),
         incarnation: incarnation_of(1),
-        boot: BootId([number; 16]),
+        boot: Minor::announce([number; 11]),
     }
 }
 

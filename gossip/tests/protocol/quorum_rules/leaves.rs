@@ -1,7 +1,7 @@
 //! For which nodes the voters can decide a graceful leave (`Leave`), and for which they cannot.
 
+use gossip::core::Minor;
 use gossip::core::quorum::{Delta, Denial, Inapplicable, Message, RequestKind, View};
-use gossip::member::BootId;
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
@@ -43,7 +43,7 @@ fn no_node_leaves_while_its_previous_incarnation_owns_a_lease() {
 fn a_process_does_not_end_what_another_of_its_name_owns() {
     for granted_first in [true, false] {
         let mut voter = Bench::new("a", 1, 1);
-        let other = Identity { boot: BootId([10; 16]), ..voter.owner() };
+        let other = Identity { boot: Minor::announce([10; 11]), ..voter.owner() };
         let grant = |voter: &mut Bench| {
             voter.learn(owned());
             voter.write(true);

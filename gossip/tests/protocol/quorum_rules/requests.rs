@@ -3,12 +3,12 @@
 
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     Delta, Denial, LeaseLength, Message, Names, Output, Recipient, RequestKind, View,
 };
 use gossip::lease::Epoch;
-use gossip::member::BootId;
 use gossip::{Event, Identity};
 
 use crate::quorum_rules::bench::Bench;
@@ -92,7 +92,7 @@ fn a_late_answer_of_a_lost_disk_makes_it_no_voter() {
         id: id(name),
         storage: disk(number),
         incarnation: incarnation_of(1),
-        boot: BootId([number; 16]),
+        boot: Minor::announce([number; 11]),
     };
     voter.sees.heard = vec![identity(4, "x")];
     assert!(begins(&mut voter, change(Epoch::GENESIS)));

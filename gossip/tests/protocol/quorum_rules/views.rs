@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use gossip::Identity;
+use gossip::core::Minor;
 use gossip::core::quorum::{
     Cause, Delta, GONE_MAX, Inapplicable, Moment, Subjects, Tombstone, View, Vouching,
 };
 use gossip::lease::Epoch;
-use gossip::member::BootId;
 
 use crate::quorum_rules::names::{disk, genesis, id, incarnation_of, lease, subject, subjects};
 
@@ -22,7 +22,7 @@ fn owner(incarnation: u64) -> Identity {
         id: id("x"),
         storage: disk(8),
         incarnation: incarnation_of(incarnation),
-        boot: BootId([9; 16]),
+        boot: Minor::announce([9; 11]),
     }
 }
 

@@ -62,8 +62,8 @@ fn each_reason_is_told_from_the_others() {
     assert_eq!(opened(&[0; DATAGRAM_MAX + 1]), Err(Reject::Size));
     assert_eq!(opened(&changed(0, 0)), Err(Reject::Magic));
     assert_eq!(opened(&changed(2, 0x21)), Err(Reject::Version));
-    // Another cipher, an unknown flag, and a release without encryption.
-    for (at, to) in [(3, 1 | 4), (3, 1 | 128), (2, 0x10)] {
+    // Another cipher, and an unknown flag.
+    for (at, to) in [(3, 1 | 4), (3, 1 | 128)] {
         assert_eq!(opened(&changed(at, to)), Err(Reject::Flags), "{at}: {to}");
     }
     assert_eq!(opened(&changed(4, !good[4])), Err(Reject::Key));

@@ -14,10 +14,10 @@ fn hex(bytes: &[u8]) -> String {
 #[test]
 fn a_sealed_datagram_is_what_it_always_was() {
     let mut who = plain(InstanceId(0x1111_2222_3333_4444), Tag(0x5555_6666), &Head::Who);
-    // The minor version that 0.2.0 announces.
+    crate::golden::check("who", &who);
+    // The vector below was sealed with this minor version, which the cipher authenticates too.
     who[2] = 0x11;
     reseal(&config(), &mut who);
-    crate::golden::check_exactly("who", &who);
     assert_eq!(keys(&KEYS[..1]).entries().next(), Some(Entry::Key([0xf5, 0xa8, 0xcc, 0xb4])));
     let mut sent = sealed(&mut sealer(1, &KEYS[..1]), &who);
     let sealed =

@@ -189,16 +189,3 @@ fn a_key_can_be_taken_back() {
         assert_eq!(net.lost, [], "seed {seed}");
     }
 }
-
-/// A 0.1.0 node reads only plain text, and no key names.
-#[test]
-fn a_key_is_not_used_towards_a_node_that_cannot_read_it() {
-    let mut new = Sealer::new(&config(), keys(&[KEYS[0], PLAIN]), &identity(1, 1));
-    let old = identity(2, 1);
-    let mut said = plain(old.instance_id(), identity(1, 1).instance_id().tag(), &Head::Who);
-    said[2] = 0x10;
-    gossip::wire::reseal(&config(), &mut said);
-    new.open(&mut said).expect("plain text is on the list");
-    let answer = plain(identity(1, 1).instance_id(), old.instance_id().tag(), &Head::Who);
-    assert_eq!(sealed(&mut new, &answer), [answer]);
-}

@@ -271,6 +271,7 @@ fn events(state: &AgentState) -> Vec<Finding> {
             Report::SeedOfOtherCluster { addr, .. } => {
                 format!("the seed at {addr} is of a cluster with another name")
             }
+            Report::ReleaseTooOld { message, .. } => message.clone(),
             Report::KeyUnknown { from, message, .. } => format!("{from}: {message}"),
             Report::Outdated { node, message, .. } => format!("{node}: {message}"),
             Report::VotersAwaited { names, message, .. } => {

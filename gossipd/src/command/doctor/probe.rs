@@ -120,8 +120,7 @@ impl Prober {
         let mut plain = [0; DATAGRAM_MAX];
         let head = Head::Heartbeat(heartbeat);
         let mut encoder =
-            Encoder::new(&self.config, &mut plain, identity.instance_id(), Tag::default(), &head)
-                .to_reader(Minor::MORE);
+            Encoder::new(&self.config, &mut plain, identity.instance_id(), Tag::default(), &head);
         if large {
             // Its own kind and length take some bytes.
             let len = encoder.room().saturating_sub(8) as u16;

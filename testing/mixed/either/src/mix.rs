@@ -8,23 +8,8 @@ use today::member::BootId;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Version {
     Today,
-    #[cfg(feature = "earlier")]
-    V0_1,
-    #[cfg(feature = "earlier")]
-    V0_2,
-    #[cfg(feature = "earlier")]
-    V0_3,
-    #[cfg(feature = "earlier")]
-    V0_4,
-    #[cfg(feature = "earlier")]
-    V0_5,
-    #[cfg(feature = "earlier")]
-    V0_6,
-    #[cfg(feature = "earlier")]
-    V0_7,
-    #[cfg(feature = "earlier")]
-    V0_8,
-    V0_9,
+    /// The latest release.
+    Released,
 }
 
 /// The simulator starts nodes on threads of its own and has no argument for this.
@@ -39,12 +24,7 @@ pub fn with<T>(versions: &'static [Version], simulate: impl FnOnce() -> T) -> T 
     simulate()
 }
 
-pub(crate) fn choose(random: [u8; 11]) -> Version {
+pub(crate) fn choose(boot: BootId) -> Version {
     let versions = *VERSIONS.read().unwrap_or_else(PoisonError::into_inner);
-    versions[usize::from(random[0]) % versions.len()]
-}
-
-/// The bytes of a boot id that do not announce a version.
-pub(crate) fn random_part(boot: BootId) -> [u8; 11] {
-    std::array::from_fn(|at| boot.0[at])
+    versions[usize::from(boot.0[0]) % versions.len()]
 }

@@ -1,100 +1,34 @@
-//! A node of any version, with those methods of today's that the simulator calls.
+//! A node of either version, with those methods of today's that the simulator calls.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use today::Member;
 use today::core::quorum::{Durable, Moment, Wanted};
-use today::core::{DATAGRAM_MAX, Member, Now, Rejoin, RejoinSetup, Setup, Transmit};
+use today::core::{DATAGRAM_MAX, Now, Rejoin, RejoinSetup, Setup, Transmit};
 use today::lease::{Epoch, LeaseName};
 use today::voters::{QuorumStatus, View, VoterHealth};
-use today::wire::Minor;
 use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
 use crate::mix::{self, Version};
+use crate::previous::Old;
 use crate::state::{Batch, Snapshot};
-use crate::v0_9;
-#[cfg(feature = "earlier")]
-use crate::{v0_1, v0_2, v0_3, v0_4, v0_5, v0_6, v0_7, v0_8};
 
-/// A node of today, or one of a release.
+/// A node of today, or one of the release.
 #[derive(Debug, Clone)]
 pub enum Node {
     Today(Box<today::core::Node>),
-    #[cfg(feature = "earlier")]
-    V0_1(Box<v0_1::Old>),
-    #[cfg(feature = "earlier")]
-    V0_2(Box<v0_2::Old>),
-    #[cfg(feature = "earlier")]
-    V0_3(Box<v0_3::Old>),
-    #[cfg(feature = "earlier")]
-    V0_4(Box<v0_4::Old>),
-    #[cfg(feature = "earlier")]
-    V0_5(Box<v0_5::Old>),
-    #[cfg(feature = "earlier")]
-    V0_6(Box<v0_6::Old>),
-    #[cfg(feature = "earlier")]
-    V0_7(Box<v0_7::Old>),
-    #[cfg(feature = "earlier")]
-    V0_8(Box<v0_8::Old>),
-    V0_9(Box<v0_9::Old>),
+    Released(Box<Old>),
 }
 
-/// Evaluates the first expression for a node of today, and the second for one of a release.
+/// Evaluates the first expression for a node of today, and the second for one of the release.
 macro_rules! split {
     ($of:expr, $node:pat => $today:expr, $old:expr) => {
         match $of {
             Node::Today($node) => $today,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_1($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_2($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_3($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_4($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_5($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_6($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_7($node) => $old,
-            #[cfg(feature = "earlier")]
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_8($node) => $old,
-            #[allow(unused_variables, reason = "a release may lack what is asked for")]
-            Node::V0_9($node) => $old,
-        }
-    };
-}
-
-/// Evaluates the first expression for a node of 0.3.0 or later, and the second for an older one.
-macro_rules! since_0_3 {
-    ($of:expr, $node:pat => $new:expr, $older:expr) => {
-        match $of {
-            Node::Today($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_3($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_4($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_5($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_6($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_7($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_8($node) => $new,
-            Node::V0_9($node) => $new,
-            #[cfg(feature = "earlier")]
-            Node::V0_1(_) | Node::V0_2(_) => $older,
+            #[allow(unused_variables, reason = "not all is asked of the release")]
+            Node::Released($node) => $old,
         }
     };
 }
@@ -118,103 +52,34 @@ macro_rules! command {
 }
 
 impl Node {
-    /// The boot id chooses the version, as it stays the same for as long as a process runs. A
-    /// release does not start from a disk that follows views of a level that it does not know.
-    pub fn new(now: Now, mut setup: Setup) -> Self {
-        let random = mix::random_part(setup.identity.boot);
-        match mix::choose(random) {
-            #[cfg(feature = "earlier")]
-            Version::V0_1 if v0_1::Old::reads(&setup.durable) => {
-                Self::V0_1(Box::new(v0_1::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_2 if v0_2::Old::reads(&setup.durable) => {
-                Self::V0_2(Box::new(v0_2::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_3 if v0_3::Old::reads(&setup.durable) => {
-                Self::V0_3(Box::new(v0_3::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_4 if v0_4::Old::reads(&setup.durable) => {
-                Self::V0_4(Box::new(v0_4::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_5 if v0_5::Old::reads(&setup.durable) => {
-                Self::V0_5(Box::new(v0_5::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_6 if v0_6::Old::reads(&setup.durable) => {
-                Self::V0_6(Box::new(v0_6::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_7 if v0_7::Old::reads(&setup.durable) => {
-                Self::V0_7(Box::new(v0_7::Old::new(now, &setup)))
-            }
-            #[cfg(feature = "earlier")]
-            Version::V0_8 if v0_8::Old::reads(&setup.durable) => {
-                Self::V0_8(Box::new(v0_8::Old::new(now, &setup)))
-            }
-            Version::V0_9 if v0_9::Old::reads(&setup.durable) => {
-                Self::V0_9(Box::new(v0_9::Old::new(now, &setup)))
-            }
-            _ => {
-                setup.identity.boot = Minor::announce(random);
-                Self::Today(Box::new(today::core::Node::new(now, setup)))
-            }
+    /// The boot id chooses the version, as it stays the same for as long as a process runs.
+    pub fn new(now: Now, setup: Setup) -> Self {
+        match mix::choose(setup.identity.boot) {
+            Version::Today => Self::Today(Box::new(today::core::Node::new(now, setup))),
+            Version::Released => Self::Released(Box::new(Old::new(now, &setup))),
         }
     }
 
-    /// Releases without the store engine are replaced by today's version.
     pub fn with_store(now: Now, setup: Setup, previous: Option<&Self>) -> Self {
         assert!(previous.is_none(), "a later incarnation starts with `rejoin`");
-        match mix::choose(mix::random_part(setup.identity.boot)) {
-            #[cfg(feature = "earlier")]
-            Version::V0_3 => Self::V0_3(Box::new(v0_3::Old::with_store(now, &setup, None))),
-            #[cfg(feature = "earlier")]
-            Version::V0_4 => Self::V0_4(Box::new(v0_4::Old::with_store(now, &setup, None))),
-            #[cfg(feature = "earlier")]
-            Version::V0_5 => Self::V0_5(Box::new(v0_5::Old::with_store(now, &setup, None))),
-            #[cfg(feature = "earlier")]
-            Version::V0_6 => Self::V0_6(Box::new(v0_6::Old::with_store(now, &setup, None))),
-            #[cfg(feature = "earlier")]
-            Version::V0_7 => Self::V0_7(Box::new(v0_7::Old::with_store(now, &setup, None))),
-            #[cfg(feature = "earlier")]
-            Version::V0_8 => Self::V0_8(Box::new(v0_8::Old::with_store(now, &setup, None))),
-            Version::V0_9 => Self::V0_9(Box::new(v0_9::Old::with_store(now, &setup, None))),
-            _ => Self::Today(Box::new(today::core::Node::with_store(now, setup, None))),
+        match mix::choose(setup.identity.boot) {
+            Version::Today => {
+                Self::Today(Box::new(today::core::Node::with_store(now, setup, None)))
+            }
+            Version::Released => Self::Released(Box::new(Old::with_store(now, &setup))),
         }
     }
 
     pub fn poll_store(&mut self) -> Option<today::store::StoreRequest> {
-        since_0_3!(self, node => node.poll_store(), None)
+        either!(self, poll_store())
     }
 
     pub fn handle_store(&mut self, now: Now, reply: today::store::StoreReply) {
-        since_0_3!(self, node => node.handle_store(now, reply), ());
+        either!(self, handle_store(now, reply));
     }
 
     pub fn version(&self) -> Version {
-        match self {
-            Self::Today(_) => Version::Today,
-            #[cfg(feature = "earlier")]
-            Self::V0_1(_) => Version::V0_1,
-            #[cfg(feature = "earlier")]
-            Self::V0_2(_) => Version::V0_2,
-            #[cfg(feature = "earlier")]
-            Self::V0_3(_) => Version::V0_3,
-            #[cfg(feature = "earlier")]
-            Self::V0_4(_) => Version::V0_4,
-            #[cfg(feature = "earlier")]
-            Self::V0_5(_) => Version::V0_5,
-            #[cfg(feature = "earlier")]
-            Self::V0_6(_) => Version::V0_6,
-            #[cfg(feature = "earlier")]
-            Self::V0_7(_) => Version::V0_7,
-            #[cfg(feature = "earlier")]
-            Self::V0_8(_) => Version::V0_8,
-            Self::V0_9(_) => Version::V0_9,
-        }
+        split!(self, _node => Version::Today, Version::Released)
     }
 
     pub fn handle_arrived(&mut self, now: Now, arrived: Duration, from: SocketAddr, bytes: &[u8]) {
@@ -222,7 +87,7 @@ impl Node {
     }
 
     pub fn handle_port_unreachable(&mut self, now: Now, to: SocketAddr, sent: Duration) {
-        since_0_3!(self, node => node.handle_port_unreachable(now, to, sent), ());
+        either!(self, handle_port_unreachable(now, to, sent));
     }
 
     pub fn handle_timeout(&mut self, now: Now) {
@@ -233,23 +98,11 @@ impl Node {
         either!(self, handle_written(now, good));
     }
 
-    /// A release before 0.6.0 retries no write.
     pub fn retry_write(&mut self, now: Now) -> bool {
-        match self {
-            Self::Today(node) => node.retry_write(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_6(node) => node.retry_write(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_7(node) => node.retry_write(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_8(node) => node.retry_write(now),
-            Self::V0_9(node) => node.retry_write(now),
-            #[cfg(feature = "earlier")]
-            _ => false,
-        }
+        either!(self, retry_write(now))
     }
 
-    /// Most releases call voters well without evidence, so their reports are not checked.
+    /// The release's reports are not checked.
     pub fn voter_health(&self) -> Option<VoterHealth> {
         split!(self, node => node.voter_health(), None)
     }
@@ -336,7 +189,7 @@ impl Node {
         either!(self, suspicion(id, now))
     }
 
-    /// The levels of releases are not checked.
+    /// The levels of the release are not checked.
     pub fn gives_levels(&self) -> bool {
         split!(self, _node => true, false)
     }
@@ -349,7 +202,7 @@ impl Node {
         split!(self, node => node.suspicion_level(id, now), None)
     }
 
-    /// The checkers allow no release the delays of an overload.
+    /// The checkers do not allow the release the delays of an overload.
     pub fn is_overloaded(&self) -> bool {
         split!(self, node => node.is_overloaded(), false)
     }
@@ -363,8 +216,7 @@ impl Node {
         Counters { rejected, pauses: split!(self, node => node.counters().pauses, 0) }
     }
 
-    /// Version 0.1.0 has no cluster time, and that of later releases cannot be converted to today's
-    /// type.
+    /// The release's cluster time cannot be converted to today's type.
     pub fn clock(&self) -> today::core::Clock {
         split!(self, node => node.clock(), today::core::Clock::UNKNOWN)
     }
@@ -414,68 +266,32 @@ impl Node {
     }
 
     pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), String> {
-        since_0_3!(
-            self,
-            node => node.forget(now, id).map_err(|error| error.to_string()),
-            Err("unknown command".into())
-        )
+        command!(self, forget(now, id))
     }
 
     pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
-        let recipients: Vec<_> =
-            since_0_3!(self, node => node.exit_recipients().collect(), Vec::new());
+        let recipients: Vec<_> = split!(self, node => node.exit_recipients().collect(), node.exit_recipients().collect());
         recipients.into_iter()
     }
 
     pub fn handle_exit(&mut self, now: Now, notice: &today::wire::ExitNotice) {
-        since_0_3!(self, node => node.handle_exit(now, notice), ());
+        either!(self, handle_exit(now, notice));
     }
 
     pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, String> {
-        match self {
-            Self::Today(node) => {
-                node.write_state(now, &batch.into()).map_err(|error| error.to_string())
-            }
-            #[cfg(feature = "earlier")]
-            Self::V0_3(node) => node.write_state(now, batch),
-            #[cfg(feature = "earlier")]
-            Self::V0_4(node) => node.write_state(now, batch),
-            #[cfg(feature = "earlier")]
-            Self::V0_5(node) => node.write_state(now, batch),
-            #[cfg(feature = "earlier")]
-            Self::V0_6(node) => node.write_state(now, batch),
-            #[cfg(feature = "earlier")]
-            Self::V0_7(node) => node.write_state(now, batch),
-            #[cfg(feature = "earlier")]
-            Self::V0_8(node) => node.write_state(now, batch),
-            Self::V0_9(node) => node.write_state(now, batch),
-            #[cfg(feature = "earlier")]
-            Self::V0_1(_) | Self::V0_2(_) => Err("unknown command".into()),
-        }
+        split!(
+            self,
+            node => node.write_state(now, &batch.into()).map_err(|error| error.to_string()),
+            node.write_state(now, batch)
+        )
     }
 
-    /// A release before 0.4.0 flushes nothing.
     pub fn flush_state(&mut self, now: Now) -> u64 {
-        match self {
-            Self::Today(node) => node.flush_state(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_4(node) => node.flush_state(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_5(node) => node.flush_state(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_6(node) => node.flush_state(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_7(node) => node.flush_state(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_8(node) => node.flush_state(now),
-            Self::V0_9(node) => node.flush_state(now),
-            #[cfg(feature = "earlier")]
-            Self::V0_1(_) | Self::V0_2(_) | Self::V0_3(_) => 0,
-        }
+        either!(self, flush_state(now))
     }
 
     pub fn state(&self) -> Option<&Snapshot> {
-        since_0_3!(self, node => Some(node.state()?), None)
+        split!(self, node => Some(node.state()?), node.state())
     }
 
     /// Whether the node has caught up with the cluster.
@@ -492,7 +308,7 @@ impl Node {
 #[derive(Debug, Clone, Copy)]
 pub struct Counters {
     rejected: u64,
-    /// Zero for a release, whose levels are not checked.
+    /// Zero for the release, whose levels are not checked.
     pub pauses: u64,
 }
 
@@ -534,7 +350,7 @@ impl<'a> Quorum<'a> {
         split!(self.0, node => node.quorum().holds(lease), node.holds(lease))
     }
 
-    /// The releases do not tell.
+    /// The release is not asked.
     pub fn relies_on_vouchers(self) -> bool {
         split!(self.0, node => node.quorum().relies_on_vouchers(), false)
     }

@@ -1,4 +1,4 @@
-//! As today's, but the tracker reads a node of any version.
+//! As today's, but the tracker reads a node of either version.
 
 use std::time::Duration;
 
@@ -15,7 +15,8 @@ impl Tracker {
         Self(today::pool::Tracker::new(local, filter, hold))
     }
 
-    /// No release takes a suspended member back into its pools, so it is not blamed for that.
+    /// A released node is read only through its members, which do not show that a suspended member
+    /// is back in the pools. So it is not blamed for that.
     pub fn update_from(&mut self, now: Duration, node: &Node) -> bool {
         if let Node::Today(node) = node {
             return self.0.update_from(now, node);

@@ -1,4 +1,4 @@
-//! Key/value state as the simulator uses it, for a node of any version. The real types cannot be
+//! Key/value state as the simulator uses it, for a node of either version. The real types cannot be
 //! converted into each other.
 
 use std::collections::BTreeMap;
@@ -119,6 +119,5 @@ macro_rules! implement_for_release {
         };
     };
 }
-pub(crate) use implement_for_release;
-
 implement_for_release!(today);
+implement_for_release!(released);

@@ -1,16 +1,15 @@
-//! From the types of a release to those of today, and back. This file is compiled once for each
-//! release.
+//! From the types of the release to those of today, and back.
 //!
 //! What has a form on the wire or on the disk passes through it. That is a test as well: both must
 //! read what the other writes.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use today::Member;
 use today::core::quorum::{LeaseState, Wanted};
-use today::core::{Link, Member, Now, Setup};
+use today::core::{Now, Setup};
+use today::member::{Link, SuspicionReason};
 use today::{Event, Verdict};
-
-use super::released;
 
 /// Something of the release, as today's code reads it.
 pub(crate) fn today<T: DeserializeOwned>(of: &impl Serialize) -> T {
@@ -24,16 +23,17 @@ pub(crate) fn released<T: DeserializeOwned>(of: &impl Serialize) -> T {
         .expect("the release reads what today's code has packed")
 }
 
-pub(crate) fn now(Now { boot, raw, wall }: Now) -> released::Now {
-    released::Now { boot, raw, wall }
+pub(crate) fn now(Now { boot, raw, wall }: Now) -> released::core::Now {
+    released::core::Now { boot, raw, wall }
 }
 
-/// The boot id announces what the release reads.
 pub(crate) fn setup(setup: &Setup) -> released::core::Setup {
-    let boot = super::boot_id(crate::mix::random_part(setup.identity.boot));
+    let settings = serde_json::to_value(&setup.config).expect("it has a JSON form");
+    let config: released::ConfigBuilder =
+        serde_json::from_value(settings).expect("the release reads today's settings");
     released::core::Setup {
-        config: super::config(&setup.config).build().expect("today's is valid, too"),
-        identity: released::Identity { boot, ..released(&setup.identity) },
+        config: config.build().expect("today's is valid, too"),
+        identity: released(&setup.identity),
         addr: setup.addr,
         seeds: setup.seeds.clone(),
         metadata: released(&setup.metadata),
@@ -63,7 +63,7 @@ pub(crate) fn verdict(of: released::Verdict) -> Verdict {
 }
 
 pub(crate) fn wanted(of: released::core::quorum::Wanted) -> Wanted {
-    use super::released::core::quorum::Wanted as Of;
+    use released::core::quorum::Wanted as Of;
     match of {
         Of::Grant { request } => Wanted::Grant { request },
         Of::Held { token } => Wanted::Held { token: today(&token) },
@@ -71,8 +71,8 @@ pub(crate) fn wanted(of: released::core::quorum::Wanted) -> Wanted {
     }
 }
 
-fn lease_state(of: released::LeaseState) -> LeaseState {
-    use super::released::LeaseState as Of;
+fn lease_state(of: released::lease::LeaseState) -> LeaseState {
+    use released::lease::LeaseState as Of;
     match of {
         Of::Granted => LeaseState::Granted,
         Of::Endangered { remaining } => LeaseState::Endangered { remaining },
@@ -85,7 +85,7 @@ fn lease_state(of: released::LeaseState) -> LeaseState {
 
 /// An event. Those on which neither the simulator nor a checker acts are left out.
 pub(crate) fn event(of: &released::Event) -> Option<Event> {
-    use super::released::Event as Of;
+    use released::Event as Of;
     Some(match of {
         Of::Started { incarnation } => Event::Started { incarnation: today(incarnation) },
         Of::Ready => Event::Ready,
@@ -113,6 +113,23 @@ pub(crate) fn event(of: &released::Event) -> Option<Event> {
         }
         Of::RequestDenied { reason } => Event::RequestDenied { reason: today(reason) },
         Of::Lagged { lost } => Event::Lagged { lost: *lost },
-        _ => return super::event_since_0_3(of),
+        Of::SuspicionReason { observer, target, incarnation, reason } => Event::SuspicionReason {
+            observer: today(observer),
+            target: today(target),
+            incarnation: today(incarnation),
+            reason: match reason {
+                released::member::SuspicionReason::Refused => SuspicionReason::Refused,
+                released::member::SuspicionReason::Exited => SuspicionReason::Exited,
+                _ => SuspicionReason::Silence,
+            },
+        },
+        Of::Unobserved { id, incarnation } => {
+            Event::Unobserved { id: today(id), incarnation: today(incarnation) }
+        }
+        Of::Joined { id, incarnation, addr } => {
+            Event::Joined { id: today(id), incarnation: today(incarnation), addr: *addr }
+        }
+        Of::StateNotHandedOver { version } => Event::StateNotHandedOver { version: *version },
+        _ => return None,
     })
 }

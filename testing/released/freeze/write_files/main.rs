@@ -15,11 +15,14 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use fencing_gate::{PersistentGate, Token};
+use gossip::core::DATAGRAM_MAX;
 use gossip::core::quorum::Durable;
-use gossip::seal::{Keys, Sealer};
+use gossip::crypto::{Keys, Sealer};
+use gossip::member::{BootId, StorageId};
+use gossip::voters::View;
 use gossip::wire::{self, Encoder, Head, Tag};
-use gossip::{BootId, Config, DATAGRAM_MAX, Identity, Incarnation, Node, NodeId, StorageId, View};
-use phi_detector::AskingDetector;
+use gossip::{Config, Identity, Incarnation, Node, NodeId};
+use phi_detector::ProbingDetector;
 use serde_json::{Value, json};
 
 const MS: Duration = Duration::from_millis(1);
@@ -34,11 +37,8 @@ async fn main() -> Result<()> {
     gates(&out.join("gates"))?;
     keys(&out.join("keys"), gossipd)?;
     learnt(&out.join("learnt"))?;
-    let config = Config::builder("released")
-        .economy()
-        .founders(["n1", "n2", "n3"])
-        .threshold(6.5)
-        .build()?;
+    let config =
+        Config::builder("released").economy().voters(["n1", "n2", "n3"]).threshold(6.5).build()?;
     write_json(&out.join("config.json"), &serde_json::to_value(config)?)?;
     detector_configs(out)?;
     agent::write(&out.join("agent"), gossipd)?;
@@ -110,7 +110,8 @@ fn keys(out: &Path, gossipd: &Path) -> Result<()> {
         let keys = Keys::parse(text.as_bytes(), "released")?;
         let entries: Vec<String> = keys.entries().map(|entry| entry.to_string()).collect();
         let mut sent = Vec::new();
-        Sealer::new(&config, keys, &sender).seal(&buf[..len], |datagram| sent.push(hex(datagram)));
+        Sealer::new(&config, keys, &sender)
+            .crypto(&buf[..len], |datagram| sent.push(hex(datagram)));
         fs::write(out.join(name), text)?;
         let values = json!({ "entries": entries, "plain": hex(&buf[..len]), "sent": sent });
         write_json(&out.join(format!("{name}.json")), &values)?;
@@ -122,7 +123,7 @@ fn keys(out: &Path, gossipd: &Path) -> Result<()> {
 /// made up for by a probe.
 fn learnt(out: &Path) -> Result<()> {
     for (name, heartbeats) in [("new", 1), ("short", 50), ("long", 20_000_u32)] {
-        let mut detector = AskingDetector::new(phi_detector::Config::new(100 * MS), 10 * MS)?;
+        let mut detector = ProbingDetector::new(phi_detector::Config::new(100 * MS), 10 * MS)?;
         for seq in 0..heartbeats {
             let (due, jitter) = (100 * MS * seq, MS * (seq * 7919 % 13) / 4);
             if seq % 7 == 6 {

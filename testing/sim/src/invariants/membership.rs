@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use gossip::core::Node;
 use gossip::member::Version;
-use gossip::wire::Minor;
 use gossip::{Event, Identity, Incarnation, NodeId, Opinion, Record, Suspicion};
 
 use super::check::Check;
@@ -264,14 +263,10 @@ fn knows_no_other(world: &World, host: usize, node: &Node) -> Result<(), String>
 }
 
 /// L6: every suspicion that an event announced is withdrawn by an event, unless the node still
-/// holds it or has removed the member. Nodes of earlier releases are exempt, because the simulator
-/// gets only some of their events.
+/// holds it or has removed the member.
 pub fn suspicions_are_withdrawn(world: &World) -> Result<(), String> {
     for host in world.hosts.iter().filter(|host| host.is_up()) {
         let Some(node) = &host.node else { continue };
-        if Minor::announced(node.identity().boot) < Minor::REACHABILITY {
-            continue;
-        }
         for (id, incarnation) in host.suspicions.iter() {
             let member =
                 node.member(id).filter(|member| member.record.identity.incarnation == *incarnation);

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use gossip::NodeId;
 use gossip::pool::{Filter, Tracker};
-use gossip::wire::Minor;
 
 use crate::host::Host;
 use crate::world::World;
@@ -21,7 +20,7 @@ pub fn pool(host: &Host) -> BTreeSet<NodeId> {
     tracker.snapshot().iter().map(|peer| peer.id().clone()).collect()
 }
 
-/// Checks the pools of all running nodes, except those of releases that do not promise L5.
+/// Checks the pools of all running nodes.
 pub fn pools_are_exact(world: &World) -> Result<(), String> {
     let running = || {
         world
@@ -32,9 +31,7 @@ pub fn pools_are_exact(world: &World) -> Result<(), String> {
     };
     let ready = running().filter(|(_, node)| node.record().metadata.is_ready());
     let expected: BTreeSet<NodeId> = ready.map(|(host, _)| host.id.clone()).collect();
-    for (host, _) in
-        running().filter(|(_, node)| Minor::announced(node.identity().boot) >= Minor::REACHABILITY)
-    {
+    for (host, _) in running() {
         let pool = pool(host);
         if let Some(id) = pool.symmetric_difference(&expected).next() {
             let fault = if pool.contains(id) { "offers" } else { "does not offer" };

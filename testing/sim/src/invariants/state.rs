@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gossip::core::Node;
 use gossip::state::{MemberState, Status};
-use gossip::wire::Minor;
 use gossip::{Event, NodeId};
 
 use super::check::Check;
@@ -99,16 +98,9 @@ pub fn live_copies_are_current(world: &World) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that each running node has the present state of each running node, except for releases
-/// without state.
+/// Checks that each running node has the present state of each running node.
 pub fn state_has_converged(world: &World) -> Result<(), String> {
-    let replicates = |host: &&Host| {
-        host.is_up()
-            && host
-                .node
-                .as_ref()
-                .is_some_and(|node| Minor::announced(node.identity().boot) >= Minor::REACHABILITY)
-    };
+    let replicates = |host: &&Host| host.is_up() && host.node.is_some();
     let running = || world.hosts.iter().filter(|_| world.writers.is_some()).filter(replicates);
     for (host, owner) in running().flat_map(|host| running().map(move |owner| (host, owner))) {
         let copy = host.node.as_ref().and_then(|node| node.state()?.of(&owner.id));

@@ -55,7 +55,7 @@ impl World {
         {
             writers.next.insert(index, now + writers.rng.between(0, 80 * interval));
             let (now, batch) = (host.now(now), writers.batch(interval));
-            // A node that is leaving refuses, as does one of an earlier release.
+            // A node that is leaving refuses.
             _ = host
                 .node
                 .as_mut()

@@ -107,7 +107,7 @@ impl World {
         let now = host.now(self.now);
         let retries = host.node.as_mut().is_some_and(|node| node.retry_write(now));
         if !retries {
-            // For a node of an earlier release, every failure is final.
+            // The node no longer tries to write.
             host.disk_fails = true;
         }
         Step::Host(index, self.drain(index))

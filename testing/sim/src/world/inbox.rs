@@ -84,7 +84,7 @@ impl World {
     }
 
     /// Whether no datagram wakes the process. This applies to one that cannot separate heartbeats
-    /// from other datagrams, as in 0.1.0.
+    /// from other datagrams.
     fn polls_socket(&self, index: usize) -> bool {
         let host = &self.hosts[index];
         let now = host.now(self.now).boot;

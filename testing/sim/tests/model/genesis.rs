@@ -12,13 +12,14 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     ClusterId, Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient,
     Settings, Start, View,
 };
 use gossip::core::register::Paxos;
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::wire::Tag;
 use gossip::{Identity, Incarnation, NodeId};
 use stateright::{Model, Property};
@@ -50,7 +51,12 @@ fn addr(of: u8) -> SocketAddr {
 
 fn identity(host: u8, disk: u8) -> Identity {
     let storage = StorageId([16 * (host + 1) + disk; 16]);
-    Identity { id: name(host), storage, incarnation: Incarnation::FIRST, boot: BootId([disk; 16]) }
+    Identity {
+        id: name(host),
+        storage,
+        incarnation: Incarnation::FIRST,
+        boot: Minor::announce([disk; 11]),
+    }
 }
 
 /// The process of a name that a host has heard. `disks` says which process of each name that is.

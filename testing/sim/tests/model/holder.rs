@@ -14,13 +14,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use fencing_gate::{FencingGate, Token};
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     Delta, Durable, Envelope, Epoch, InitialVoters, LeaseLength, Message, Moment, Output, Quorum,
     QuorumStatus, Recipient, RequestKind, Settings, Start, Subjects, View, Voters, Wanted,
 };
 use gossip::core::register::Paxos;
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::wire::Key;
 use gossip::{Identity, Incarnation, NodeId};
 use stateright::{Model, Property};
@@ -42,7 +43,12 @@ fn voter() -> StorageId {
 
 fn identity(host: u8) -> Identity {
     let (storage, incarnation) = (StorageId::default(), Incarnation::FIRST);
-    Identity { id: name(&format!("h{host}")), storage, incarnation, boot: BootId([host; 16]) }
+    Identity {
+        id: name(&format!("h{host}")),
+        storage,
+        incarnation,
+        boot: Minor::announce([host; 11]),
+    }
 }
 
 #[derive(Clone)]

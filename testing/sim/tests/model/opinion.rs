@@ -12,12 +12,13 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     Durable, Envelope, InitialVoters, LeaseLength, Message, Output, Quorum, Recipient, Settings,
     Start, Subject, Voters,
 };
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::wire::Tag;
 use gossip::{Identity, Incarnation, NodeId, Opinion};
 use stateright::{Model, Property};
@@ -123,7 +124,7 @@ impl Opinions {
             id: name(&format!("v{host}")),
             storage,
             incarnation,
-            boot: BootId([host; 16]),
+            boot: Minor::announce([host; 11]),
         };
         let found = Durable {
             view: Some(Arc::new(founders.view())),

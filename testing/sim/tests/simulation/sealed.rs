@@ -3,7 +3,8 @@
 
 use std::net::SocketAddr;
 
-use gossip::core::{DATAGRAM_MAX, Member};
+use gossip::Member;
+use gossip::core::DATAGRAM_MAX;
 use gossip::wire::Reject;
 use gossip::{Identity, Opinion};
 use gossip_sim::eavesdropper::Eavesdropper;

@@ -164,21 +164,6 @@ pub enum Message {
     },
 }
 
-impl Message {
-    /// The cluster version that this message needs. Release 0.1.0 rejects any but the first as
-    /// malformed.
-    pub(crate) fn cluster_version(&self) -> Minor {
-        use RegisterMessage::{Accept, Promise};
-        match self {
-            Self::Register { message: Accept { delta, .. }, .. }
-            | Self::Register { message: Promise { accepted: Some((_, delta)), .. }, .. }
-            | Self::Decided { delta, .. } => delta.cluster_version(),
-            Self::Request { wish: kind, .. } => kind.raises_to().unwrap_or_default(),
-            _ => Minor::FIRST,
-        }
-    }
-}
-
 /// The kind of a request to the voters.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum RequestKind {

@@ -93,12 +93,3 @@ pub use {
     settings::{Settings, lease_of},
     vouchers::{given::Vouching, received::Vouched},
 };
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ClusterId as GenesisId, HardState as Journal, InitialVoters as Founders,
-    LeaseLength as VouchFor, Observation as Sighting, Observations as Witness,
-    QuorumStatus as Standing, RegisterContext as Desk, RequestKind as Wish, Tombstone as Gone,
-    VoterConfig as Electorate,
-};

@@ -4,7 +4,7 @@ use super::MassFailure;
 use crate::core::consensus::quorum::{Message, Quorum};
 use crate::core::context::{Context, Route};
 use crate::core::failure_detection::heartbeats::peer::Peers;
-use crate::wire::{self, Batch, Head, Item, Minor, More};
+use crate::wire::{self, Batch, Head, Item, More};
 
 /// The messages that wait until the quorum has no more output, by receiver.
 #[derive(Debug, Clone, Default)]
@@ -23,8 +23,8 @@ impl MassFailure {
         if !(self.is_active() || cx.budget.is_overloaded()) || !Batch::takes(&message) {
             return Some(message);
         }
-        // Only of a peer is it known that it can read a batch.
-        if !peers.iter().any(|peer| peer.instance.tag() == to.1 && peer.reads >= Minor::REPORTS) {
+        // Only peers get batches. The few messages to other nodes go alone.
+        if !peers.iter().any(|peer| peer.instance.tag() == to.1) {
             return Some(message);
         }
         match self.batches.0.iter_mut().find(|(known, _)| *known == to) {
@@ -49,7 +49,7 @@ impl MassFailure {
                     batch.messages.extend(messages.next());
                 }
                 let head = Head::Quorum(Box::new(quorum.envelope(first)));
-                cx.send_newest(addr, tag, &head, &[Item::More(More::Batch(batch))]);
+                cx.send(addr, tag, &head, &[Item::More(More::Batch(batch))]);
             }
         }
     }

@@ -10,7 +10,7 @@ use crate::core::context::timers::Timer;
 use crate::core::failure_detection::heartbeats::peer::{Peer, Peers};
 use crate::core::types::identity::Key;
 use crate::core::types::opinion::Opinion;
-use crate::wire::{FailureReport, Head, Item, Minor, More};
+use crate::wire::{FailureReport, Head, Item, More};
 
 /// The neighbours get reports in so many groups, one group at each flush. That spreads them faster
 /// than the same datagrams all at once, because a report waits only for the next flush to make its
@@ -57,7 +57,7 @@ impl MassFailure {
         let group = self.forwarder.flushes % GROUPS;
         cx.within_budget(Work::Suspicions, |cx| {
             for peer in peers.neighbours() {
-                if peer.instance.0 % GROUPS == group && peer.reads >= Minor::REPORTS {
+                if peer.instance.0 % GROUPS == group {
                     send(cx, peer, &due);
                 }
             }
@@ -138,7 +138,7 @@ fn send(cx: &mut Context, peer: &Peer, due: &[Queued]) {
     }
     for reports in reports.chunks(FailureReport::PER_DATAGRAM) {
         let item = Item::More(More::FailureReports(reports.into()));
-        cx.send_newest(peer.addr, peer.instance.tag(), &Head::Delta, &[item]);
+        cx.send(peer.addr, peer.instance.tag(), &Head::Delta, &[item]);
     }
 }
 

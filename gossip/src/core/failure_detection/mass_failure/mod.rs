@@ -18,7 +18,7 @@
 //! [`MassFailure`] takes opinions, reports, replies and ticks. It stores reports in the
 //! member table through the methods of [`Membership`], where they count like any other suspicion.
 //! It only reads the peers. A full mesh never enters the mode, because all its observers hear each
-//! other directly. Nor does a cluster with a member from before 0.3.0, which knows no reports.
+//! other directly.
 
 mod batches;
 mod forwarding;
@@ -161,7 +161,7 @@ impl MassFailure {
             // Other nodes may still have the older set, and only the new one withdraws its doubts.
             let older_matters =
                 withheld.spread.as_ref().is_some_and(|spread| !members.is_void(spread));
-            if older_matters || !members.is_void(&own) || members.has_legacy() {
+            if older_matters || !members.is_void(&own) {
                 membership.disseminate_opinions(&own);
                 self.withheld = None;
             }

@@ -43,7 +43,7 @@ impl Period {
             return false;
         }
         self.recent.pop_front();
-        if !allows_reports(membership) {
+        if membership.is_full_mesh() {
             return false;
         }
         let begins = !self.is_active();
@@ -78,7 +78,7 @@ impl Period {
             // up on.
             until = now;
         }
-        let goes_on = now < until && allows_reports(membership);
+        let goes_on = now < until && !membership.is_full_mesh();
         self.until = goes_on.then_some(until);
     }
 }
@@ -86,10 +86,6 @@ impl Period {
 /// For how long a reported member awaits its verdict.
 pub(super) fn verdict_time(cx: &Context) -> Duration {
     cx.deaf_after + VERDICT_INTERVALS * cx.budget.slowdown() * cx.config.interval
-}
-
-fn allows_reports(membership: &Membership) -> bool {
-    !membership.is_full_mesh() && !membership.members.has_legacy()
 }
 
 /// Whether a member that was suspected is still listed, and no longer suspected.

@@ -30,7 +30,7 @@ use crate::core::context::{Context, Route};
 use crate::core::membership::members::Members;
 use crate::core::types::identity::{InstanceId, Key};
 use crate::core::types::record::Record;
-use crate::wire::{Frame, Head, Item, Minor, More, Tag};
+use crate::wire::{Frame, Head, Item, More, Tag};
 
 /// The nonce of a probe to which any reply will do, however old.
 pub(crate) const NO_NONCE: Tag = Tag(0);
@@ -89,18 +89,17 @@ impl Prober {
         cx.send(addr, tag, &Head::Probe { nonce, target }, &[]);
     }
 
-    /// The same, and the relay is also to report an ICMP error, if the wire version that it `reads`
-    /// has that request.
+    /// The same, and the relay is also to report an ICMP error.
     pub(crate) fn probe_port_through(
         cx: &mut Context,
         permit: Permit,
-        ((addr, tag), reads): (Route, Minor),
+        (addr, tag): Route,
         target: Key,
         nonce: Tag,
     ) {
         permit.charge(cx);
         let request = Item::More(More::ReportRefusal);
-        cx.write(addr, tag, reads, &Head::Probe { nonce, target }, |to| to.push(&request));
+        cx.send(addr, tag, &Head::Probe { nonce, target }, &[request]);
     }
 }
 

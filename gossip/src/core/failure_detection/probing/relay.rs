@@ -127,12 +127,7 @@ impl RelayedProbes {
             let is_refused = is_same_addr(probe.target, to) && sent >= probe.sent;
             if is_refused && is_believed {
                 let (addr, tag) = probe.prober;
-                cx.send_newest(
-                    addr,
-                    tag,
-                    &Head::Delta,
-                    &[Item::More(More::ProbeRefused(probe.nonce))],
-                );
+                cx.send(addr, tag, &Head::Delta, &[Item::More(More::ProbeRefused(probe.nonce))]);
             }
             !is_refused
         });

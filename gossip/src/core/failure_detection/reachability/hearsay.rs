@@ -7,7 +7,7 @@ use super::{Change, MEMBERS_MAX, ReachabilityTracker, Surroundings};
 use crate::core::context::route_to;
 use crate::core::membership::unreachable::Mark;
 use crate::core::types::identity::{InstanceId, Key};
-use crate::wire::{Head, Item, Minor, More, Reach, Reachability};
+use crate::wire::{Head, Item, More, Reach, Reachability};
 
 /// The most unreachable members in one report to the voters. About so many records without metadata
 /// fit in a datagram.
@@ -117,7 +117,7 @@ impl ReachabilityTracker {
             }
         }
         if !reports.is_empty() {
-            env.cx.send_newest(addr, peer.tag(), &Head::Delta, &reports);
+            env.cx.send(addr, peer.tag(), &Head::Delta, &reports);
         }
     }
 
@@ -128,8 +128,7 @@ impl ReachabilityTracker {
         let chosen = env.cx.rng.below(voters.len().max(1));
         let Some(&voter) = voters.get(chosen) else { return };
         let Some(slot) = members.of(voter) else { return };
-        if voter == env.cx.key || Minor::announced(slot.record.identity.boot) < Minor::REACHABILITY
-        {
+        if voter == env.cx.key {
             return;
         }
         let mut items = Vec::new();
@@ -142,7 +141,7 @@ impl ReachabilityTracker {
         }
         if !items.is_empty() {
             let (addr, tag) = route_to(&slot.record);
-            env.cx.send_newest(addr, tag, &Head::Delta, &items);
+            env.cx.send(addr, tag, &Head::Delta, &items);
         }
     }
 }

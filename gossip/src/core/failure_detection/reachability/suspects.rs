@@ -35,7 +35,6 @@ impl ReachabilityTracker {
         if has_silent_neighbours {
             self.check_silent_neighbours(env);
         }
-        self.check_doubted_by_legacy(env);
         self.check_formerly_suspected(env);
         self.retry_queued(env);
         self.retry_unreachable(env);
@@ -96,19 +95,6 @@ impl ReachabilityTracker {
             }
         }
         self.unobserved_from = Some(from);
-    }
-
-    /// A legacy observer publishes its doubt and does nothing more, so this node makes the check
-    /// for it.
-    fn check_doubted_by_legacy(&mut self, env: &mut Surroundings<'_>) {
-        let (known, members) = (env.known, env.known.members());
-        if members.has_legacy() && members.doubt_targets().len() > 0 && !known.has_majority() {
-            for key in
-                members.doubt_targets().filter(|&key| runs_unobserved(known, key)).take(MEMBERS_MAX)
-            {
-                self.check(env, key, Cause::Silent);
-            }
-        }
     }
 
     /// A suspicion also ends when its observer crashes or gets other neighbours. So without a

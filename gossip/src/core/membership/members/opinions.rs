@@ -16,7 +16,7 @@ impl Members {
     pub(crate) fn learn_opinions(&mut self, set: &Arc<Opinions>) -> Option<Option<Arc<Opinions>>> {
         let key = set.observer;
         if self.unreachable.slot(key).is_some_and(|slot| slot.lacks(set)) {
-            // They are stored for anti-entropy with legacy members, and do not count.
+            // They count only once the member is reachable again.
             self.unreachable.update(key, |slot| slot.opinions = Some(set.clone()));
         }
         if !self.of(key)?.lacks(set) {

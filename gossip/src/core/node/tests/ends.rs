@@ -118,7 +118,7 @@ fn the_next_incarnation_begins_above_the_one_on_record() {
 /// admitting member did not know.
 #[test]
 fn an_outranked_incarnation_ends() {
-    let (own, other) = (BootId([1; 16]), BootId([2; 16]));
+    let (own, other) = (Minor::announce([1; 11]), Minor::announce([2; 11]));
     let (this, another) = (StorageId([1; 16]), StorageId([2; 16]));
     for (number, boot, storage, expected) in [
         (3, own, this, None),
@@ -148,7 +148,8 @@ fn an_outranked_incarnation_ends() {
 fn an_outranked_incarnation_is_refused() {
     let first =
         Identity { id: NodeId::new("n2").expect("a name"), ..node(&[], None).identity().clone() };
-    let owner = Identity { incarnation: incarnation(5), boot: BootId([2; 16]), ..first.clone() };
+    let owner =
+        Identity { incarnation: incarnation(5), boot: Minor::announce([2; 11]), ..first.clone() };
     let view = owned(owner.clone());
     let mut node = node(&[], Some(View::clone(&view)));
     assert_eq!(node.membership.rolled_back_from(Some(&view), &first, true), Some(incarnation(5)));

@@ -5,13 +5,14 @@ use std::time::Duration;
 use super::cluster::{Cluster, Perfect};
 use crate::config::Config;
 use crate::core::consensus::quorum::Durable;
-use crate::core::context::tests::{addr, identity};
+use crate::core::context::tests::{addr, identity, record};
 use crate::core::events::event::{Event, Refusal};
 use crate::core::node::{Node, Setup};
-use crate::core::types::identity::{BootId, Identity, Incarnation, StorageId};
+use crate::core::types::identity::{Identity, Incarnation, StorageId};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::time::Now;
 use crate::core::types::view::{ClusterId, InitialVoters, LeaseLength, Voters};
+use crate::wire::{DATAGRAM_MAX, Encoder, Head, Item, Minor, Reject, Tag, reseal};
 
 impl Cluster<Perfect> {
     /// Starts a node with the seeds 1 to 3. If `founded` gives a storage id, the node has
@@ -48,7 +49,7 @@ impl Cluster<Perfect> {
 fn copy_of(number: u8, incarnation: Incarnation) -> Identity {
     Identity {
         storage: StorageId([99; 16]),
-        boot: BootId([99; 16]),
+        boot: Minor::announce([99; 11]),
         incarnation,
         ..identity(number)
     }
@@ -146,6 +147,29 @@ fn two_clusters_stay_apart_even_if_a_node_knows_both() {
     }
 }
 
+#[test]
+fn a_release_before_0_3_0_is_refused_and_reported_once() {
+    let mut net = Cluster::of(2);
+    let (mut buf, now) = ([0; DATAGRAM_MAX], Now::from(net.now));
+    let config = net[0].cx.config.clone();
+    let head = Head::Hello { reply: true };
+    let mut request =
+        Encoder::new(&config, &mut buf, identity(9).instance_id(), Tag::default(), &head);
+    request.push(&Item::Record(record(9)));
+    let len = request.finish();
+    // Those of 0.1.0 and 0.2.0.
+    for version in [0x10, 0x11] {
+        buf[2] = version;
+        reseal(&config, &mut buf[..len]);
+        net[0].handle_datagram(now, addr(9), &buf[..len]);
+    }
+    let events: Vec<_> = std::iter::from_fn(|| net[0].poll_event()).collect();
+    assert_eq!(events, [Event::ReleaseTooOld { addr: addr(9) }]);
+    assert!(events[0].to_string().contains("upgrade that node"), "{}", events[0]);
+    assert_eq!(net[0].counters().rejected(Reject::Version), 2);
+    assert!(net[0].poll_transmit(&mut buf).is_none(), "it gets no reply");
+}
+
 /// The seed runs, but the joining node cannot decode its datagrams. Silence alone would not show
 /// the cause.
 #[test]
@@ -172,6 +196,6 @@ fn a_seed_of_a_cluster_with_another_name_is_reported_once() {
         !net.events_at(1).iter().any(|event| matches!(event, Event::SeedOfOtherCluster { .. }))
     );
     // The two do not go on answering each other.
-    let foreign = net[0].counters().rejected(crate::wire::Reject::Cluster);
+    let foreign = net[0].counters().rejected(Reject::Cluster);
     assert!(foreign < 30, "{foreign} in 20 s");
 }

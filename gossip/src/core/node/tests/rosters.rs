@@ -8,12 +8,11 @@ use crate::config::Config;
 use crate::core::consensus::quorum::Durable;
 use crate::core::membership::roster::Roster;
 use crate::core::node::{Node, Setup};
-use crate::core::types::identity::{
-    BootId, Identity, Incarnation, Key, NodeId, StorageId, Version,
-};
+use crate::core::types::identity::{Identity, Incarnation, Key, NodeId, StorageId, Version};
 use crate::core::types::metadata::Metadata;
 use crate::core::types::record::{Record, Status};
 use crate::core::types::time::Now;
+use crate::wire::Minor;
 
 const NOW: Duration = Duration::ZERO;
 
@@ -22,7 +21,7 @@ fn record(number: u8, incarnation: u64) -> Arc<Record> {
         id: NodeId::new(format!("n{number}")).expect("a name"),
         storage: StorageId::default(),
         incarnation: Incarnation::new(incarnation).expect("in range"),
-        boot: BootId([number; 16]),
+        boot: Minor::announce([number; 11]),
     };
     let addr = SocketAddr::from(([10, 0, 0, number], 7000));
     let metadata = Metadata::default();
@@ -50,7 +49,7 @@ fn peers(node: &Node) -> Vec<Key> {
 }
 
 fn digest(node: &Node) -> u32 {
-    node.membership.members.table_for(crate::wire::Minor::OURS).digest()
+    node.membership.members.table().digest()
 }
 
 fn known(node: &Node) -> Vec<Identity> {

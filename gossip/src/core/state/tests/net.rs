@@ -88,7 +88,7 @@ pub(super) struct Net {
     pub(super) isolated: Option<usize>,
     /// No datagram above 1,000 bytes passes from the first node to the second.
     pub(super) narrow: Vec<(usize, usize)>,
-    /// This node ignores the express lane, as one of 0.3.0 does.
+    /// This node ignores the express lane.
     pub(super) without_express: Option<usize>,
     pub(super) messages: u64,
     pub(super) dropped: u64,

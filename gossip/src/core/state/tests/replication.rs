@@ -9,8 +9,8 @@ use super::super::{Batch, MemberState, Replicator, Status};
 use super::net::{MS, Net, config};
 use super::{Model, Rng, model_of, random_batch, random_bytes};
 use crate::core::context::tests::identity;
-use crate::core::types::identity::BootId;
 use crate::wire::InstanceId;
+use crate::wire::Minor;
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -167,7 +167,7 @@ fn a_new_process_replaces_the_state_and_a_new_incarnation_sends_none_again() {
     net.converge();
     assert!(net.nodes[0].stats().sent_bytes < 5100);
 
-    let restarted = crate::Identity { boot: BootId([9; 16]), ..identity(0) };
+    let restarted = crate::Identity { boot: Minor::announce([9; 11]), ..identity(0) };
     assert!(Box::new(net.nodes[0].clone()).rejoin(net.now, &restarted).is_none());
     net.nodes[0] = Replicator::new(&config().build().expect("valid"), &restarted, 7, &net.views[0]);
     (0..3).for_each(|at| net.list(at, &restarted, Some(true)));
@@ -189,7 +189,7 @@ fn a_new_process_whose_state_does_not_fit_is_stale_and_not_gone() {
     let mut net = Net::new(2, 1, MS, &config().state_member_max(6000), 1);
     net.write(0, &blob(5000));
     net.converge();
-    let restarted = crate::Identity { boot: BootId([9; 16]), ..identity(0) };
+    let restarted = crate::Identity { boot: Minor::announce([9; 11]), ..identity(0) };
     net.nodes[0] = Replicator::new(&config().build().expect("valid"), &restarted, 7, &net.views[0]);
     (0..2).for_each(|at| net.list(at, &restarted, Some(true)));
     net.nodes[1] =

@@ -155,7 +155,7 @@ mod tests {
     #[test]
     fn a_delta_takes_as_many_subjects_as_its_version_and_a_datagram_allow() {
         for (version, width, count) in
-            [(Minor::MORE, 4, 8), (Minor::LEVEL, 4, 64), (Minor::LEVEL, 64, 13)]
+            [(Minor::FIRST, 4, 8), (Minor::LEVEL, 4, 64), (Minor::LEVEL, 64, 13)]
         {
             let subject = |number| Subject {
                 id: NodeId::new(format!("{number:0width$}")).expect("a name"),

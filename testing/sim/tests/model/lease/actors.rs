@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::Now;
 use gossip::core::quorum::{
     ClusterId, Durable, Envelope, InitialVoters, Message, Output, Quorum, Recipient, Settings,
     Start, View,
 };
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::{Identity, Opinion};
 
 use super::bounds::Scope;
@@ -88,7 +89,12 @@ impl Leases {
                 (name(n), StorageId::default(), *incarnation)
             }
         };
-        Identity { id, storage, incarnation: incarnation_of(incarnation), boot: BootId([host; 16]) }
+        Identity {
+            id,
+            storage,
+            incarnation: incarnation_of(incarnation),
+            boot: Minor::announce([host; 11]),
+        }
     }
 
     pub fn start(&self, host: u8, now: Now, found: Durable) -> Quorum<LastProposal> {

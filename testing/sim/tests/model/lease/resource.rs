@@ -9,9 +9,10 @@ use std::hash::{Hash, Hasher};
 
 use fencing_gate::{FencingGate, Token};
 use gossip::Identity;
+use gossip::core::Minor;
 use gossip::core::quorum::{ClusterId, Delta, Epoch, QuorumStatus, Wanted};
 use gossip::lease::LeaseName;
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use stateright::Property;
 
 use super::actors::Leases;
@@ -35,7 +36,7 @@ fn heir() -> Identity {
         id: name("y"),
         storage: StorageId::default(),
         incarnation: incarnation_of(1),
-        boot: BootId([255; 16]),
+        boot: Minor::announce([255; 11]),
     }
 }
 

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
+use gossip::core::Minor;
 use gossip::core::quorum::{
     Durable, Envelope, InitialVoters, LeaseLength, Message, Quorum, Recipient, RequestKind,
     Settings, Start, Voters,
 };
 use gossip::core::register::{Ballots, Paxos};
-use gossip::member::{BootId, StorageId};
+use gossip::member::StorageId;
 use gossip::wire::Tag;
 use gossip::{Identity, Incarnation};
 
@@ -44,7 +45,7 @@ impl Epochs {
             id: name(&format!("v{host}")),
             storage: StorageId([storage; 16]),
             incarnation: Incarnation::new(incarnation).unwrap(),
-            boot: BootId([incarnation as u8; 16]),
+            boot: Minor::announce([incarnation as u8; 11]),
         };
         let register = Paxos::new(Duration::ZERO);
         Quorum::new(NOW.into(), Start { identity, settings, found, register, rng_seed: 0 })

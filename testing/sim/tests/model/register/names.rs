@@ -3,7 +3,8 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use gossip::member::{BootId, StorageId};
+use gossip::core::Minor;
+use gossip::member::StorageId;
 use gossip::{Identity, Incarnation, NodeId};
 
 use crate::stubs::{NOTHING, Sees};
@@ -26,7 +27,7 @@ pub fn owner(id: NodeId) -> Identity {
         id,
         storage: StorageId::default(),
         incarnation: Incarnation::FIRST,
-        boot: BootId([9; 16]),
+        boot: Minor::announce([9; 11]),
     }
 }
 

@@ -68,9 +68,7 @@ impl RequestQueue {
         {
             // The sender does not know yet that it needs a new incarnation. The newest view tells
             // it.
-            if Minor::announced(owner.boot).can_be_sent(view.cluster_version()) {
-                catchup.serve(cx, *from, None);
-            }
+            catchup.serve(cx, *from, None);
             return;
         }
         // This voter does not propose a length that its own settings forbid. It does not deny the

@@ -138,8 +138,9 @@ impl Waiters {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::core::types::identity::{BootId, StorageId};
+    use crate::core::types::identity::StorageId;
     use crate::core::types::view::{Delta, InitialVoters, LeaseLength, Voters};
+    use crate::wire::Minor;
 
     /// A program may use a lease once and never again, for each of its jobs.
     #[test]
@@ -149,7 +150,7 @@ mod tests {
         let owner = Identity {
             id: NodeId::new("n1").expect("a name"),
             incarnation: Incarnation::new(1).expect("a number"),
-            boot: BootId([1; 16]),
+            boot: Minor::announce([1; 11]),
             storage: StorageId([1; 16]),
         };
         let free =

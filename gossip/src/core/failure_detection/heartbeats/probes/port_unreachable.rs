@@ -16,7 +16,7 @@ use crate::core::failure_detection::heartbeats::peer::Peer;
 use crate::core::failure_detection::probing::{Permit, Prober, Purpose};
 use crate::core::types::identity::InstanceId;
 use crate::core::types::opinion::{Opinion, SuspicionReason};
-use crate::wire::{Minor, Tag};
+use crate::wire::Tag;
 
 impl Detection {
     /// Handles the refusal of a datagram that this node `sent` to `to`. Returns false if refusals
@@ -72,7 +72,7 @@ impl Detection {
         let needs_relay = !relays.is_empty();
         let mut pending = Vec::new();
         for relay in relays {
-            Prober::probe_port_through(cx, permit, (relay.route(), relay.reads), peer.key, nonce);
+            Prober::probe_port_through(cx, permit, relay.route(), peer.key, nonce);
             pending.push(relay.instance);
         }
         let deadline = now + ProbeSchedule::of(cx, peer).relay_timeout_max();
@@ -110,8 +110,7 @@ fn heeds_refusals(peer: &Peer, now: Duration) -> bool {
     may_run && !peer.silence.is_pausing(now) && !peer.refusals.are_ignored(now)
 }
 
-/// Whether a relay is likely to report a refusal: its release can, and its own process does not
-/// seem to have ended.
+/// Whether a relay is likely to report a refusal: its own process does not seem to have ended.
 fn can_report(relay: &Peer) -> bool {
-    relay.reads >= Minor::REFUSALS && relay.refusals.nonce().is_none()
+    relay.refusals.nonce().is_none()
 }

@@ -1,59 +1,51 @@
-//! A node of a release, with today's types. This file is compiled once for each release, whose
-//! module adds what differs.
+//! A node of the latest release, with today's types.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use today::Member;
 use today::core::quorum::{Durable, Moment, Wanted};
-use today::core::{DATAGRAM_MAX, Member, Now, Setup, Transmit};
+use today::core::{DATAGRAM_MAX, Now, Setup, Transmit};
 use today::lease::{Epoch, LeaseName};
 use today::voters::{QuorumStatus, View};
 use today::{Event, Identity, NodeId, Record, Suspicion, Verdict};
 
-use super::rejoin::Driver;
-use super::released::core::Node;
-use super::{released, translate as to};
+use released::core::Node;
+use today::core::{Rejoin, RejoinReason, RejoinSetup};
+use today::store::{StoreReply, StoreRequest, Version};
+use today::wire::ExitNotice;
+
+use crate::state::{Batch, Snapshot};
+use crate::translate as to;
 
 /// The node, and what it would show by reference, in today's types.
 #[derive(Debug, Clone)]
 pub struct Old {
-    pub(super) node: Node,
-    pub(super) driver: Driver,
-    pub(super) identity: Identity,
+    node: Node,
+    identity: Identity,
     record: (Arc<released::Record>, Arc<Record>),
-    view: Option<(Arc<released::View>, Arc<View>)>,
+    view: Option<(Arc<released::voters::View>, Arc<View>)>,
     leases: Vec<(LeaseName, Wanted)>,
     writing: Option<Durable>,
 }
 
 impl Old {
     pub fn new(now: Now, setup: &Setup) -> Self {
-        Self::of(Node::new(to::now(now), to::setup(setup)), setup)
+        Self::of(Node::new(to::now(now), to::setup(setup)))
     }
 
-    pub(super) fn of(node: Node, setup: &Setup) -> Self {
+    fn of(node: Node) -> Self {
         let identity = to::today(node.identity());
         let record = (node.record().clone(), to::today(node.record()));
-        let driver = Driver::new(setup.clone());
         let mut old =
-            Self { node, driver, identity, record, view: None, leases: Vec::new(), writing: None };
+            Self { node, identity, record, view: None, leases: Vec::new(), writing: None };
         old.look();
         old
     }
 
-    /// Whether the release can start from this disk.
-    pub fn reads(durable: &Durable) -> bool {
-        let level = durable.view.as_ref().map_or(0, |view| view.level().get());
-        (0..=super::LEVEL_MAX).contains(&level)
-            && released::wire::unpack::<released::core::quorum::Durable>(&today::wire::pack(
-                durable,
-            ))
-            .is_ok()
-    }
-
     /// Changes the node, and notes what it shows from then on.
-    pub(super) fn act<R>(&mut self, act: impl FnOnce(&mut Node) -> R) -> R {
+    fn act<R>(&mut self, act: impl FnOnce(&mut Node) -> R) -> R {
         let done = act(&mut self.node);
         self.look();
         done
@@ -151,7 +143,7 @@ impl Old {
     }
 
     pub fn rejected_all(&self) -> u64 {
-        self.driver.rejected() + self.node.counters().rejected_all()
+        self.node.counters().rejected_all()
     }
 
     pub fn view(&self) -> Option<&Arc<View>> {
@@ -172,13 +164,13 @@ impl Old {
     }
 
     pub fn quorum_status(&self) -> QuorumStatus {
-        to::today(&self.node.quorum().standing())
+        to::today(&self.node.quorum().quorum_status())
     }
 }
 
 /// Commands.
 impl Old {
-    pub(super) fn command<T, E: ToString>(
+    fn command<T, E: ToString>(
         &mut self,
         order: impl FnOnce(&mut Node) -> Result<T, E>,
     ) -> Result<T, String> {
@@ -190,7 +182,6 @@ impl Old {
     }
 
     pub fn set_seeds(&mut self, now: Now, seeds: Vec<SocketAddr>) {
-        self.driver.set_seeds(seeds.clone());
         self.act(|node| node.set_seeds(to::now(now), seeds));
     }
 
@@ -222,5 +213,122 @@ impl Old {
     pub fn introduce(&mut self, now: Now, records: impl IntoIterator<Item = Arc<Record>>) {
         let records: Vec<_> = records.into_iter().map(|record| to::released(&record)).collect();
         self.act(|node| node.introduce(to::now(now), records));
+    }
+}
+
+/// Rejoining, the store, exit notices and key/value state.
+impl Old {
+    pub fn poll_rejoin(&mut self, now: Duration) -> Option<Rejoin> {
+        self.node.poll_rejoin(now)?;
+        self.must_rejoin()
+    }
+
+    pub fn rejoin_due(&self) -> Option<Duration> {
+        self.node.rejoin_due()
+    }
+
+    pub fn is_rolled_back(&self) -> bool {
+        self.node.is_rolled_back()
+    }
+
+    pub fn rejoin(&mut self, now: Now, setup: RejoinSetup) {
+        let setup = released::core::RejoinSetup {
+            incarnation: to::released(&setup.incarnation),
+            storage: to::released(&setup.storage),
+            durable: to::released(&setup.durable),
+        };
+        self.act(|node| node.rejoin(to::now(now), setup));
+        self.identity = to::today(self.node.identity());
+    }
+
+    pub fn heartbeats_can_wait(&self, now: Duration) -> bool {
+        self.node.heartbeats_can_wait(now)
+    }
+
+    pub fn is_well(&self) -> bool {
+        self.node.is_well()
+    }
+
+    pub fn must_rejoin(&self) -> Option<Rejoin> {
+        use released::core::RejoinReason as Of;
+        let over = self.node.must_rejoin()?;
+        let why = match over.why {
+            Of::Evicted { epoch } => RejoinReason::Evicted { epoch: to::today(&epoch) },
+            Of::TooLow => RejoinReason::TooLow,
+            Of::BelowFloor => RejoinReason::BelowFloor,
+            Of::Rewound => RejoinReason::Rewound,
+            other => panic!("this release has no {other:?}"),
+        };
+        Some(Rejoin { highest: to::today(&over.highest), why })
+    }
+
+    pub fn poll_seed_refresh(&mut self) -> bool {
+        self.node.poll_seed_refresh()
+    }
+
+    pub fn raise_cluster_version(&mut self, now: Now) -> Result<(), String> {
+        self.command(|node| node.raise_cluster_version(to::now(now)))
+    }
+
+    pub fn with_store(now: Now, setup: &Setup) -> Self {
+        Self::of(Node::with_store(to::now(now), to::setup(setup), None))
+    }
+
+    pub fn poll_store(&mut self) -> Option<StoreRequest> {
+        use released::store::StoreRequest as Of;
+        Some(match self.node.poll_store()? {
+            Of::Read => StoreRequest::Read,
+            Of::Swap { expected, record } => StoreRequest::Swap {
+                expected: expected.map(|it| Version::new(it.as_str())),
+                record,
+            },
+            other => panic!("this release has no {other:?}"),
+        })
+    }
+
+    pub fn handle_store(&mut self, now: Now, reply: StoreReply) {
+        use released::store::{StoreError, StoreReply as To};
+        let version = |of: Version| released::store::Version::new(of.as_str());
+        let reply = match reply {
+            StoreReply::Read(found) => To::Read(found.map(|(of, record)| (version(of), record))),
+            StoreReply::Swapped(of) => To::Swapped(of.map(version)),
+            StoreReply::Failed(error) => To::Failed(StoreError::new(error)),
+            other => panic!("this release has no {other:?}"),
+        };
+        self.act(|node| node.handle_store(to::now(now), reply));
+    }
+
+    pub fn handle_port_unreachable(&mut self, now: Now, to: SocketAddr, sent: Duration) {
+        self.act(|node| node.handle_port_unreachable(to::now(now), to, sent));
+    }
+
+    pub fn exit_recipients(&self) -> impl Iterator<Item = SocketAddr> {
+        self.node.exit_recipients()
+    }
+
+    pub fn handle_exit(&mut self, now: Now, notice: &ExitNotice) {
+        let notice =
+            released::wire::ExitNotice::new(to::released(&notice.process), notice.frees_leases);
+        self.act(|node| node.handle_exit(to::now(now), &notice));
+    }
+
+    pub fn forget(&mut self, now: Now, id: &NodeId) -> Result<(), String> {
+        self.command(|node| node.forget(to::now(now), &to::released(id)))
+    }
+
+    pub fn write_state(&mut self, now: Now, batch: &Batch) -> Result<u64, String> {
+        self.command(|node| node.write_state(to::now(now), &batch.into()))
+    }
+
+    pub fn state(&self) -> Option<&Snapshot> {
+        Some(self.node.state()?)
+    }
+
+    pub fn flush_state(&mut self, now: Now) -> u64 {
+        self.act(|node| node.flush_state(to::now(now)))
+    }
+
+    pub fn retry_write(&mut self, now: Now) -> bool {
+        self.act(|node| node.retry_write(to::now(now)))
     }
 }
